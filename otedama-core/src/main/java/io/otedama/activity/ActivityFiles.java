@@ -24,12 +24,22 @@ public final class ActivityFiles implements Segments {
     public static final String DIRECTORY = "activity";
 
     private static final Logger LOG = LoggerFactory.getLogger(ActivityFiles.class);
-    private static final String SUFFIX = ".log";
 
     private final Path data;
     private final Path directory;
+    private final String suffix;
 
     public ActivityFiles(Path data) {
+        this(data, ".log");
+    }
+
+    /** Returns the archive, {@code activity/NUMBER.archive}. A backup's pieces omit it, because they hold its sources. */
+    static ActivityFiles archive(Path data) {
+        return new ActivityFiles(data, ".archive");
+    }
+
+    private ActivityFiles(Path data, String suffix) {
+        this.suffix = suffix;
         this.data = data;
         this.directory = data.resolve(DIRECTORY);
     }
@@ -75,9 +85,9 @@ public final class ActivityFiles implements Segments {
         if (!Files.isDirectory(directory)) {
             return List.of();
         }
-        return Directories.list(directory, "*" + SUFFIX).stream()
+        return Directories.list(directory, "*" + suffix).stream()
                 .map(file -> file.getFileName().toString())
-                .map(name -> name.substring(0, name.length() - SUFFIX.length()))
+                .map(name -> name.substring(0, name.length() - suffix.length()))
                 .filter(name -> name.matches("0|[1-9][0-9]{0,17}"))
                 .map(Long::valueOf)
                 .sorted()
@@ -148,6 +158,6 @@ public final class ActivityFiles implements Segments {
     }
 
     private Path fileOf(long number) {
-        return directory.resolve(number + SUFFIX);
+        return directory.resolve(number + suffix);
     }
 }

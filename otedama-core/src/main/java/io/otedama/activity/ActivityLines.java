@@ -5,6 +5,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
@@ -19,9 +20,17 @@ import java.util.stream.Stream;
  *   change   TIME  KIND  ID  NAME  ACTION  DETAILS  .
  *   outcome  POSITION_OF_THE_CHANGE  OUTCOME  NOTE  .
  * </pre>
+ *
+ * <p>Both lines of a change that is not to be archived have one more field, {@code recent}. In the archive, a change's line
+ * begins with {@code from POSITION}, so that the change keeps its ID and its outcome.
  */
 final class ActivityLines {
     static final int MAX_FIELD_CHARS = 2_000;
+
+    private static final int CHANGE_FIELDS = 8;
+    private static final int OUTCOME_FIELDS = 5;
+    private static final String RECENT = "recent";
+    private static final String FROM = "from";
 
     /**
      * Keys, watcher secrets, tokens, passwords in URLs, and JSON fields that are named like a secret. No change needs one as
@@ -40,8 +49,9 @@ final class ActivityLines {
     /** The second line of a change. */
     record Ending(Outcome outcome, String note) {}
 
-    static byte[] change(long epochMillis, Actor actor, Change change) {
+    static byte[] change(long epochMillis, Actor actor, Change change, Retention retention) {
         return line(
+                retention,
                 "change",
                 Instant.ofEpochMilli(epochMillis).toString(),
                 actor.kind().name(),
@@ -51,14 +61,15 @@ final class ActivityLines {
                 change.details());
     }
 
-    static byte[] outcome(Position change, Outcome outcome, String note) {
-        return line("outcome", change.toString(), outcome.name(), note);
+    static byte[] outcome(Position change, Outcome outcome, String note, Retention retention) {
+        return line(retention, "outcome", change.toString(), outcome.name(), note);
     }
 
-    private static byte[] line(String... fields) {
+    private static byte[] line(Retention retention, String... fields) {
+        String end = (retention == Retention.RECENT ? "\t" + RECENT : "") + "\t.\n";
         return Stream.of(fields)
                 .map(ActivityLines::clean)
-                .collect(Collectors.joining("\t", "", "\t.\n"))
+                .collect(Collectors.joining("\t", "", end))
                 .getBytes(StandardCharsets.UTF_8);
     }
 
@@ -87,10 +98,15 @@ final class ActivityLines {
             }
             String[] fields = new String(content, start, end - start, StandardCharsets.UTF_8).split("\t", -1);
             try {
-                if (isWhole(fields, "outcome", 5)) {
+                Position position = new Position(segment, start);
+                if (isWhole(fields, FROM, 2 + CHANGE_FIELDS)) {
+                    position = Position.parse(fields[1]);
+                    fields = Arrays.copyOfRange(fields, 2, fields.length);
+                }
+                if (isWhole(fields, "outcome", OUTCOME_FIELDS)) {
                     endings.put(Position.parse(fields[1]), new Ending(Outcome.valueOf(fields[2]), fields[3]));
-                } else if (isWhole(fields, "change", 8)) {
-                    entries.add(entry(new Position(segment, start), fields, endings));
+                } else if (isWhole(fields, "change", CHANGE_FIELDS)) {
+                    entries.add(entry(position, fields, endings));
                 }
             } catch (IllegalArgumentException | DateTimeException | ArithmeticException e) {
                 // One damaged line must not hide the others.
@@ -98,6 +114,31 @@ final class ActivityLines {
             end = start - 1;
         }
         return entries;
+    }
+
+    /** Returns the lines that the archive takes over from a segment. */
+    static byte[] forArchive(long segment, byte[] content) {
+        StringBuilder archived = new StringBuilder();
+        int start = 0;
+        while (start < content.length) {
+            int end = start;
+            while (end < content.length && content[end] != '\n') {
+                end++;
+            }
+            String line = new String(content, start, end - start, StandardCharsets.UTF_8);
+            String[] fields = line.split("\t", -1);
+            if (isArchived(fields, "change", CHANGE_FIELDS)) {
+                archived.append(FROM + "\t" + new Position(segment, start) + "\t" + line + "\n");
+            } else if (isArchived(fields, "outcome", OUTCOME_FIELDS)) {
+                archived.append(line).append('\n');
+            }
+            start = end + 1;
+        }
+        return archived.toString().getBytes(StandardCharsets.UTF_8);
+    }
+
+    private static boolean isArchived(String[] fields, String type, int count) {
+        return isWhole(fields, type, count) && !fields[count - 1].equals(RECENT);
     }
 
     private static boolean isWhole(String[] fields, String type, int count) {

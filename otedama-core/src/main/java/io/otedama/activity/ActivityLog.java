@@ -23,7 +23,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Records administrative changes, and lists them. A change is written before it is made and its outcome afterwards, so a
- * crash cannot leave a change without an entry. The oldest segment is deleted once there are {@value #MAX_SEGMENTS}.
+ * crash cannot leave a change without an entry. Beyond {@value #MAX_SEGMENTS} segments, the oldest moves to an archive of the same size, without its {@link Retention#RECENT} entries.
  *
  * <p>One change passes several entry points, such as a route and then the ledger. The outermost records it, and the thread's
  * scope keeps the others from doing so again. Work that moves to another thread takes the scope along with {@link #carry}.
@@ -33,9 +33,9 @@ import org.slf4j.LoggerFactory;
  */
 public final class ActivityLog {
     /** Records a change only in the log that the thread is {@linkplain #attributing attributing} to, if any. */
-    public static final ActivityLog NONE = new ActivityLog(null, PoolClock.system());
+    public static final ActivityLog NONE = new ActivityLog(null, new Segments.InMemory(), PoolClock.system());
 
-    static final int MAX_SEGMENTS = 128;
+    static final int MAX_SEGMENTS = 64;
     static final int SEGMENT_BYTES = 256 << 10;
 
     private static final Logger LOG = LoggerFactory.getLogger(ActivityLog.class);
@@ -50,16 +50,20 @@ public final class ActivityLog {
     private static final ThreadLocal<@Nullable Scope> SCOPE = new ThreadLocal<>();
 
     private final @Nullable Segments segments;
+    private final Segments archive;
     private final PoolClock clock;
 
-    private ActivityLog(@Nullable Segments segments, PoolClock clock) {
+    private ActivityLog(@Nullable Segments segments, Segments archive, PoolClock clock) {
+        this.archive = archive;
         this.segments = segments;
         this.clock = clock;
     }
 
     /** @param data the data directory; null to keep the log in memory */
     public static ActivityLog in(@Nullable Path data, PoolClock clock) {
-        return new ActivityLog(data == null ? new Segments.InMemory() : new ActivityFiles(data), clock);
+        return data == null
+                ? new ActivityLog(new Segments.InMemory(), new Segments.InMemory(), clock)
+                : new ActivityLog(new ActivityFiles(data), ActivityFiles.archive(data), clock);
     }
 
     /** Returns whether the log survives a restart. */
@@ -119,18 +123,28 @@ public final class ActivityLog {
 
     /** Records that a change begins, for a caller that reports the outcome itself. */
     public Recording begin(Actor actor, Change change) {
+        return begin(actor, change, Retention.ARCHIVED);
+    }
+
+    /** Like {@link #begin(Actor, Change)}, for a change that may not be worth archiving. */
+    public Recording begin(Actor actor, Change change, Retention retention) {
         // An application may change thousands of accounts in a loop. Without an fsync, only a power loss can lose
         // entries.
         boolean fsync = actor.kind() != Actor.Kind.JAVA;
         return new Recording(
-                segments == null ? null : append(ActivityLines.change(clock.epochMillis(), actor, change), fsync));
+                segments == null
+                        ? null
+                        : append(ActivityLines.change(clock.epochMillis(), actor, change, retention), fsync),
+                retention);
     }
 
     /** A change that has begun. End it once. */
     public final class Recording {
         private final @Nullable Position position;
+        private final Retention retention;
 
-        private Recording(@Nullable Position position) {
+        private Recording(@Nullable Position position, Retention retention) {
+            this.retention = retention;
             this.position = position;
         }
 
@@ -158,7 +172,7 @@ public final class ActivityLog {
 
         public void end(Outcome outcome, String note) {
             if (position != null) {
-                var unused = append(ActivityLines.outcome(position, outcome, note), false);
+                var unused = append(ActivityLines.outcome(position, outcome, note, retention), false);
             }
         }
     }
@@ -203,9 +217,18 @@ public final class ActivityLog {
             return newest;
         }
         for (int i = 0; i <= numbers.size() - MAX_SEGMENTS; i++) {
+            if (!store.equals(archive)) {
+                archive(ActivityLines.forArchive(numbers.get(i), store.read(numbers.get(i))));
+            }
             store.delete(numbers.get(i));
         }
         return Math.max(clock.epochMillis(), newest + 1);
+    }
+
+    private void archive(byte[] lines) throws IOException {
+        if (lines.length > 0) {
+            var unused = archive.append(segmentWithRoom(archive, lines.length), lines, true);
+        }
     }
 
     /**
@@ -220,20 +243,27 @@ public final class ActivityLog {
         }
         Map<Position, ActivityLines.Ending> endings = new HashMap<>();
         try {
-            List<Long> numbers;
-            synchronized (LOCK) {
-                numbers = segments.numbers();
-            }
-            // Later segments are read too, because they may have the outcomes.
-            for (int i = numbers.size() - 1; i >= 0 && found.size() < limit; i--) {
-                byte[] content;
+            for (Segments store : List.of(segments, archive)) {
+                List<Long> numbers;
                 synchronized (LOCK) {
-                    content = segments.read(numbers.get(i));
+                    numbers = store.numbers();
                 }
-                ActivityLines.read(numbers.get(i), content, endings).stream()
-                        .filter(entry -> entry.position().isBefore(before) && filter.test(entry))
-                        .limit((long) limit - found.size())
-                        .forEach(found::add);
+                // Later segments are read too, because they may have the outcomes.
+                for (int i = numbers.size() - 1; i >= 0 && found.size() < limit; i--) {
+                    byte[] content;
+                    synchronized (LOCK) {
+                        content = store.read(numbers.get(i));
+                    }
+                    for (ActivityEntry entry : ActivityLines.read(numbers.get(i), content, endings)) {
+                        // After a crash or a restore, an entry can be both in its segment and in the archive.
+                        Position end = found.isEmpty()
+                                ? before
+                                : found.get(found.size() - 1).position();
+                        if (found.size() < limit && entry.position().isBefore(end) && filter.test(entry)) {
+                            found.add(entry);
+                        }
+                    }
+                }
             }
         } catch (IOException | UncheckedIOException e) {
             throw new PoolException("the activity log cannot be read: " + e, e);

@@ -113,6 +113,52 @@ class ActivityLogTest {
         assertThat(Files.size(newestFile())).isLessThanOrEqualTo(ActivityLog.SEGMENT_BYTES);
     }
 
+    /** Fills the newest segment, so that the next line retires the oldest. */
+    private void fillLog() throws IOException {
+        long newest = new ActivityFiles(data).newestSegment().segment();
+        for (int i = 1; i <= ActivityLog.MAX_SEGMENTS; i++) {
+            int size = i == ActivityLog.MAX_SEGMENTS ? ActivityLog.SEGMENT_BYTES : 0;
+            Files.write(data.resolve("activity/" + (newest + i) + ".log"), new byte[size]);
+        }
+    }
+
+    @Test
+    void archiveKeepsIdsAndLateOutcomesAndListsARestoredSegmentOnce() throws IOException {
+        log().begin(KEY, new Change("sign-up", ""), Retention.RECENT).end(Outcome.DONE, "");
+        log().begin(KEY, new Change("März", "recent")).end(Outcome.FAILED, "recent");
+        ActivityLog.Recording slow = log().begin(KEY, new Change("slow", ""));
+        Path first = newestFile();
+        byte[] content = Files.readAllBytes(first);
+        ActivityEntry archived = entries().get(1);
+        fillLog();
+        slow.end(Outcome.DONE, "");
+        Files.write(first, content);
+        fillLog();
+        log().run(new Change("last", ""), () -> {});
+
+        assertThat(entries())
+                .contains(archived)
+                .extracting(entry -> entry.change().action() + " " + entry.outcome())
+                .containsExactly("last DONE", "slow DONE", "März FAILED");
+        assertThat(log().list(entries().get(1).position(), entry -> true, 100)).containsExactly(archived);
+    }
+
+    @Test
+    void archiveDropsItsOldestSegment() throws IOException {
+        log().run(new Change("first", ""), () -> {});
+        for (int i = 1; i <= ActivityLog.MAX_SEGMENTS; i++) {
+            int size = i == ActivityLog.MAX_SEGMENTS ? ActivityLog.SEGMENT_BYTES : 0;
+            Files.write(data.resolve("activity/" + i + ".archive"), new byte[size]);
+        }
+        fillLog();
+        log().run(new Change("last", ""), () -> {});
+
+        assertThat(ActivityFiles.archive(data).numbers())
+                .hasSize(ActivityLog.MAX_SEGMENTS)
+                .startsWith(2L);
+        assertThat(entries()).hasSize(2);
+    }
+
     @Test
     void logThatCannotBeWrittenDoesNotPreventAChange() throws IOException {
         Files.createFile(data.resolve("activity"));

@@ -10,6 +10,7 @@ import io.otedama.Treasury;
 import io.otedama.Withdrawal;
 import io.otedama.account.Account;
 import io.otedama.account.Payout;
+import io.otedama.activity.ActivityFiles;
 import io.otedama.gateway.http.ApiRoute;
 import io.otedama.gateway.view.PoolSource;
 import io.otedama.operator.AccountEdit;
@@ -149,6 +150,31 @@ class ActivityRoutesTest {
                         "BTC: to=pool:fee, amount=1.5 BTC, reason=float|",
                         "BTC: carol (fee=3.5%, pay to (BTC)=" + RigPool.ALICE + " 90% and " + RigPool.BOB
                                 + " 10%, threshold=0.005 BTC)|");
+    }
+
+    @Test
+    void signUpKeyCannotPushOtherChangesOutOfTheLog() throws IOException {
+        String signUp = GatewayRig.json(
+                        rig.admin("POST", ADMIN + "keys", "{\"name\":\"sign-up\",\"scopes\":[\"accounts:write\"]}"))
+                .get("key")
+                .asText();
+        rig.send("PUT", ADMIN + "accounts/before", signUp, "{\"version\":0}");
+        rig.admin("POST", ADMIN + "payout/hold", null);
+        List<String> operators = lines("?search=first", "id", "action", "outcome", "note");
+        // What thousands of requests would leave: the most segments that a log keeps, the last one full.
+        long first = new ActivityFiles(data).newestSegment().segment();
+        for (int i = 1; i <= 200; i++) {
+            Files.write(data.resolve("activity/" + (first + i) + ".log"), new byte[i < 200 ? 0 : 1 << 20]);
+        }
+        rig.send("PUT", ADMIN + "accounts/after", signUp, "{\"version\":0}");
+
+        assertThat(lines("?search=first", "id", "action", "outcome", "note"))
+                .hasSize(2)
+                .isEqualTo(operators);
+        assertThat(lines("?search=admin/accounts", "details"))
+                .singleElement()
+                .asString()
+                .contains("after");
     }
 
     private String stored() throws IOException {

@@ -6,7 +6,9 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.otedama.activity.ActivityEntry.Outcome;
 import io.otedama.activity.ActivityLog;
 import io.otedama.activity.Change;
+import io.otedama.activity.Retention;
 import io.otedama.gateway.auth.Authenticator;
+import io.otedama.gateway.auth.Scope;
 import io.otedama.gateway.http.ApiRequest;
 import io.otedama.gateway.http.ApiRoute;
 import io.otedama.gateway.http.ProblemException;
@@ -50,8 +52,12 @@ public final class ActivityRecorder {
     }
 
     private Reply record(ApiRoute route, ApiRequest request) {
+        Retention retention = request.caller().has(Scope.ADMIN_WRITE) ? Retention.ARCHIVED : Retention.RECENT;
         ActivityLog.Recording recording = log.get()
-                .begin(authenticator.actorOf(request.caller()), new Change(Titles.of(route), describe(route, request)));
+                .begin(
+                        authenticator.actorOf(request.caller()),
+                        new Change(Titles.of(route), describe(route, request)),
+                        retention);
         try {
             Reply reply = recording.quietly(() -> route.handler().handle(request));
             recording.end(outcomeOf(reply.status()), reply.auditNote());
