@@ -238,6 +238,15 @@ class AccountsTest {
     }
 
     @Test
+    void aBatchThatTheJournalInterruptsIsNotReportedAsWithoutEffect() {
+        rig.engine.journal.failAppend = n -> true;
+        CompletableFuture<?> batch = rig.accounts().putAll(List.of(ALICE, Account.named("bob")));
+
+        assertThatThrownBy(batch::join).hasMessageContainingAll("some of them may be stored", "repeat");
+        rig.engine.journal.failAppend = n -> false;
+    }
+
+    @Test
     void aNameWithABalanceMustBeAdoptedAndThenWaitsForTheDelay() {
         rig.engine.credit("alice", 500);
         rig.engine.credit(rig.engine.pool.coins().get(1), "bob", 500);

@@ -2,6 +2,9 @@ package io.otedama.activity;
 
 import io.otedama.error.BackupPendingException;
 import io.otedama.error.PoolException;
+import io.otedama.internal.JournalEndedException;
+import java.util.concurrent.TimeoutException;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One change in the activity log.
@@ -22,7 +25,17 @@ public record ActivityEntry(
 
         static Outcome of(Throwable failure) {
             boolean isRejection = failure instanceof PoolException || failure instanceof IllegalArgumentException;
-            return isRejection && !(failure instanceof BackupPendingException) ? FAILED : UNKNOWN;
+            return isRejection && !isUnconfirmed(failure) ? FAILED : UNKNOWN;
+        }
+
+        /** Whether the caller stopped waiting for a change, which may therefore have been made. */
+        private static boolean isUnconfirmed(@Nullable Throwable failure) {
+            return failure != null
+                    && (failure instanceof BackupPendingException
+                            || failure instanceof TimeoutException
+                            || failure instanceof InterruptedException
+                            || failure instanceof JournalEndedException
+                            || isUnconfirmed(failure.getCause()));
         }
     }
 }

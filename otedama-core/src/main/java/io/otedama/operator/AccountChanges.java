@@ -7,6 +7,7 @@ import io.otedama.account.RegisteredAccount;
 import io.otedama.accounting.Accounting;
 import io.otedama.accounting.Customers;
 import io.otedama.error.ConfigurationException;
+import io.otedama.error.PoolException;
 import io.otedama.error.StaleVersionException;
 import io.otedama.event.PoolEvent;
 import io.otedama.spi.AccountRecord;
@@ -98,16 +99,28 @@ final class AccountChanges {
 
     /** Writes the changed accounts and publishes their events. A failure can leave only the first ones written. */
     static void write(CoinLedger ledger, List<AccountOutcome> results) {
-        for (List<AccountOutcome> batch :
-                batches(results.stream().filter(AccountOutcome::isChanged).toList())) {
-            long now = ledger.clock().epochMillis();
-            ledger.writeAll(batch.stream()
-                    .map(result -> AccountRecord.of(now, result.account(), result.changedPayTo()))
-                    .toList());
-            batch.stream()
-                    .flatMap(result -> eventsOf(result, now))
-                    .forEach(ledger.accountScope().events());
+        List<AccountOutcome> changed =
+                results.stream().filter(AccountOutcome::isChanged).toList();
+        try {
+            batches(changed).forEach(batch -> writeBatch(ledger, batch));
+        } catch (PoolException e) {
+            throw changed.size() == 1
+                    ? e
+                    : new PoolException(
+                            "the journal did not confirm all " + changed.size()
+                                    + " accounts, but some of them may be stored. Check the pool's health, then repeat the request, which skips those",
+                            e);
         }
+    }
+
+    private static void writeBatch(CoinLedger ledger, List<AccountOutcome> batch) {
+        long now = ledger.clock().epochMillis();
+        ledger.writeAll(batch.stream()
+                .map(result -> AccountRecord.of(now, result.account(), result.changedPayTo()))
+                .toList());
+        batch.stream()
+                .flatMap(result -> eventsOf(result, now))
+                .forEach(ledger.accountScope().events());
     }
 
     private static Stream<PoolEvent> eventsOf(AccountOutcome result, long nowMillis) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.otedama.activity.ActivityEntry.Outcome;
 import io.otedama.error.PoolException;
+import io.otedama.internal.JournalEndedException;
 import io.otedama.spi.PoolClock;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -13,6 +14,7 @@ import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeoutException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -157,6 +159,15 @@ class ActivityLogTest {
                 .hasSize(ActivityLog.MAX_SEGMENTS)
                 .startsWith(2L);
         assertThat(entries()).hasSize(2);
+    }
+
+    @Test
+    void changeThatWasNotConfirmedHasAnUnknownOutcome() {
+        for (Exception cause : List.of(new TimeoutException(), new JournalEndedException("failover"))) {
+            log().begin(KEY, new Change("slow", "")).fail(new PoolException("may have stored it", cause));
+        }
+
+        assertThat(entries()).extracting(ActivityEntry::outcome).containsExactly(Outcome.UNKNOWN, Outcome.UNKNOWN);
     }
 
     @Test
