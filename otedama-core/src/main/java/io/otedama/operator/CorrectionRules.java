@@ -69,15 +69,21 @@ final class CorrectionRules {
                 : accounting.overpayments().alreadyPaid(target, amount, accounting.customers());
         long returned = from == AccountTable.POOL ? alreadyPaid : 0;
         if (amount - returned > Math.max(0, owed) || amount <= 0) {
-            throw new PoolException(correction.from() + " has " + coins.of(Math.max(0, owed)) + " that can be moved"
-                    + (correction.amount() == null ? "" : ", not " + coins.of(amount))
-                    + (earned > 0
-                            ? "; its shares have earned another " + coins.of(earned) + " that is not credited yet"
-                            : "")
-                    + (recovered > 0 ? "; use `ledger share` for its " + coins.of(recovered) + " of block rewards" : "")
-                    + (immature(from) > 0
-                            ? "; " + coins.of(immature(from)) + " more become available when their blocks mature"
-                            : ""));
+            throw new FieldConflictException(
+                    fieldToCorrect(correction),
+                    correction.from() + " has " + coins.of(Math.max(0, owed)) + " that can be moved"
+                            + (correction.amount() == null ? "" : ", not " + coins.of(amount))
+                            + (earned > 0
+                                    ? "; its shares have earned another " + coins.of(earned)
+                                            + " that is not credited yet"
+                                    : "")
+                            + (recovered > 0
+                                    ? "; use `ledger share` for its " + coins.of(recovered) + " of block rewards"
+                                    : "")
+                            + (immature(from) > 0
+                                    ? "; " + coins.of(immature(from))
+                                            + " more become available when their blocks mature"
+                                    : ""));
         }
         long credited = amount - alreadyPaid;
         long repaid = to < 0 ? 0 : Math.min(credited, accounting.carries().advance(to));
@@ -87,6 +93,10 @@ final class CorrectionRules {
                 amount,
                 0,
                 alreadyPaid);
+    }
+
+    private static String fieldToCorrect(Correction correction) {
+        return correction.amount() == null ? "from" : "amount";
     }
 
     private CorrectionReport repeated(Correction correction, String target, CorrectionReferences.Use earlier) {
@@ -122,7 +132,8 @@ final class CorrectionRules {
                 accounting.ledger().balance(address, Bucket.PAYABLE));
         long amount = Objects.requireNonNullElse(correction.amount(), unpaid);
         if (amount > unpaid || amount == 0) {
-            throw new PoolException(
+            throw new FieldConflictException(
+                    fieldToCorrect(correction),
                     correction.from() + " has " + coins.of(unpaid) + " from " + correction.to()
                             + " that no payment includes, and only that can be returned. If a payment is pending, cancel it first");
         }
@@ -162,8 +173,10 @@ final class CorrectionRules {
         }
         RegisteredAccount customer = accounting.customers().find(name);
         if (customer != null && !customer.isAddress() && !customer.settings().held()) {
-            throw new PoolException(name
-                    + " is a named account that can be paid at any time. Put it on hold before you move its balance");
+            throw new FieldConflictException(
+                    "from",
+                    name
+                            + " is a named account that can be paid at any time. Put it on hold before you move its balance");
         }
         String address = isPoolAccount(account) || isReturn(name, target) ? null : canonical(name);
         if (address != null && !address.equals(target)) { // two encodings of one address may be merged
@@ -186,13 +199,15 @@ final class CorrectionRules {
     private void checkPayments(int account, String name) {
         for (Payment payment : accounting.payments().open()) {
             if (payment.outputs().stream().anyMatch(output -> output.account() == account)) {
-                throw new PoolException("payment " + payment.id() + " to " + name
-                        + " is pending: wait until it is confirmed, or cancel it first");
+                throw new FieldConflictException(
+                        "from",
+                        "payment " + payment.id() + " to " + name
+                                + " is pending: wait until it is confirmed, or cancel it first");
             }
         }
         if (account >= AccountTable.FIRST_MINER && accounting.ledger().balance(account, Bucket.PAYING) != 0) {
-            throw new PoolException(
-                    "the coinbase of an immature block pays " + name + ": wait until that block matures");
+            throw new FieldConflictException(
+                    "from", "the coinbase of an immature block pays " + name + ": wait until that block matures");
         }
     }
 

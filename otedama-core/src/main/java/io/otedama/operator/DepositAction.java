@@ -5,7 +5,6 @@ import io.otedama.accounting.Accounting;
 import io.otedama.accounting.CorrectionReferences;
 import io.otedama.activity.Details;
 import io.otedama.chain.Network;
-import io.otedama.error.PoolException;
 import io.otedama.ledger.AccountTable;
 import io.otedama.ledger.Bucket;
 import io.otedama.spi.FundsRecord;
@@ -66,8 +65,10 @@ public record DepositAction(Deposit deposit) implements OperatorAction<Deposit.R
         }
         if (deposit.amount()
                 > MAX_FUNDING + Math.min(0, accounting.ledger().balance(AccountTable.CHAIN, Bucket.PAYABLE))) {
-            throw new PoolException("a deposit of " + coins.of(deposit.amount())
-                    + " is more than the ledger can hold. Check the amount");
+            throw new FieldConflictException(
+                    "amount",
+                    "a deposit of " + coins.of(deposit.amount())
+                            + " is more than the ledger can hold. Check the amount");
         }
         return new Deposit.Report(
                 deposit.account(), deposit.amount(), balance, balance + deposit.amount(), null, false);

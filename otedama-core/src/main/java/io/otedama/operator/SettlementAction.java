@@ -60,11 +60,13 @@ public record SettlementAction(String account, long total) implements OperatorAc
         if (plan.payable() < 0) {
             CoinUnit unit = CoinUnit.of(ledger.chain());
             long maximum = total + plan.payable();
-            throw new PoolException("a total of " + unit.format(total) + " " + ticker + " settles "
-                    + unit.format(plan.amount()) + " more, but " + account + " has only "
-                    + unit.format(plan.payable() + plan.amount()) + " payable. Use a total of at most "
-                    + unit.format(maximum) + " " + ticker + " (" + maximum + " base units)"
-                    + ". If a restore has lost credits that you have settled, credit them again with a correction");
+            throw new FieldConflictException(
+                    "total",
+                    "a total of " + unit.format(total) + " " + ticker + " settles "
+                            + unit.format(plan.amount()) + " more, but " + account + " has only "
+                            + unit.format(plan.payable() + plan.amount()) + " payable. Use a total of at most "
+                            + unit.format(maximum) + " " + ticker + " (" + maximum + " base units)"
+                            + ". If a restore has lost credits that you have settled, credit them again with a correction");
         }
         return plan;
     }

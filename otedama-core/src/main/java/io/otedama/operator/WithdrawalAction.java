@@ -5,7 +5,6 @@ import io.otedama.accounting.Accounting;
 import io.otedama.accounting.CorrectionReferences;
 import io.otedama.activity.Details;
 import io.otedama.chain.Network;
-import io.otedama.error.PoolException;
 import io.otedama.ledger.AccountTable;
 import io.otedama.ledger.Bucket;
 import io.otedama.spi.WithdrawalRecord;
@@ -63,10 +62,12 @@ public record WithdrawalAction(Withdrawal withdrawal) implements OperatorAction<
         long available = balance
                 - (account == AccountTable.RESERVE ? accounting.schemes().unsettled() : 0);
         if (withdrawal.amount() > available) {
-            throw new PoolException("cannot withdraw " + coins.of(withdrawal.amount()) + " from "
-                    + withdrawal.account() + ": only " + coins.of(Math.max(0, available))
-                    + " are available. Immature rewards and"
-                    + " what miners have earned cannot be withdrawn");
+            throw new FieldConflictException(
+                    "amount",
+                    "cannot withdraw " + coins.of(withdrawal.amount()) + " from "
+                            + withdrawal.account() + ": only " + coins.of(Math.max(0, available))
+                            + " are available. Immature rewards and"
+                            + " what miners have earned cannot be withdrawn");
         }
         return new Withdrawal.Report(
                 withdrawal.account(), withdrawal.amount(), balance, balance - withdrawal.amount(), null);

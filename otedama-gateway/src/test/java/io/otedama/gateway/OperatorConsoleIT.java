@@ -64,6 +64,7 @@ class OperatorConsoleIT extends BrowserSession {
         assertThat(dialog.submitForError()).startsWith("Amount in BTC: enter a positive amount");
 
         assertThat(dialog.type(Map.of("amount", "999")).submitForError())
+                .startsWith("Amount in BTC: ")
                 .contains("has 0.5 BTC that can be moved, not 999 BTC");
         dialog.type(Map.of("amount", "0,14500001")).submit().secondClickOfADoubleClick();
         assertThat(dialog.summary()).contains("Nothing has been changed", "from 0.5 BTC to 0.35499999 BTC");

@@ -36,6 +36,11 @@ public final class ProblemException extends RuntimeException {
                 List.of(new FieldError(field, detail.replaceFirst("^'" + Pattern.quote(field) + "' ", ""))));
     }
 
+    /** Creates a 409 Conflict error that another value of one field would avoid. */
+    static ProblemException conflict(String field, String detail) {
+        return new ProblemException(ProblemType.CONFLICT, detail, 0, List.of(new FieldError(field, detail)));
+    }
+
     /** @param detail the message for the client, which must not contain secrets */
     public ProblemException(ProblemType type, String detail) {
         this(type, detail, 0);
