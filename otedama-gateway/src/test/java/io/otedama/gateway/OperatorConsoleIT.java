@@ -315,7 +315,7 @@ class OperatorConsoleIT extends BrowserSession {
         page.awaitText("main", "is read-only");
         Map.of(
                         "customers",
-                        "No accounts yet",
+                        "No accounts to show",
                         "payouts",
                         "49.5 BTC",
                         "finances",
