@@ -247,6 +247,20 @@ class UnrecordedTransactionsTest {
         assertThat(rig.received(1)).isEqualTo(50_000);
     }
 
+    @ParameterizedTest
+    @EnumSource
+    void blockThatIsLostAfterAPreviewRejectsItsApproval(PayoutPreview.Excess excess) throws Exception {
+        startSoloMining();
+        publishBlock(Status.MATURE);
+        PayoutPreview preview = rig.run.makePreview();
+        assertThat(preview.plan().total()).isEqualTo(50_000);
+        rig.chain = block -> BlockPosition.STALE;
+
+        assertThatThrownBy(() -> rig.run.roundWithApproval(preview.id(), excess))
+                .hasMessageContainingAll("Nothing was sent", "1 mature block");
+        assertThat(rig.received(1)).isZero();
+    }
+
     @Test
     void aMatureBlockThatTheNodeHasDiscardedHoldsPayments() throws Exception {
         startSoloMining();
