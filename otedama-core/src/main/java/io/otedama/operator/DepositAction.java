@@ -3,7 +3,8 @@ package io.otedama.operator;
 import io.otedama.Deposit;
 import io.otedama.accounting.Accounting;
 import io.otedama.accounting.CorrectionReferences;
-import io.otedama.error.PoolException;
+import io.otedama.activity.Details;
+import io.otedama.chain.Network;
 import io.otedama.ledger.AccountTable;
 import io.otedama.ledger.Bucket;
 import io.otedama.spi.FundsRecord;
@@ -17,6 +18,16 @@ public record DepositAction(Deposit deposit) implements OperatorAction<Deposit.R
     @Override
     public boolean countsEachTime() {
         return deposit.reference() == null;
+    }
+
+    @Override
+    public String describeArguments(Network chain) {
+        return new Details()
+                .add("to", deposit.account())
+                .amount("amount", deposit.amount(), chain)
+                .add("reason", deposit.reason())
+                .add("reference", deposit.reference())
+                .toString();
     }
 
     @Override
@@ -54,8 +65,10 @@ public record DepositAction(Deposit deposit) implements OperatorAction<Deposit.R
         }
         if (deposit.amount()
                 > MAX_FUNDING + Math.min(0, accounting.ledger().balance(AccountTable.CHAIN, Bucket.PAYABLE))) {
-            throw new PoolException("a deposit of " + coins.of(deposit.amount())
-                    + " is more than the ledger can hold. Check the amount");
+            throw new FieldConflictException(
+                    "amount",
+                    "a deposit of " + coins.of(deposit.amount())
+                            + " is more than the ledger can hold. Check the amount");
         }
         return new Deposit.Report(
                 deposit.account(), deposit.amount(), balance, balance + deposit.amount(), null, false);

@@ -3,7 +3,9 @@ package io.otedama.operator;
 import io.otedama.account.RegisteredAccount;
 import io.otedama.account.Settlement;
 import io.otedama.accounting.Accounting;
+import io.otedama.activity.Details;
 import io.otedama.chain.CoinUnit;
+import io.otedama.chain.Network;
 import io.otedama.error.PoolException;
 import io.otedama.internal.ConfigChecks;
 import io.otedama.internal.FutureResults;
@@ -20,6 +22,14 @@ public record SettlementAction(String account, long total) implements OperatorAc
     /** Validates the total. */
     public SettlementAction {
         new ConfigChecks("").atLeast("total", total, 0).throwIfAny();
+    }
+
+    @Override
+    public String describeArguments(Network chain) {
+        return new Details()
+                .add("account", account)
+                .amount("total", total, chain)
+                .toString();
     }
 
     @Override
@@ -50,11 +60,13 @@ public record SettlementAction(String account, long total) implements OperatorAc
         if (plan.payable() < 0) {
             CoinUnit unit = CoinUnit.of(ledger.chain());
             long maximum = total + plan.payable();
-            throw new PoolException("a total of " + unit.format(total) + " " + ticker + " settles "
-                    + unit.format(plan.amount()) + " more, but " + account + " has only "
-                    + unit.format(plan.payable() + plan.amount()) + " payable. Use a total of at most "
-                    + unit.format(maximum) + " " + ticker + " (" + maximum + " base units)"
-                    + ". If a restore has lost credits that you have settled, credit them again with a correction");
+            throw new FieldConflictException(
+                    "total",
+                    "a total of " + unit.format(total) + " " + ticker + " settles "
+                            + unit.format(plan.amount()) + " more, but " + account + " has only "
+                            + unit.format(plan.payable() + plan.amount()) + " payable. Use a total of at most "
+                            + unit.format(maximum) + " " + ticker + " (" + maximum + " base units)"
+                            + ". If a restore has lost credits that you have settled, credit them again with a correction");
         }
         return plan;
     }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.otedama.activity.ActivityEntry.Outcome;
 import io.otedama.error.PoolException;
+import io.otedama.internal.JournalEndedException;
 import io.otedama.spi.PoolClock;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -13,6 +14,7 @@ import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeoutException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -111,6 +113,61 @@ class ActivityLogTest {
                 .hasSize(ActivityLog.MAX_SEGMENTS)
                 .startsWith(2L);
         assertThat(Files.size(newestFile())).isLessThanOrEqualTo(ActivityLog.SEGMENT_BYTES);
+    }
+
+    /** Fills the newest segment, so that the next line retires the oldest. */
+    private void fillLog() throws IOException {
+        long newest = new ActivityFiles(data).newestSegment().segment();
+        for (int i = 1; i <= ActivityLog.MAX_SEGMENTS; i++) {
+            int size = i == ActivityLog.MAX_SEGMENTS ? ActivityLog.SEGMENT_BYTES : 0;
+            Files.write(data.resolve("activity/" + (newest + i) + ".log"), new byte[size]);
+        }
+    }
+
+    @Test
+    void archiveKeepsIdsAndLateOutcomesAndListsARestoredSegmentOnce() throws IOException {
+        log().begin(KEY, new Change("sign-up", ""), Retention.RECENT).end(Outcome.DONE, "");
+        log().begin(KEY, new Change("März", "recent")).end(Outcome.FAILED, "recent");
+        ActivityLog.Recording slow = log().begin(KEY, new Change("slow", ""));
+        Path first = newestFile();
+        byte[] content = Files.readAllBytes(first);
+        ActivityEntry archived = entries().get(1);
+        fillLog();
+        slow.end(Outcome.DONE, "");
+        Files.write(first, content);
+        fillLog();
+        log().run(new Change("last", ""), () -> {});
+
+        assertThat(entries())
+                .contains(archived)
+                .extracting(entry -> entry.change().action() + " " + entry.outcome())
+                .containsExactly("last DONE", "slow DONE", "März FAILED");
+        assertThat(log().list(entries().get(1).position(), entry -> true, 100)).containsExactly(archived);
+    }
+
+    @Test
+    void archiveDropsItsOldestSegment() throws IOException {
+        log().run(new Change("first", ""), () -> {});
+        for (int i = 1; i <= ActivityLog.MAX_SEGMENTS; i++) {
+            int size = i == ActivityLog.MAX_SEGMENTS ? ActivityLog.SEGMENT_BYTES : 0;
+            Files.write(data.resolve("activity/" + i + ".archive"), new byte[size]);
+        }
+        fillLog();
+        log().run(new Change("last", ""), () -> {});
+
+        assertThat(ActivityFiles.archive(data).numbers())
+                .hasSize(ActivityLog.MAX_SEGMENTS)
+                .startsWith(2L);
+        assertThat(entries()).hasSize(2);
+    }
+
+    @Test
+    void changeThatWasNotConfirmedHasAnUnknownOutcome() {
+        for (Exception cause : List.of(new TimeoutException(), new JournalEndedException("failover"))) {
+            log().begin(KEY, new Change("slow", "")).fail(new PoolException("may have stored it", cause));
+        }
+
+        assertThat(entries()).extracting(ActivityEntry::outcome).containsExactly(Outcome.UNKNOWN, Outcome.UNKNOWN);
     }
 
     @Test

@@ -2,10 +2,13 @@ package io.otedama.gateway.route;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.otedama.activity.ActivityEntry.Outcome;
 import io.otedama.activity.ActivityLog;
 import io.otedama.activity.Change;
+import io.otedama.activity.Retention;
 import io.otedama.gateway.auth.Authenticator;
+import io.otedama.gateway.auth.Scope;
 import io.otedama.gateway.http.ApiRequest;
 import io.otedama.gateway.http.ApiRoute;
 import io.otedama.gateway.http.ProblemException;
@@ -17,6 +20,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Records the requests that may change something in the activity log. The gateway passes every route through it, and the
@@ -48,8 +52,12 @@ public final class ActivityRecorder {
     }
 
     private Reply record(ApiRoute route, ApiRequest request) {
+        Retention retention = request.caller().has(Scope.ADMIN_WRITE) ? Retention.ARCHIVED : Retention.RECENT;
         ActivityLog.Recording recording = log.get()
-                .begin(authenticator.actorOf(request.caller()), new Change(Titles.of(route), describe(route, request)));
+                .begin(
+                        authenticator.actorOf(request.caller()),
+                        new Change(Titles.of(route), describe(route, request)),
+                        retention);
         try {
             Reply reply = recording.quietly(() -> route.handler().handle(request));
             recording.end(outcomeOf(reply.status()), reply.auditNote());
@@ -78,9 +86,16 @@ public final class ActivityRecorder {
         }
         String query = new TreeMap<>(request.query())
                 .entrySet().stream().map(Object::toString).collect(Collectors.joining("&"));
-        JsonNode body = request.body();
+        JsonNode body = withoutFile(request.body());
         return route.method() + " " + path + (query.isEmpty() ? "" : "?" + query)
                 + (body == null || body.isEmpty() ? "" : " " + body);
+    }
+
+    /** An upload is large, may be the wrong file, and is in Base64, where no secret can be recognised. */
+    private static @Nullable JsonNode withoutFile(@Nullable JsonNode body) {
+        return body instanceof ObjectNode fields
+                ? fields.objectNode().<ObjectNode>setAll(fields).without(ApiRoute.FILE)
+                : body;
     }
 
     /** The first sentence of each operation's summary, read on first use. */
