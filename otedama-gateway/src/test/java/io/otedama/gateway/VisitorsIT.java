@@ -277,8 +277,9 @@ class VisitorsIT extends BrowserSession {
             throw new WalletException(WalletException.Reason.LOCKED, "the wallet is encrypted");
         };
         DashboardDialog approval = DashboardDialog.open(page, "approve");
-        assertThat(approval.summary()).contains("50 BTC to 1 miner", RigPool.ALICE);
-        approval.finish();
+        assertThat(approval.summary()).contains("50 BTC to 1 payee", RigPool.ALICE);
+        assertThat(approval.submitForError()).contains("Nothing was sent");
+        page.press(Keys.ESCAPE);
         page.awaitText(
                 "#troubles",
                 text -> text.contains("locked") && text.contains("passphrase") && text.contains("Started"));
@@ -289,6 +290,12 @@ class VisitorsIT extends BrowserSession {
                 .containsExactly("Payouts are delayed. Your balance is safe.");
         wallet.before = call -> {};
         page.awaitText("#troubles", text -> !text.contains("wallet"));
+        assertThat(wallet.transactions())
+                .as("a rejected approval does not wait for the wallet")
+                .isEmpty();
+        DashboardDialog again = DashboardDialog.open(page, "approve");
+        assertThat(again.summary()).contains("50 BTC to 1 payee");
+        again.finish();
         await().until(() -> wallet.transactions().size() == 1
                 && rig.get("/api/v1/payments").body().contains("BROADCAST"));
         open("operator/payouts");

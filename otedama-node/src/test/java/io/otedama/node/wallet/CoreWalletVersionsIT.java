@@ -3,6 +3,7 @@ package io.otedama.node.wallet;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.otedama.chain.CoinUnit;
 import io.otedama.chain.Hash256;
 import io.otedama.error.PaymentRefusedException;
 import io.otedama.spi.FeeRate;
@@ -137,7 +138,7 @@ class CoreWalletVersionsIT {
                     .hasMessageContaining("txn-mempool-conflict");
             TransactionPlan bounded = new TransactionPlan(plan.outputs(), plan.feeRate(), FeePayer.WALLET, first.fee());
             assertThatThrownBy(() -> wallet.raise(bounded, first.raw(), first.fee()))
-                    .hasMessageContaining("more than the " + first.fee() + " allowed");
+                    .hasMessageContaining("more than the " + CoinUnit.BITCOIN.format(first.fee(), "BTC") + " allowed");
             assertThat(wallet.spendable()).isEqualTo(spendable);
         }
     }
