@@ -35,7 +35,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-@Tag(Tags.SLOW)
+@Tag(Tags.SIMULATION)
 class PayoutSimulationTest {
     private static final long SUBSIDY = 312_500_000;
 

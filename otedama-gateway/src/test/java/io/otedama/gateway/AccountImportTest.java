@@ -313,7 +313,7 @@ class AccountImportTest {
 
     /** Ten times a large pool's 10,000 customers. */
     @Test
-    @Tag(Tags.SLOW)
+    @Tag(Tags.LONG)
     @Timeout(600)
     void theLargestFileIsImportedWholeOrNotAtAll() {
         String allButLast = IntStream.range(1, AccountImport.MAX_ROWS)

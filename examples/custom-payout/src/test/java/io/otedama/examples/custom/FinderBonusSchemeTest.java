@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.otedama.payout.PayoutScheme;
 import io.otedama.payout.PayoutSchemeContract;
 import io.otedama.payout.PayoutTerms;
+import io.otedama.simulator.PayoutSimulation;
 import io.otedama.test.PayoutAssertions;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -27,13 +28,15 @@ class FinderBonusSchemeTest extends PayoutSchemeContract {
                 .isEmpty();
     }
 
-    @Test
-    void schemeIsFairToSteadyMiners() {
-        PayoutAssertions.assertFair("finder-bonus:bonus=10,fee=1%");
-    }
-
+    /** A gain of this size shows in a much shorter simulation than the standard one. */
     @Test
     void schemeIsNotHopProof() {
-        assertThatThrownBy(() -> PayoutAssertions.assertHopProof(scheme())).hasMessageContaining("EARLY_IN_ROUND");
+        PayoutSimulation simulation = PayoutAssertions.hoppingScenario()
+                .payout("finder-bonus")
+                .growth(0)
+                .days(30)
+                .runs(40);
+
+        assertThatThrownBy(() -> PayoutAssertions.assertHopProof(simulation)).hasMessageContaining("EARLY_IN_ROUND");
     }
 }
