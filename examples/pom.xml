@@ -257,9 +257,11 @@
                 <copy todir="${distribution}" includeEmptyDirs="false">
                   <fileset dir="${project.basedir}/packaging/otedama" />
                   <fileset dir="${project.basedir}/.." includes="README.md SECURITY.md docs/**/*.md docs/images/*.png benchmarks/results/curve.svg" />
-                  <!-- what the manual tells an operator to copy, at the paths of its links -->
-                  <fileset dir="${project.basedir}/.." includes="examples/pool.yaml examples/monitoring/* examples/solo-beside-shared/* examples/packaging/* examples/packaging/debian/** examples/packaging/otedama/*" />
                   <fileset dir="${runnable}" includes="otedama-replica/* otedama-kafka/* otedama-chronicle/*" />
+                </copy>
+                <!-- What the manual tells an operator to copy, at the paths of its links. A task of its own, because one task copies a file to only one place. -->
+                <copy todir="${distribution}" includeEmptyDirs="false">
+                  <fileset dir="${project.basedir}/.." includes="examples/pool.yaml examples/monitoring/* examples/solo-beside-shared/* examples/packaging/* examples/packaging/debian/** examples/packaging/otedama/*" />
                 </copy>
                 <copy file="${runnable}/otedama-pool.jar" todir="${distribution}" />
                 <mkdir dir="${distribution}/plugins" />

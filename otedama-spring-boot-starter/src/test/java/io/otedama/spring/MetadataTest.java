@@ -7,7 +7,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.otedama.error.ConfigProblem;
 import io.otedama.error.ConfigurationException;
-import io.otedama.pool.embed.Otedama;
+import io.otedama.pool.settings.PluginSettings.HostObjects;
+import io.otedama.pool.settings.PoolOptions;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -65,8 +66,10 @@ class MetadataTest {
         StandardEnvironment environment = new StandardEnvironment();
         environment.getPropertySources().addFirst(new MapPropertySource("all", all));
 
-        List<ConfigProblem> problems = catchThrowableOfType(
-                        ConfigurationException.class, Otedama.builder(new SpringSettings(environment).values())::build)
+        // The builder would first insist on the libraries of a cluster and of regions, which this module lacks.
+        PoolOptions options =
+                PoolOptions.ofHost(null, new SpringSettings(environment).values(), Map.of(), HostObjects.NONE);
+        List<ConfigProblem> problems = catchThrowableOfType(ConfigurationException.class, options::load)
                 .problems();
 
         assertThat(problems)
