@@ -67,8 +67,8 @@ class MetadataTest {
         environment.getPropertySources().addFirst(new MapPropertySource("all", all));
 
         // The builder would first insist on the libraries of a cluster and of regions, which this module lacks.
-        PoolOptions options =
-                PoolOptions.ofHost(null, new SpringSettings(environment).values(), Map.of(), HostObjects.NONE);
+        PoolOptions options = PoolOptions.ofHost(
+                null, new SpringSettings(environment).values(), Map.of(), new HostObjects(null, List.of(), List.of()));
         List<ConfigProblem> problems = catchThrowableOfType(ConfigurationException.class, options::load)
                 .problems();
 
