@@ -38,6 +38,9 @@ class PayoutSimulatorGuideIT extends GuideRunner {
         Host host = host("laptop");
         host.copyDistribution();
         host.link("examples/custom-payout", "examples/custom-payout");
+        host.export(
+                "JDK_JAVA_OPTIONS",
+                "-XX:TieredStopAtLevel=4"); // Unlike the other guides, this one computes for minutes.
         host.save("miners.csv", minersFile.text());
 
         String first = host.run(firstRun.text()).output();
