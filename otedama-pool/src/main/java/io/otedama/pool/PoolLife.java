@@ -21,6 +21,7 @@ import io.otedama.pool.run.RegionalServer;
 import io.otedama.pool.settings.PoolOptions;
 import io.otedama.pool.settings.PoolSettings;
 import io.otedama.spi.ComponentHealth;
+import io.otedama.stratum.ServerPorts;
 import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -41,6 +42,7 @@ public final class PoolLife {
     private final StopSignal stop;
     private final @Nullable RegionalServer regionalServer;
     private boolean isNewLedger;
+    private @Nullable ServerPorts heldPorts;
     private volatile @Nullable PoolRun current;
     private volatile @Nullable ClusterNode clusterNode;
 
@@ -67,6 +69,11 @@ public final class PoolLife {
             ignoredLedger.ifPresent(issue -> assembly.pool().addHealth(() -> issue));
             current = new PoolRun(assembly, output, stop);
         }
+    }
+
+    /** Makes the first pool take over these ports and their waiting connections. Call before {@link #run}. */
+    void adopt(ServerPorts ports) {
+        heldPorts = ports;
     }
 
     /** Returns the running pool, or null while this cluster node is not the leader. Thread-safe. */
@@ -163,6 +170,10 @@ public final class PoolLife {
     }
 
     private int runPool(PoolRun run, Runnable onStarted) {
+        if (heldPorts != null) {
+            run.server().adopt(heldPorts);
+            heldPorts = null;
+        }
         try (run;
                 PeerListReloader peerReloader = new PeerListReloader(
                         options.file(), () -> options.load().federation())) {

@@ -1,5 +1,6 @@
 package io.otedama.stratum;
 
+import io.otedama.annotation.Internal;
 import io.otedama.internal.Libraries;
 import io.otedama.internal.SafeClose;
 import io.otedama.security.TlsKeeper;
@@ -8,7 +9,6 @@ import io.otedama.session.MinerIngress;
 import io.otedama.spi.ComponentHealth;
 import io.otedama.stratum.loop.MinerService;
 import io.otedama.stratum.transport.EventLoops;
-import io.otedama.stratum.transport.TcpListener;
 import io.otedama.stratum.v2.noise.AuthorityKey;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
@@ -34,6 +34,7 @@ public final class StratumServer implements FrontEnd {
 
     private final StratumConfig config;
     private @Nullable MinerIngress ingress;
+    private @Nullable ServerPorts heldPorts;
     private volatile @Nullable Running running;
     private volatile boolean draining;
     private volatile boolean suspended;
@@ -50,10 +51,9 @@ public final class StratumServer implements FrontEnd {
      *     separate
      */
     private record Running(
-            EventLoops loops,
+            ServerPorts ports,
             ProtocolStack stack,
             @Nullable TlsKeeper certificate,
-            TcpListener listener,
             List<StratumPort> bound) {}
 
     @Override
@@ -69,6 +69,12 @@ public final class StratumServer implements FrontEnd {
         ingress = engine;
     }
 
+    /** Makes {@link #start} take over ports that were opened for the same configuration, with their connections. */
+    @Internal
+    public synchronized void adopt(ServerPorts ports) {
+        heldPorts = ports;
+    }
+
     /**
      * Binds the ports and starts serving.
      *
@@ -80,15 +86,16 @@ public final class StratumServer implements FrontEnd {
         if (engine == null || running != null) {
             throw new IllegalStateException(name() + (engine == null ? " is not attached" : " runs already"));
         }
-        EventLoops loops =
-                new EventLoops(config.name(), config.acceptThreads(), config.eventLoops(), config.nativeTransport());
+        ServerPorts ports = heldPorts == null ? new ServerPorts(config) : heldPorts;
+        heldPorts = null;
+        EventLoops loops = ports.loops();
         ProtocolStack stack = null;
         TlsKeeper certificate = null;
         try {
             certificate = config.tls() == null ? null : TlsKeeper.open(config.tls(), engine.clock(), "stratum.tls");
             stack = ProtocolStack.open(
                     config, engine, loops.loops(), certificate == null ? null : certificate.keyManager());
-            running = listen(loops, stack, certificate);
+            running = new Running(ports, stack, certificate, listen(ports, stack));
             if (certificate != null) {
                 certificate.start();
             }
@@ -96,27 +103,22 @@ public final class StratumServer implements FrontEnd {
         } catch (RuntimeException e) {
             SafeClose.close(stack);
             SafeClose.close(certificate);
-            loops.close();
+            ports.close();
             throw e;
         }
     }
 
-    private Running listen(EventLoops loops, ProtocolStack stack, @Nullable TlsKeeper certificate) {
-        TcpListener.SocketOptions options =
-                new TcpListener.SocketOptions("stratum.listen", config.backlog(), config.sendBufferBytes());
-        TcpListener listener = new TcpListener(loops, config.limits(), options);
-
-        List<StratumPort> ports = new ArrayList<>(config.ports());
+    private List<StratumPort> listen(ServerPorts ports, ProtocolStack stack) {
+        List<StratumPort> configured = new ArrayList<>(config.ports());
         if (config.sv2() != null && config.sv2().listen() != null) {
-            ports.add(StratumPort.of(config.sv2().listen()));
+            configured.add(StratumPort.of(config.sv2().listen()));
         }
-        ports.replaceAll(port -> bind(listener, stack, port));
-        return new Running(loops, stack, certificate, listener, ports);
+        return configured.stream().map(port -> bind(ports, stack, port)).toList();
     }
 
     /** Binds a port and returns it with its actual address. */
-    private static StratumPort bind(TcpListener listener, ProtocolStack stack, StratumPort port) {
-        InetSocketAddress address = listener.bind(port.listen(), (channel, from) -> stack.accept(port, channel, from));
+    private static StratumPort bind(ServerPorts ports, ProtocolStack stack, StratumPort port) {
+        InetSocketAddress address = ports.serve(port.listen(), (channel, from) -> stack.accept(port, channel, from));
         return new StratumPort(address, port.tls(), port.protocols(), port.difficulty());
     }
 
@@ -197,7 +199,7 @@ public final class StratumServer implements FrontEnd {
         Running current = running;
         if (current != null && !draining) {
             suspended = true;
-            current.listener().close();
+            current.ports().stopListening();
             current.stack().services().forEach(MinerService::disconnectAll);
         }
     }
@@ -211,7 +213,7 @@ public final class StratumServer implements FrontEnd {
     public synchronized void resume() {
         Running current = running;
         if (current != null && !draining && suspended) {
-            current.bound().forEach(port -> bind(current.listener(), current.stack(), port));
+            current.bound().forEach(port -> bind(current.ports(), current.stack(), port));
             suspended = false;
         }
     }
@@ -222,7 +224,7 @@ public final class StratumServer implements FrontEnd {
         Running current = running;
         if (current != null && !draining) {
             draining = true;
-            current.listener().close();
+            current.ports().stopListening();
             if (config.reconnectSpreadMillis() > 0) {
                 current.stack().services().forEach(service -> service.requestReconnect(config.reconnectSpreadMillis()));
             }
@@ -234,10 +236,10 @@ public final class StratumServer implements FrontEnd {
         Running current = running;
         if (current != null) {
             running = null;
-            current.listener().close();
+            current.ports().stopListening();
             current.stack().close();
             SafeClose.close(current.certificate());
-            current.loops().close();
+            current.ports().close();
             LOG.info("{} is closed", name());
         }
     }

@@ -7,32 +7,19 @@ import io.otedama.pool.settings.DataDirectory;
 import io.otedama.pool.settings.PoolSettings;
 import io.otedama.storage.journal.FileJournal;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.SocketAddress;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.HashSet;
-import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Checks that the pool can bind its ports, and warns about a host name that resolves only to loopback. */
 final class ListenCheck {
-    /** Columns of {@code /proc/net/tcp}. */
-    private static final int ADDRESS_COLUMN = 1;
-
-    private static final int STATE_COLUMN = 3;
-    private static final int INODE_COLUMN = 9;
-    private static final String LISTEN_STATE = "0A";
-
     private final PoolSettings settings;
 
     ListenCheck(PoolSettings settings) {
@@ -57,7 +44,8 @@ final class ListenCheck {
             // A cluster node is skipped: it binds its ports, and perhaps gets its address, only when it becomes the
             // leader.
             FileJournal.user(DataDirectory.JOURNAL.in(data))
-                    .flatMap(ListenCheck::listeningPorts)
+                    .flatMap(ListeningSockets::of)
+                    .map(ListeningSockets::ports)
                     .ifPresent(ownPorts -> listenAddresses.forEach(
                             (key, address) -> tryPort(key, address, ownPorts, problems, portsInUse)));
         }
@@ -120,38 +108,6 @@ final class ListenCheck {
                     key,
                     host + " is " + ip.getHostAddress() + " here (/etc/hosts), so only local clients can connect",
                     "Write 0.0.0.0:" + address.getPort() + " to accept remote connections");
-        }
-    }
-
-    /**
-     * Returns the TCP ports on which a process listens, from Linux's {@code /proc}; empty if this user cannot read
-     * them.
-     */
-    private static Optional<Set<Integer>> listeningPorts(ProcessHandle process) {
-        Path proc = Path.of("/proc", Long.toString(process.pid()));
-        try (Stream<Path> descriptors = Files.list(proc.resolve("fd"))) {
-            Set<String> files = descriptors.map(ListenCheck::linkTarget).collect(Collectors.toSet());
-            Set<Integer> ports = new HashSet<>();
-            for (Path table : List.of(proc.resolve("net/tcp"), proc.resolve("net/tcp6"))) {
-                try (Stream<String> rows = Files.exists(table) ? Files.lines(table) : Stream.empty()) {
-                    rows.map(row -> row.strip().split(" +"))
-                            .filter(row -> row[STATE_COLUMN].equals(LISTEN_STATE)
-                                    && files.contains("socket:[" + row[INODE_COLUMN] + "]"))
-                            .forEach(row ->
-                                    ports.add(Integer.parseInt(row[ADDRESS_COLUMN].replaceFirst(".*:", ""), 16)));
-                }
-            }
-            return ports.isEmpty() ? Optional.empty() : Optional.of(ports);
-        } catch (IOException | UncheckedIOException e) {
-            return Optional.empty();
-        }
-    }
-
-    private static String linkTarget(Path descriptor) {
-        try {
-            return Files.readSymbolicLink(descriptor).toString();
-        } catch (IOException e) {
-            return ""; // The descriptor was closed in the meantime.
         }
     }
 }

@@ -35,6 +35,8 @@ public enum DataDirectory {
     MERGED("merged"),
     /** Requests from commands to the running pool. Exists only while a pool is serving them. */
     REQUESTS("requests"),
+    /** Locked by a process that is replacing the running pool. */
+    REPLACEMENT_LOCK("replace.lock"),
     /** The pool's federation key. {@code federation.addresses} next to it caches the peers' last known addresses. */
     FEDERATION_KEY("federation.key"),
     /** The state of the peer pools, for {@code federation show}. */

@@ -4,6 +4,7 @@ import io.netty.bootstrap.ServerBootstrap;
 import io.netty.buffer.PooledByteBufAllocator;
 import io.netty.channel.AdaptiveRecvByteBufAllocator;
 import io.netty.channel.Channel;
+import io.netty.channel.ChannelException;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandler;
 import io.netty.channel.ChannelInitializer;
@@ -11,19 +12,21 @@ import io.netty.channel.ChannelOption;
 import io.netty.channel.WriteBufferWaterMark;
 import io.netty.channel.epoll.EpollChannelOption;
 import io.otedama.error.ConfigurationException;
-import io.otedama.internal.HostPorts;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiConsumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The listening sockets of one address. With epoll there is one per accept thread, sharing the port, so that a storm of
  * reconnects is accepted by several threads.
  */
 public final class TcpListener implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(TcpListener.class);
     private static final int MIN_READ_BYTES = 256;
     private static final int INITIAL_READ_BYTES = 2_048;
 
@@ -55,24 +58,52 @@ public final class TcpListener implements AutoCloseable {
      * @throws ConfigurationException if the address cannot be bound, in which case nothing is left listening
      */
     public InetSocketAddress bind(InetSocketAddress address, BiConsumer<Channel, InetAddress> acceptor) {
-        int count = loops.listeners();
         try {
-            if (count > 1 && address.getPort() != 0) {
-                // SO_REUSEPORT would hide that another process of this user holds the port, and two pools would split
-                // the miners.
-                HostPorts.requireFree(address);
-            }
-            ServerBootstrap bootstrap = bootstrap(initializer(acceptor), count > 1);
-            InetSocketAddress local = bindOnce(bootstrap, address);
-            for (int i = 1; i < count; i++) {
-                bindOnce(bootstrap, local);
-            }
-            return local;
+            return listen(address, false, acceptor);
         } catch (IOException e) {
             close();
             throw new ConfigurationException(
                     options.key(), "cannot listen on " + address + ": " + e.getMessage(), "Choose a free address");
         }
+    }
+
+    /**
+     * Like {@link #bind}, but a failure leaves the other addresses as they are.
+     *
+     * @param joinsOwner whether to listen beside a process of this user that already does. The kernel then divides new
+     *     connections between the two, so the caller must know that process and be about to stop it
+     * @return whether it is listening
+     */
+    public boolean tryBind(InetSocketAddress address, boolean joinsOwner, BiConsumer<Channel, InetAddress> acceptor) {
+        try {
+            listen(address, joinsOwner, acceptor);
+            return true;
+        } catch (IOException e) {
+            return false;
+        }
+    }
+
+    private InetSocketAddress listen(
+            InetSocketAddress address, boolean joinsOwner, BiConsumer<Channel, InetAddress> acceptor)
+            throws IOException {
+        ServerBootstrap exclusive = bootstrap(initializer(acceptor));
+        if (!loops.isEpoll()) {
+            return (InetSocketAddress) bindOnce(exclusive, address).localAddress();
+        }
+        ServerBootstrap shared = exclusive.clone().option(EpollChannelOption.SO_REUSEPORT, true);
+        // Binding with SO_REUSEPORT would hide that another pool has the port, and the two would split the miners. The
+        // option is set afterwards, for the other accept threads and for a process that replaces this one.
+        Channel first = bindOnce(joinsOwner ? shared : exclusive, address);
+        InetSocketAddress local = (InetSocketAddress) first.localAddress();
+        try {
+            first.config().setOption(EpollChannelOption.SO_REUSEPORT, true);
+            for (int i = 1; i < loops.listeners(); i++) {
+                bindOnce(shared, local);
+            }
+        } catch (IOException | ChannelException e) {
+            LOG.debug("This system cannot share {}, so fewer threads accept its connections: {}", local, e.toString());
+        }
+        return local;
     }
 
     @SuppressWarnings("FutureReturnValueIgnored") // Nothing waits for a connection that was never served to close.
@@ -89,16 +120,16 @@ public final class TcpListener implements AutoCloseable {
         };
     }
 
-    private InetSocketAddress bindOnce(ServerBootstrap bootstrap, InetSocketAddress address) throws IOException {
+    private Channel bindOnce(ServerBootstrap bootstrap, InetSocketAddress address) throws IOException {
         ChannelFuture bound = bootstrap.bind(address).awaitUninterruptibly();
         if (!bound.isSuccess()) {
             throw new IOException(bound.cause().getMessage(), bound.cause());
         }
         sockets.add(bound.channel());
-        return (InetSocketAddress) bound.channel().localAddress();
+        return bound.channel();
     }
 
-    private ServerBootstrap bootstrap(ChannelHandler initializer, boolean sharedPort) {
+    private ServerBootstrap bootstrap(ChannelHandler initializer) {
         // Cap the read size, because the limit on pending bytes assumes this maximum.
         AdaptiveRecvByteBufAllocator readSizes =
                 new AdaptiveRecvByteBufAllocator(MIN_READ_BYTES, INITIAL_READ_BYTES, StratumLimits.MAX_READ_BYTES);
@@ -115,9 +146,6 @@ public final class TcpListener implements AutoCloseable {
                         ChannelOption.WRITE_BUFFER_WATER_MARK,
                         new WriteBufferWaterMark(limits.holdOutboundBytes() / 2, limits.holdOutboundBytes() - 1))
                 .childHandler(initializer);
-        if (sharedPort) {
-            bootstrap.option(EpollChannelOption.SO_REUSEPORT, true);
-        }
         if (options.sendBufferBytes() > 0) {
             bootstrap.childOption(ChannelOption.SO_SNDBUF, options.sendBufferBytes());
         }

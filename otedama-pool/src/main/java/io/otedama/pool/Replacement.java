@@ -1,0 +1,175 @@
+package io.otedama.pool;
+
+import io.otedama.error.ConfigurationException;
+import io.otedama.error.PoolException;
+import io.otedama.internal.SafeClose;
+import io.otedama.internal.Threads;
+import io.otedama.internal.Timeouts;
+import io.otedama.pool.check.ListeningSockets;
+import io.otedama.pool.check.StartCheck;
+import io.otedama.pool.console.StopSignal;
+import io.otedama.pool.console.ThreadBreak;
+import io.otedama.pool.run.PoolAssembly;
+import io.otedama.pool.settings.DataDirectory;
+import io.otedama.pool.settings.PoolSettings;
+import io.otedama.storage.journal.FileJournal;
+import io.otedama.stratum.ServerPorts;
+import io.otedama.stratum.StratumPort;
+import java.net.InetSocketAddress;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.IntPredicate;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Takes the data directory and the Stratum ports over from a running pool, so that no miner's connection is refused.
+ *
+ * <pre>
+ *   old pool   serves miners ---------------------------&gt; SIGTERM, closes its ports, drains, exits
+ *   new pool   passes its checks, listens on the ports --/   connections wait ...   \\--&gt; starts, serves them
+ * </pre>
+ *
+ * <p>A port is shared only with the process that is about to be stopped. Where that cannot be verified, or the system
+ * does not allow it, the port is bound as soon as it is free. One thread calls the methods.
+ */
+final class Replacement implements AutoCloseable {
+    /** How long miners wait for the new pool. It is half of the time that cgminer waits for a response. */
+    static final Duration MAX_WAIT = Duration.ofSeconds(30);
+
+    private static final Logger LOG = LoggerFactory.getLogger(RunCommand.class);
+
+    /** Connections are refused for up to this long on a port that cannot be shared. */
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(1);
+
+    private final PoolSettings settings;
+    private final Path data;
+    private final StopSignal stop;
+    private final Duration maxWait;
+    private final ReplacementLock lock;
+
+    /** The Stratum addresses on which this process does not listen yet. */
+    private final List<InetSocketAddress> unheld = new ArrayList<>();
+
+    private volatile @Nullable ServerPorts ports;
+
+    /** @throws ConfigurationException if the settings name no data directory */
+    Replacement(PoolSettings settings, StopSignal stop, Duration maxWait) {
+        Path directory = settings.data();
+        if (directory == null) {
+            throw new ConfigurationException(
+                    "--replace", "needs the data directory of the running pool", "Set data or --data");
+        }
+        this.settings = settings;
+        this.data = directory;
+        this.stop = stop;
+        this.maxWait = maxWait;
+        this.lock = new ReplacementLock(directory);
+    }
+
+    /**
+     * Stops the pool that is using the data directory, if there is one, and waits until the directory is free.
+     *
+     * @param keyNames maps a settings key to the form in which the user wrote it
+     * @return false if a stop signal arrived first
+     * @throws PoolException if the new pool fails its startup checks; the old pool then keeps running
+     */
+    boolean takeOver(UnaryOperator<String> keyNames) throws InterruptedException {
+        Path journal = DataDirectory.JOURNAL.in(data);
+        if (!lock.acquire(stop)) {
+            return false;
+        }
+        boolean isRunning = FileJournal.isInUse(journal);
+        if (isRunning && !passesChecks(keyNames)) {
+            return false;
+        }
+        Timeouts.after(maxWait.toMillis()).execute(Threads.of("otedama-replacement", this::onTimeout)::start);
+        if (isRunning) {
+            stopOldPool(FileJournal.user(journal));
+        }
+        while (true) {
+            boolean isFree = !FileJournal.isInUse(journal);
+            holdPorts(port -> false);
+            if (isFree || stop.isRequestedWithin(POLL_INTERVAL)) {
+                return isFree;
+            }
+        }
+    }
+
+    private boolean passesChecks(UnaryOperator<String> keyNames) {
+        LOG.info("Another pool is using {}; preparing to replace it", data);
+        try (ThreadBreak interrupter = new ThreadBreak()) {
+            var unused = stop.requested().thenRun(interrupter);
+            StartCheck.require(settings, keyNames);
+        } catch (PoolException e) {
+            if (!stop.isRequested()) {
+                LOG.warn("Replacement cancelled because this pool could not start; the old pool keeps running");
+                throw e;
+            }
+        }
+        return !stop.isRequested();
+    }
+
+    private void stopOldPool(Optional<ProcessHandle> oldPool) {
+        // A cluster node starts as a follower, and its open port would attract the miners of the next leader.
+        if (settings.replica() == null) {
+            ports = new ServerPorts(PoolAssembly.stratum(settings).build());
+            unheld.addAll(fixedAddresses());
+            oldPool.flatMap(ListeningSockets::of).ifPresent(sockets -> holdPorts(sockets::isOnlyListenerOn));
+        }
+        if (oldPool.isPresent()) {
+            LOG.info("Ready to take over; stopping process {}", oldPool.get().pid());
+            oldPool.get().destroy();
+        } else {
+            LOG.warn(
+                    "Ready to take over, but cannot identify the process that is using {}. Stop it manually "
+                            + "and this pool will start",
+                    data);
+        }
+    }
+
+    private List<InetSocketAddress> fixedAddresses() {
+        return Stream.concat(
+                        settings.stratumPorts().stream().map(StratumPort::listen),
+                        Stream.ofNullable(settings.sv2()).map(sv2 -> sv2.listen()))
+                .filter(address -> address.getPort() != 0)
+                .toList();
+    }
+
+    /** @param isShared whether a port may be shared with the process that listens on it */
+    private void holdPorts(IntPredicate isShared) {
+        ports().ifPresent(held -> unheld.removeIf(address -> held.hold(address, isShared.test(address.getPort()))));
+    }
+
+    /** Returns the ports that are being held for the new pool's Stratum server. Thread-safe. */
+    Optional<ServerPorts> ports() {
+        return Optional.ofNullable(ports);
+    }
+
+    /** Lets the next replacement begin. */
+    void onStarted() {
+        lock.close();
+    }
+
+    private void onTimeout() {
+        if (ports().map(ServerPorts::release).orElse(false)) {
+            LOG.warn(
+                    "This pool has not started within {} s; closing the mining ports so that miners fail over. "
+                            + "They reopen when it has work",
+                    maxWait.toSeconds());
+        }
+        lock.close(); // A pool that cannot start must not keep a better one from replacing it.
+    }
+
+    @Override
+    public void close() {
+        SafeClose.close(ports);
+        lock.close();
+    }
+}
