@@ -89,6 +89,11 @@ final class Replacement implements AutoCloseable {
         if (isRunning && !passesChecks(keyNames)) {
             return false;
         }
+        // A cluster node starts as a follower, and its open port would attract the miners of the next leader.
+        if (isRunning && settings.replica() == null) {
+            ports = new ServerPorts(PoolAssembly.stratum(settings).build());
+            unheld.addAll(fixedAddresses());
+        }
         Timeouts.after(maxWait.toMillis()).execute(Threads.of("otedama-replacement", this::onTimeout)::start);
         if (isRunning) {
             stopOldPool(FileJournal.user(journal));
@@ -117,10 +122,7 @@ final class Replacement implements AutoCloseable {
     }
 
     private void stopOldPool(Optional<ProcessHandle> oldPool) {
-        // A cluster node starts as a follower, and its open port would attract the miners of the next leader.
-        if (settings.replica() == null) {
-            ports = new ServerPorts(PoolAssembly.stratum(settings).build());
-            unheld.addAll(fixedAddresses());
+        if (!unheld.isEmpty()) {
             oldPool.flatMap(ListeningSockets::of).ifPresent(sockets -> holdPorts(sockets::isOnlyListenerOn));
         }
         if (oldPool.isPresent()) {

@@ -1,6 +1,5 @@
 package io.otedama.pool;
 
-import io.otedama.error.PoolException;
 import io.otedama.internal.SafeClose;
 import io.otedama.pool.console.StopSignal;
 import io.otedama.pool.settings.DataDirectory;
@@ -50,10 +49,13 @@ final class ReplacementLock implements AutoCloseable {
                     return false;
                 }
             }
-} catch (IOException e) { // The service always starts with --replace, and a pool can run without this lock.
-LOG.warn("Cannot lock {}, so start only one replacement at a time. Delete that file if another user owns it: {}", file, e.toString());
-}
-return true;
+        } catch (IOException e) { // The service always starts with --replace, and a pool can run without this lock.
+            LOG.warn(
+                    "Cannot lock {}, so start only one replacement at a time. Delete that file if another user owns it: {}",
+                    file,
+                    e.toString());
+        }
+        return true;
     }
 
     @Override

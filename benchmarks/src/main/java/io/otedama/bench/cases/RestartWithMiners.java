@@ -94,6 +94,7 @@ final class RestartWithMiners {
                 }
                 result.number("stopMillis", millis(System.nanoTime() - signalNs));
                 measureReconnects(next, miners, signalNs);
+                result.number("connectionsRefused", miners.failedConnects());
                 return miners.stopAndDrain(TIMEOUT_SECONDS);
             }
         }

@@ -44,6 +44,7 @@ final class ReturningMiners implements AutoCloseable, Miner.Listener {
     private boolean mining = true;
     private long rejected;
     private long unanswered;
+    private int failedConnects;
 
     /**
      * The outcomes of all submitted shares.
@@ -99,6 +100,16 @@ final class ReturningMiners implements AutoCloseable, Miner.Listener {
         if (miner.connectNs() - sinceNs > 0) {
             firstShareNs.putIfAbsent(miner, System.nanoTime());
         }
+    }
+
+    @Override
+    public void onConnectFailed() {
+        failedConnects++;
+    }
+
+    /** Returns how many attempts to connect have failed, as they do while the pool's port is closed. */
+    int failedConnects() {
+        return MinerLoops.callOn(loop, () -> failedConnects);
     }
 
     @Override

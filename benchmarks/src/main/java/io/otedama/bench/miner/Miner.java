@@ -40,6 +40,9 @@ public final class Miner {
         /** Called at the end of a socket read. Shares submitted during the read are then sent in one write. */
         default void onReadComplete() {}
 
+        /** Called before {@link #onClosed} if the connection could not be established. */
+        default void onConnectFailed() {}
+
         /** Called when the connection has closed, or could not be established. */
         default void onClosed(Miner miner, int unanswered, String reason) {}
     }
@@ -91,6 +94,7 @@ public final class Miner {
         connectNs = System.nanoTime();
         MinerLoops.dial(loop, this::attach).connect(server, from).addListener(done -> {
             if (!done.isSuccess()) {
+                listener.onConnectFailed();
                 onClosed(String.valueOf(done.cause()));
             }
         });

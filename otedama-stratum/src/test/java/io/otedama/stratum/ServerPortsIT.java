@@ -1,0 +1,156 @@
+package io.otedama.stratum;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import io.netty.channel.epoll.Epoll;
+import io.otedama.error.ConfigurationException;
+import io.otedama.stratum.transport.StratumLimits;
+import java.io.IOException;
+import java.net.ConnectException;
+import java.net.InetSocketAddress;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Tests ports that are opened before their server starts. */
+class ServerPortsIT extends ServerTest {
+    private static final String SUBSCRIBE = "{\"id\":1,\"method\":\"mining.subscribe\",\"params\":[]}";
+
+    private StratumServer old;
+    private InetSocketAddress address;
+
+    @BeforeEach
+    void startOldServer() {
+        engine.job = FakeJob.newBlock(1);
+        old = start(limits -> limits, config -> config.acceptThreads(1));
+        address = old.localAddress();
+    }
+
+    /** A server needs the threads of its ports until it has closed. */
+    @AfterEach
+    void closeServerFirst() {
+        Objects.requireNonNull(server).close();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void moreMinersThanTheBacklogWaitAndAreServedAfterTheStart(boolean nativeTransport) throws IOException {
+        StratumConfig config =
+                config().backlog(2).nativeTransport(nativeTransport).build();
+        ServerPorts ports = holdAfterOldServer(config);
+        List<MinerSocket> miners = new ArrayList<>();
+        for (int i = 1; i <= 20; i++) {
+            miners.add(miner().send(SUBSCRIBE));
+            awaitHeld(ports, i);
+        }
+
+        StratumServer next = startOn(ports, config);
+
+        for (MinerSocket miner : miners) {
+            assertThat(miner.read()).contains("mining.notify");
+        }
+        assertThat(miner().handshake(true).request(MinerSocket.submit(1, "1"))).contains("true");
+        assertThat(next.connections()).isEqualTo(21);
+        assertThat(ports.release()).as("a served port is not released").isFalse();
+        assertThat(miner().request(SUBSCRIBE)).contains("mining.notify");
+    }
+
+    @Test
+    void aPortIsSharedOnlyOnRequest() throws IOException {
+        assumeTrue(Epoll.isAvailable());
+        ServerPorts ports = closeAfterTest(new ServerPorts(config().build()));
+
+        assertThat(ports.hold(address, false)).isFalse();
+        assertThat(ports.hold(address, true)).isTrue();
+        old.close();
+
+        miner();
+        awaitHeld(ports, 1);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"false, 1", "false, 2", "true, 1", "true, 2"})
+    void anotherServerCannotJoinAPort(boolean isHeld, int acceptThreads) {
+        if (isHeld) {
+            holdAfterOldServer(config().build());
+        }
+        StratumServer other = closeAfterTest(
+                new StratumServer(config().acceptThreads(acceptThreads).build()));
+        other.attach(engine);
+
+        assertThatThrownBy(other::start)
+                .isInstanceOf(ConfigurationException.class)
+                .hasMessageContaining("cannot listen on");
+    }
+
+    @Test
+    void releasedPortsSendMinersAwayUntilTheServerStarts() throws IOException {
+        StratumConfig config = config().build();
+        ServerPorts ports = holdAfterOldServer(config);
+        MinerSocket waiting = miner();
+        awaitHeld(ports, 1);
+
+        assertThat(ports.release()).isTrue();
+
+        assertThat(waiting.read()).isNull();
+        ports.hold(address, false);
+        assertThatThrownBy(this::miner).isInstanceOf(ConnectException.class);
+        startOn(ports, config);
+        assertThat(miner().request(SUBSCRIBE)).contains("mining.notify");
+    }
+
+    @Test
+    void atMostMaxConnectionsWait() throws IOException {
+        ServerPorts ports = holdAfterOldServer(config().limits(StratumLimits.builder()
+                        .maxConnections(2)
+                        .maxConnectionsPerAddress(2)
+                        .build())
+                .build());
+        miner();
+        miner();
+        awaitHeld(ports, 2);
+
+        assertThat(miner().read()).isNull();
+        assertThat(ports.heldConnections()).isEqualTo(2);
+    }
+
+    private StratumConfig.Builder config() {
+        return StratumConfig.builder().listen(address).eventLoops(2);
+    }
+
+    private ServerPorts holdAfterOldServer(StratumConfig config) {
+        ServerPorts ports = closeAfterTest(new ServerPorts(config));
+        old.close();
+        assertThat(ports.hold(address, false)).isTrue();
+        return ports;
+    }
+
+    private StratumServer startOn(ServerPorts ports, StratumConfig config) {
+        StratumServer next = new StratumServer(config);
+        server = next;
+        next.attach(engine);
+        next.adopt(ports);
+        next.start();
+        return next;
+    }
+
+    private MinerSocket miner() throws IOException {
+        return closeAfterTest(new MinerSocket(address));
+    }
+
+    private static void awaitHeld(ServerPorts ports, int count) {
+        await().pollInterval(Duration.ofMillis(5))
+                .atMost(Duration.ofMinutes(5))
+                .until(() -> ports.heldConnections() == count);
+    }
+}
