@@ -33,7 +33,7 @@ public final class RemoteBatch {
         items.add(new Item(record, null));
     }
 
-    /** Adds a share or best share. The caller keeps its reference to the worker until the batch is done. */
+    /** Adds a share or best share. If the worker is new, the caller keeps its reference until the batch is done. */
     public void add(RecordView record, Worker worker) {
         items.add(new Item(record, worker));
     }

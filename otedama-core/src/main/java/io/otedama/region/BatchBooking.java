@@ -9,6 +9,7 @@ import io.otedama.internal.LittleEndian;
 import io.otedama.ledger.BlockBook;
 import io.otedama.pipeline.RemoteBatch;
 import io.otedama.session.Worker;
+import io.otedama.session.WorkerTable;
 import io.otedama.spi.BestShareRecord;
 import io.otedama.spi.BlockRecord;
 import io.otedama.spi.CoinbaseSplitSource;
@@ -24,6 +25,7 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -48,11 +50,22 @@ final class BatchBooking {
     private final List<Worker> acquired = new ArrayList<>();
 
     // The shares and best shares that are not journaled yet.
-    private final List<BatchEntry> pending = new ArrayList<>();
+    private final List<Item> pending = new ArrayList<>();
     private final List<Reward> rewards = new ArrayList<>();
     private int backlogHeight;
 
     private long position;
+
+    /** @param known the entry's worker, if the journal had it when the batch arrived */
+    record Item(BatchEntry entry, @Nullable Worker known) {
+        /** Changes nothing, so it may run while an earlier batch is being written. */
+        static Item lookUp(BatchEntry entry, WorkerTable workers) {
+            BatchEntry.Login login = entry.login();
+            return new Item(
+                    entry,
+                    login == null ? null : workers.findJournaled(login.name(), login.owner(), login.isRegistered()));
+        }
+    }
 
     private record Start(boolean continues, long position, List<RegionNoteRecord> notes) {}
 
@@ -68,18 +81,19 @@ final class BatchBooking {
     /**
      * Returns true once the whole range is durable, or false if earlier records are missing.
      *
+     * @param meanwhile runs while the pipeline writes the last records, if there are any
      * @throws io.otedama.error.PoolException if the journal or the ledger fails
      */
-    boolean book(List<BatchEntry> entries) {
-        Start start = ledger.pipeline().ask(accounting -> startFrom(accounting.regions(), !entries.isEmpty()));
+    boolean book(List<Item> items, Runnable meanwhile) {
+        Start start = ledger.pipeline().ask(accounting -> startFrom(accounting.regions(), !items.isEmpty()));
         start.notes.forEach(this::journal);
         position = Math.max(start.position, range.first() - 1);
         if (start.continues && position < range.last()) {
             try {
-                entries.stream()
-                        .filter(entry -> entry.sequence() > start.position)
+                items.stream()
+                        .filter(item -> item.entry.sequence() > start.position)
                         .forEachOrdered(this::add);
-                journalUpTo(range.last());
+                journalUpTo(range.last(), meanwhile);
             } finally {
                 acquired.forEach(Worker::release);
             }
@@ -124,7 +138,8 @@ final class BatchBooking {
         return RegionNoteRecord.of(nowMillis, kind, origin.server(), span);
     }
 
-    private void add(BatchEntry entry) {
+    private void add(Item item) {
+        BatchEntry entry = item.entry;
         if (entry instanceof BatchEntry.Block block) {
             journalUpTo(block.sequence() - 1);
             bookBlock(block);
@@ -140,10 +155,14 @@ final class BatchBooking {
                 rewards.add(share.price().reward());
             }
         }
-        pending.add(entry);
+        pending.add(item);
     }
 
     private void journalUpTo(long sequence) {
+        journalUpTo(sequence, () -> {});
+    }
+
+    private void journalUpTo(long sequence, Runnable meanwhile) {
         if (sequence == position) {
             return;
         }
@@ -151,25 +170,29 @@ final class BatchBooking {
         if (!rewards.isEmpty()) {
             batch.add(RegionBatchRecord.of(nowMillis, origin, position, backlogHeight, rewards));
         }
-        for (BatchEntry entry : pending) {
-            if (entry instanceof BatchEntry.Share share) {
-                addShare(batch, share);
-            } else if (entry instanceof BatchEntry.BestShare best) {
-                addBestShare(batch, best);
+        for (Item item : pending) {
+            if (item.entry instanceof BatchEntry.Share share) {
+                addShare(batch, share, workerOf(share.login(), item.known));
+            } else if (item.entry instanceof BatchEntry.BestShare best) {
+                addBestShare(batch, best, workerOf(best.login(), item.known));
             }
         }
         if (position < sequence || backlogHeight > 0) {
             batch.add(RegionBatchRecord.of(nowMillis, origin, sequence, 0, List.of()));
         }
-        FutureResults.await(ledger.pipeline().publishRemote(batch), "could not write remote shares to the journal");
+        CompletableFuture<Long> written = ledger.pipeline().publishRemote(batch);
+        try {
+            meanwhile.run();
+        } finally {
+            FutureResults.await(written, "could not write remote shares to the journal");
+        }
         position = sequence;
         pending.clear();
         rewards.clear();
         backlogHeight = 0;
     }
 
-    private void addShare(RemoteBatch batch, BatchEntry.Share share) {
-        Worker worker = acquire(share.login());
+    private void addShare(RemoteBatch batch, BatchEntry.Share share, Worker worker) {
         int flags = ShareRecord.remoteFlags(rewards.indexOf(share.price().reward()), share.isBlock());
         ByteBuffer bytes = LittleEndian.bytes(ShareRecord.BYTES);
         batch.add(
@@ -187,8 +210,7 @@ final class BatchBooking {
         position = share.sequence();
     }
 
-    private void addBestShare(RemoteBatch batch, BatchEntry.BestShare best) {
-        Worker worker = acquire(best.login());
+    private void addBestShare(RemoteBatch batch, BatchEntry.BestShare best, Worker worker) {
         if (best.difficulty().toBigDecimal().doubleValue()
                 > worker.statistics().bestShares().today(nowMillis)) {
             ByteBuffer bytes = LittleEndian.bytes(BestShareRecord.BYTES);
@@ -236,6 +258,11 @@ final class BatchBooking {
 
         ledger.pipeline()
                 .write(MergedRecord.of(chain, CoinAccounting.recordOf(nowMillis, block, BlockRecord.Status.FOUND, 0)));
+    }
+
+    /** A failed flush may have rolled back the record of a worker that was known. */
+    private Worker workerOf(BatchEntry.Login login, @Nullable Worker known) {
+        return known != null && known.isJournaled() ? known : acquire(login);
     }
 
     private Worker acquire(BatchEntry.Login login) {

@@ -14,12 +14,14 @@ import io.otedama.spi.MetricsSink;
 import io.otedama.spi.PoolClock;
 import io.otedama.spi.RegionNoteRecord;
 import io.otedama.spi.RegionTransport;
+import java.util.ArrayDeque;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -28,7 +30,12 @@ import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
-/** Receives the messages of a main pool's regional servers on its own thread, books them, and replies. Thread-safe. */
+/**
+ * Receives the messages of a main pool's regional servers on its own thread, books them, and replies. Thread-safe.
+ *
+ * <p>It verifies and decodes the next message while the pipeline writes a batch. That message is booked only once the batch
+ * is durable, from the position that the ledger has then, so a failed write cannot leave a gap.
+ */
 public final class RegionIntake implements AutoCloseable {
     private static final String NAME = "regions";
     private static final long TICK_MS = 25;
@@ -66,13 +73,13 @@ public final class RegionIntake implements AutoCloseable {
     /** The run of each server that has delivered everything that it accepted before this pool started. */
     private final Map<String, Long> caughtUp = new HashMap<>();
 
-    /** The message being booked. It is kept after a failure, because its server may be gone. */
-    private @Nullable Received current;
+    /** The message being booked, and at most one more. They are kept after a failure, because their servers may be gone. */
+    private final Queue<Received> unbooked = new ArrayDeque<>();
 
     private long retryNs;
     private long refreshNs;
 
-    private record Received(ServerMonitor monitor, ServerMessage message, List<BatchEntry> entries) {
+    private record Received(ServerMonitor monitor, ServerMessage message, List<BatchBooking.Item> items) {
         String server() {
             return monitor.server().name();
         }
@@ -166,15 +173,15 @@ public final class RegionIntake implements AutoCloseable {
         long endNs = clock.nanoTime() + ROUND_NS;
         boolean hasMore = true;
         while (hasMore && !isClosing && clock.nanoTime() - endNs < 0) {
-            hasMore = current != null || receive();
-            Received received = current;
+            hasMore = !unbooked.isEmpty() || receive();
+            Received received = unbooked.peek();
             if (received != null) {
                 boolean isBooked = book(received);
                 long sender = received.message.stamp().sender();
                 List<Long> digests = accountDigests.merge(
                         sender, received.message.accountDigests(), (older, newer) -> newer.isEmpty() ? older : newer);
                 replies.put(sender, () -> reply(received.server(), received.message, isBooked, digests));
-                current = null;
+                unbooked.remove();
             }
         }
         if (!replies.isEmpty() || clock.nanoTime() - refreshNs >= 0) {
@@ -184,16 +191,25 @@ public final class RegionIntake implements AutoCloseable {
         return hasMore;
     }
 
-    /** Takes the next message, and returns false if there is none. A valid one becomes the current one. */
+    /** Takes the next message, and returns false if there is none. A valid one is queued. */
     private boolean receive() {
         byte[] bytes = endpoint.poll();
+        if (bytes == null) {
+            return false;
+        }
         try {
-            current = bytes == null ? null : Envelope.TO_MAIN.open(bytes, this::keyOf, this::decode);
+            unbooked.add(Envelope.TO_MAIN.open(bytes, this::keyOf, this::decode));
         } catch (RejectedMessageException e) {
             rejectedMessages.increment();
             rejections.report(String.valueOf(e.getMessage()));
         }
-        return bytes != null;
+        return true;
+    }
+
+    private void receiveAhead() {
+        if (unbooked.size() == 1) {
+            receive();
+        }
     }
 
     private @Nullable VerifyingKey keyOf(String server) {
@@ -209,7 +225,10 @@ public final class RegionIntake implements AutoCloseable {
         }
         List<BatchEntry> entries = batch == null ? List.of() : BatchDecoder.decode(batch.entries(), batch.range());
         limits.admit(server, entries);
-        return new Received(Objects.requireNonNull(monitors.get(server)), message, entries);
+        List<BatchBooking.Item> items = entries.stream()
+                .map(entry -> BatchBooking.Item.lookUp(entry, ledger.workers()))
+                .toList();
+        return new Received(Objects.requireNonNull(monitors.get(server)), message, items);
     }
 
     private boolean book(Received received) {
@@ -227,7 +246,7 @@ public final class RegionIntake implements AutoCloseable {
         boolean isBacklog = settings.payout().usesReserve()
                 && caughtUp.getOrDefault(received.server(), 0L) != range.run().id();
         boolean isBooked = new BatchBooking(ledger, received.server(), range, stamp.sentMillis(), isBacklog)
-                .book(received.entries);
+                .book(received.items, this::receiveAhead);
         if (isBooked && range.isAtEnd() && received.message.mainBoot() == boot) {
             caughtUp.put(received.server(), range.run().id());
         }

@@ -72,10 +72,6 @@ public final class WorkerTable {
      */
     public Worker acquireRemote(String name, Owner owner, boolean isRegistered, long nowMillis) {
         Worker existing = byName.get(name);
-        if (existing != null && existing.isJournaled() && !needsNewId(existing, owner, isRegistered)) {
-            existing.retain(); // Needs no lock: a journaled id stays valid even if its worker is evicted meanwhile.
-            return existing;
-        }
         if (existing == null && byName.size() >= maxWorkers) {
             makeRoom(nowMillis);
         }
@@ -83,6 +79,17 @@ public final class WorkerTable {
         Owner kept = existing != null && existing.account().equals(owner.account()) ? existing.owner() : owner;
         return Objects.requireNonNull(
                 acquire(name, kept, isRegistered, Integer.MAX_VALUE), "the worker ids are exhausted");
+    }
+
+    /**
+     * Returns the worker that {@link #acquireRemote} would, if the journal already has it. It needs no reference while it
+     * {@linkplain Worker#isJournaled is journaled}, because its id stays valid even if the worker is evicted.
+     */
+    public @Nullable Worker findJournaled(String name, Owner owner, boolean isRegistered) {
+        Worker existing = byName.get(name);
+        return existing != null && existing.isJournaled() && !needsNewId(existing, owner, isRegistered)
+                ? existing
+                : null;
     }
 
     private @Nullable Worker acquire(String name, Owner owner, boolean isRegistered, int capacity) {
