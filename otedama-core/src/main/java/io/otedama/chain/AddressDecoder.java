@@ -25,6 +25,9 @@ final class AddressDecoder {
     /** No address of any network is shorter. */
     private static final int MIN_CHARS = 25;
 
+    /** A version byte, a hash and a checksum take at most this many digits. */
+    private static final int MAX_BASE58_CHARS = 35;
+
     private static final int MAX_WITNESS_VERSION = 16;
 
     /** The highest witness version with spending rules: taproot. */
@@ -77,7 +80,7 @@ final class AddressDecoder {
         }
         try {
             // Check Base58 first, because such an address can start with what looks like a prefix.
-            byte[] payload = base58PayloadOrEmpty();
+            byte[] payload = text.length() > MAX_BASE58_CHARS ? new byte[0] : base58PayloadOrEmpty();
             if (payload.length > 0) {
                 return base58Script(payload);
             }

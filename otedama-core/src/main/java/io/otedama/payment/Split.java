@@ -20,6 +20,9 @@ record Split(List<Payout.Part> parts) {
      * @return base units by address, without zeros
      */
     Map<String, Long> divide(long amount, SplitTotals earlier) {
+        if (parts.size() == 1) {
+            return Map.of(parts.get(0).address(), amount);
+        }
         long id = SplitTotals.idOf(parts);
         long returned = Math.min(amount, earlier.returnedFromOtherThan(id));
         long[] ofReturned = returned > 0 ? evenOut(returned, inherit(earlier)) : new long[parts.size()];

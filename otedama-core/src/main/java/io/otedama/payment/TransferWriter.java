@@ -25,6 +25,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
+import java.util.stream.IntStream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -147,23 +148,30 @@ final class TransferWriter {
 
     /** Journals a record for each item, and returns the items whose records were rejected. */
     private <T> List<T> write(List<T> items, Function<T, RecordView> encoder) {
-        List<T> unwritten = new ArrayList<>();
+        List<CompletableFuture<Long>> published = new ArrayList<>();
         for (int start = 0; start < items.size(); start += GROUP_SIZE) {
-            List<T> group = items.subList(start, Math.min(start + GROUP_SIZE, items.size()));
-            List<CompletableFuture<Long>> published =
-                    group.stream().map(encoder).map(ledger::append).toList();
-            for (int i = 0; i < group.size(); i++) {
-                WriteResult result = ledger.await(published.get(i));
-                if (result == WriteResult.UNKNOWN) {
-                    throw new JournalException(
-                            "the journal did not confirm that it stored a transfer; check the journal's health");
-                }
-                if (result == WriteResult.REFUSED) {
-                    unwritten.add(group.get(i));
-                }
+            List<RecordView> group = items.subList(start, Math.min(start + GROUP_SIZE, items.size())).stream()
+                    .map(encoder)
+                    .toList();
+            if (start > GROUP_SIZE) {
+                // The ledger applies one group while the next is flushed. Records complete in order.
+                requireKnown(published.get(start - GROUP_SIZE - 1));
             }
+            group.forEach(record -> published.add(ledger.append(record)));
         }
-        return unwritten;
+        return IntStream.range(0, items.size())
+                .filter(i -> requireKnown(published.get(i)) == WriteResult.REFUSED)
+                .mapToObj(items::get)
+                .toList();
+    }
+
+    private WriteResult requireKnown(CompletableFuture<Long> write) {
+        WriteResult result = ledger.await(write);
+        if (result == WriteResult.UNKNOWN) {
+            throw new JournalException(
+                    "the journal did not confirm that it stored a transfer; check the journal's health");
+        }
+        return result;
     }
 
     private static boolean isCurrent(Accounting accounting, Transfer transfer) {
