@@ -15,60 +15,97 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Exercises a pool so that its JVM can record which classes belong in the class data archive. The pool runs against a
- * regtest node over HTTP, accepts shares, finds blocks and serves the dashboard, all on free loopback ports.
+ * Exercises a pool so that its JVM can record which classes belong in the class data archive, or which methods are worth
+ * compiling. The pool runs against a regtest node over HTTP, accepts shares, finds blocks and serves the dashboard, all on
+ * free loopback ports.
  *
- * <p>Arguments: an empty working directory, the {@code java} program, the runnable jar, and the JVM options that make
- * the recording.
+ * <p>Arguments: an empty working directory, the {@code java} program, the runnable jar, the file for the class list, and
+ * optionally {@code TrainingCrowd.java} and the file for the configuration of an ahead-of-time cache.
  */
 final class TrainingRun {
     private static final String ADDRESS = "bcrt1qw508d6qejxtdg4y5r3zarvary0c5xw7kygt080";
     private static final Duration TIMEOUT = Duration.ofMinutes(15);
     private static final List<String> PAGES =
             List.of("/", "/health/ready", "/metrics", "/api/v1/pool", "/api/v1/workers", "/api/v1/blocks");
+    private static final String QUICK_COMPILER = "-XX:TieredStopAtLevel=1";
+
+    /** One hash in 65,536 is a block. */
+    private static final int NETWORK_BITS = 0x1f00ffff;
+
+    private static final int TRANSACTIONS = 500;
+    private static final long BLOCK_INTERVAL_MILLIS = 2_000;
+
+    /** The first port has vardiff and the second a fixed difficulty, both 2^-32. A share on the third is a block. */
+    private static final String SETTINGS = """
+            nodes: '%1$s'
+            address: %2$s
+            payout: pplns
+            listen: 127.0.0.1:0
+            difficulty: {start: %3$s, min: %3$s}
+            ports:
+              - {listen: '127.0.0.1:0', difficulty: %3$s}
+              - {listen: '127.0.0.1:0', difficulty: 0.00002}
+            http: 127.0.0.1:0
+            data: data
+            """;
+
+    private static final String EVERY_HASH = "0.00000000023283064365386963";
 
     private final Path directory;
     private final String java;
     private final String jar;
+    private final RegtestChain chain;
 
-    private TrainingRun(Path directory, String java, String jar) {
+    private TrainingRun(Path directory, String java, String jar, RegtestChain chain) {
         this.directory = directory;
         this.java = java;
         this.jar = jar;
+        this.chain = chain;
     }
 
     public static void main(String[] args) throws Exception {
         // Ending the children makes a training run that hangs fail instead.
         CompletableFuture.delayedExecutor(TIMEOUT.toSeconds(), TimeUnit.SECONDS).execute(TrainingRun::killChildren);
-        TrainingRun training = new TrainingRun(Files.createDirectories(Path.of(args[0])), args[1], args[2]);
-        try (RegtestServer node = RegtestServer.start(RegtestChain.builder().build())) {
-            Files.writeString(training.directory.resolve("pool.yaml"), """
-                    nodes: '%s'
-                    payout: solo
-                    listen: 127.0.0.1:0
-                    http: 127.0.0.1:0
-                    difficulty: 0.000001
-                    data: data
-                    """.formatted(node.url()));
-            // The recorded start has a journal to read, as every start but the first does.
-            training.runPool(node.chain(), List.of());
-            training.runPool(node.chain(), List.of(args).subList(3, args.length));
+        RegtestChain chain = RegtestChain.builder()
+                .bits(NETWORK_BITS)
+                .transactionsPerBlock(TRANSACTIONS)
+                .build();
+        TrainingRun training = new TrainingRun(Files.createDirectories(Path.of(args[0])), args[1], args[2], chain);
+        try (RegtestServer node = RegtestServer.start(chain)) {
+            Files.writeString(
+                    training.directory.resolve("pool.yaml"), SETTINGS.formatted(node.url(), ADDRESS, EVERY_HASH));
+            // The recorded starts have a journal to read, as every start but the first does.
+            training.runPool(List.of(QUICK_COMPILER), "");
+            training.runPool(List.of(QUICK_COMPILER, "-XX:DumpLoadedClassList=" + args[3]), "");
+            if (args.length > 4) {
+                // A large default heap would turn off the compressed pointers that the cache is made for.
+                training.runPool(
+                        List.of("-XX:+UseG1GC", "-Xmx1g", "-XX:AOTMode=record", "-XX:AOTConfiguration=" + args[5]),
+                        args[4]);
+            }
         } finally {
             killChildren();
         }
     }
 
-    private void runPool(RegtestChain chain, List<String> javaOptions) throws IOException, InterruptedException {
-        Process pool = start("pool", javaOptions, "run", "--config", "pool.yaml");
+    /** @param crowd the source file of the program that connects many miners; empty for none */
+    private void runPool(List<String> javaOptions, String crowd) throws IOException, InterruptedException {
+        Process pool = start("pool", javaOptions, "-jar", jar, "run", "--replace", "--config", "pool.yaml");
         BufferedReader output = pool.inputReader();
-        String stratum = awaitAddress(output, "stratum");
+        String vardiff = awaitAddress(output, "stratum");
+        String fixed = awaitAddress(output, "stratum");
+        String blocks = awaitAddress(output, "stratum");
         String http = awaitAddress(output, "http");
 
         int height = chain.height();
-        Process miner = start("miner", List.of(), "mine", "--pool", stratum, "--user", ADDRESS, "--shares", "5");
+        List<String> quickJar = List.of(QUICK_COMPILER, "-jar", jar);
+        Process miner = start("miner", quickJar, "mine", "--pool", blocks, "--user", ADDRESS, "--shares", "3");
         require(miner.waitFor() == 0, "The miner failed");
         require(chain.awaitHeight(height + 1, TIMEOUT), "The pool found no block");
         chain.mineBlock();
+        if (!crowd.isEmpty()) {
+            mineBlocksDuring(start("crowd", List.of(QUICK_COMPILER), crowd, ADDRESS, portOf(vardiff), portOf(fixed)));
+        }
 
         HttpClient client = HttpClient.newBuilder()
                 .version(HttpClient.Version.HTTP_1_1)
@@ -86,10 +123,20 @@ final class TrainingRun {
         pool.waitFor();
     }
 
+    private void mineBlocksDuring(Process crowd) throws InterruptedException {
+        while (!crowd.waitFor(BLOCK_INTERVAL_MILLIS, TimeUnit.MILLISECONDS)) {
+            chain.mineBlock();
+        }
+        require(crowd.exitValue() == 0, "The crowd of miners failed");
+    }
+
+    private static String portOf(String address) {
+        return address.substring(address.lastIndexOf(':') + 1);
+    }
+
     private Process start(String name, List<String> javaOptions, String... arguments) throws IOException {
-        List<String> command = new ArrayList<>(List.of(java, "-XX:TieredStopAtLevel=1"));
+        List<String> command = new ArrayList<>(List.of(java));
         command.addAll(javaOptions);
-        command.addAll(List.of("-jar", jar));
         command.addAll(List.of(arguments));
         ProcessBuilder builder = new ProcessBuilder(command)
                 .directory(directory.toFile())

@@ -1,6 +1,6 @@
 <?xml version="1.0" encoding="UTF-8"?>
 <!-- Adds a Java runtime and a class data archive to the distribution. examples/pom.xml calls these targets. -->
-<project name="otedama-runtime">
+<project name="otedama-runtime" xmlns:if="ant:if">
   <dirname property="here" file="${ant.file.otedama-runtime}" />
   <property name="home" location="${root}/opt/otedama" />
   <property name="programs" value="bin/otedama runtime/bin/* runtime/lib/jspawnhelper" />
@@ -11,7 +11,7 @@
     <os name="Linux" arch="aarch64" />
   </condition>
 
-  <target name="bundle" depends="copy,drop-foreign-libraries,stamp,link,train,dump" />
+  <target name="bundle" depends="copy,drop-foreign-libraries,stamp,link,train,name-archive,dump,dump-profiles" />
 
   <target name="copy">
     <delete dir="${root}" />
@@ -53,6 +53,10 @@
     <condition property="options" value="'--add-options=--sun-misc-unsafe-memory-access=allow --enable-native-access=ALL-UNNAMED'" else="">
       <matches string="${release}" pattern="JAVA_VERSION=.(2[4-9]|[3-9][0-9])" />
     </condition>
+    <!-- Java 25 and newer can store method profiles, so that their compilers start where the training run ended -->
+    <condition property="stores-profiles">
+      <matches string="${release}" pattern="JAVA_VERSION=.(2[5-9]|[3-9][0-9])" />
+    </condition>
     <!-- In Java 17 and 21, the algorithm of RandomGenerator.getDefault() is in a module of its own -->
     <condition property="random-module" value="--add-modules=jdk.random" else="">
       <available file="${jdk}/jmods/jdk.random.jmod" />
@@ -79,6 +83,7 @@
   </target>
 
   <target name="train">
+    <property name="profiles" location="${root}/training/profiles.aotconf" />
     <exec executable="${jdk}/bin/java" failonerror="true">
       <arg line="-XX:TieredStopAtLevel=1 --class-path" />
       <arg file="${home}/otedama-pool.jar" />
@@ -86,11 +91,13 @@
       <arg file="${root}/training" />
       <arg file="${home}/runtime/bin/java" />
       <arg file="${home}/otedama-pool.jar" />
-      <arg value="-XX:DumpLoadedClassList=${home}/cds/classlist" />
+      <arg file="${home}/cds/classlist" />
+      <arg file="${here}/TrainingCrowd.java" if:set="stores-profiles" />
+      <arg file="${profiles}" if:set="stores-profiles" />
     </exec>
   </target>
 
-  <target name="dump">
+  <target name="name-archive">
     <!-- bin/otedama looks for the archive under the jar's modification time -->
     <loadresource property="modified">
       <string value="${bundle.time}" />
@@ -98,6 +105,9 @@
         <deletecharacters chars="-:Z" />
       </filterchain>
     </loadresource>
+  </target>
+
+  <target name="dump" unless="stores-profiles">
     <!-- Java 17 needs the recorded path to lead to the jar; this one does so from the image's working directory -->
     <mkdir dir="${root}/var/lib/otedama" />
     <exec executable="${home}/runtime/bin/java" dir="${root}/var/lib/otedama" failonerror="true" output="${root}/dump.log">
@@ -105,6 +115,19 @@
       <arg value="-XX:SharedClassListFile=${home}/cds/classlist" />
       <arg value="-XX:SharedArchiveFile=${home}/cds/${modified}.jsa" />
       <arg line="-cp ../../../opt/otedama/otedama-pool.jar" />
+    </exec>
+  </target>
+
+  <!-- An ahead-of-time cache is a class data archive with method profiles. -->
+  <target name="dump-profiles" if="stores-profiles">
+    <exec executable="${home}/runtime/bin/java" failonerror="true" output="${root}/dump.log">
+      <arg line="-XX:AOTMode=create -XX:+UseG1GC -Xmx1g" />
+      <!-- Cached adapters are machine code for this host's CPU, and Java 25 crashes if another CPU lacks an instruction -->
+      <arg line="-XX:+UnlockDiagnosticVMOptions -XX:-AOTAdapterCaching" />
+      <arg value="-XX:AOTConfiguration=${profiles}" />
+      <arg value="-XX:AOTCache=${home}/cds/${modified}.aot" />
+      <arg value="-cp" />
+      <arg file="${home}/otedama-pool.jar" />
     </exec>
   </target>
 
