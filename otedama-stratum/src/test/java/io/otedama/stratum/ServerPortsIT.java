@@ -3,9 +3,7 @@ package io.otedama.stratum;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.netty.channel.epoll.Epoll;
 import io.otedama.error.ConfigurationException;
 import io.otedama.stratum.transport.StratumLimits;
 import java.io.IOException;
@@ -18,6 +16,8 @@ import java.util.Objects;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -66,8 +66,8 @@ class ServerPortsIT extends ServerTest {
     }
 
     @Test
+    @EnabledOnOs(OS.LINUX)
     void aPortIsSharedOnlyOnRequest() throws IOException {
-        assumeTrue(Epoll.isAvailable());
         ServerPorts ports = closeAfterTest(new ServerPorts(config().build()));
 
         assertThat(ports.hold(address, false)).isFalse();
