@@ -1,5 +1,8 @@
 package io.otedama.examples;
 
+import java.time.format.DateTimeFormatter;
+import java.time.ZoneOffset;
+import org.junit.jupiter.params.provider.CsvSource;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -198,6 +201,35 @@ class StartScriptIT {
         try (PoolProcess run = PoolProcess.startProgram(command, Map.of("POOL_JAVA_HOME", JAVA_HOME))) {
             assertThat(run.awaitExit()).as(run.err()).isZero();
             assertThat(run.out()).singleElement().asString().startsWith("otedama-pool ");
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "standard, run, '', AOTCache",
+        "standard, check, -Xmx1g, AOTCache",
+        "small, run, '', SharedArchiveFile",
+        "standard, ledger, '', SharedArchiveFile",
+        "standard, run, -Xshare:on, SharedArchiveFile",
+        "standard, run, -XX:SharedArchiveFile=own.jsa, SharedArchiveFile"
+    })
+    void onlyAStandardPoolWithoutOptionsForClassDataReadsTheMethodProfiles(
+            String size, String command, String javaOptions, String expected) throws Exception {
+        Path copy = copyOfDistribution().toRealPath();
+        Path java = Files.createDirectories(copy.resolve("runtime/bin")).resolve("java");
+        Files.writeString(java, "#!/bin/sh\nprintf '%s\\n' \"$@\"\n");
+        assertThat(java.toFile().setExecutable(true)).isTrue();
+        String modified = DateTimeFormatter.ofPattern("yyyyMMdd'T'HHmmss")
+                .withZone(ZoneOffset.UTC)
+                .format(Files.getLastModifiedTime(copy.resolve("otedama-pool.jar")).toInstant());
+        Path cache = Files.writeString(Files.createDirectory(copy.resolve("cds")).resolve(modified + ".aot"), "cache");
+        Path settings = Files.writeString(directory.resolve("pool.yaml"), "size: " + size);
+
+        try (PoolProcess run = script(copy.resolve("bin/otedama"), javaOptions, command, "-c", settings.toString())) {
+            assertThat(run.awaitExit()).as(run.err()).isZero();
+            assertThat(run.out())
+                    .filteredOn(argument -> argument.endsWith(".aot"))
+                    .containsExactly("-XX:" + expected + "=" + cache);
         }
     }
 

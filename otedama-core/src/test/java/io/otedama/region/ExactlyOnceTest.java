@@ -1,5 +1,6 @@
 package io.otedama.region;
 
+import java.util.concurrent.atomic.AtomicInteger;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -82,6 +83,28 @@ class ExactlyOnceTest extends RegionFixture {
         Accounting ledger = main.ledger();
         assertThat(IntStream.of(ledger.credits().workers()).mapToObj(ledger.workers()::name))
                 .allMatch(name -> name.startsWith(ALICE));
+    }
+
+    @Test
+    void aBatchThatWasReceivedDuringAFailedWriteIsBookedOnceWithoutItsServer() throws Exception {
+        start();
+        rig.us.start().mine(BOB, 1);
+        rig.assertAllBooked();
+        main.stop();
+        for (Host server : List.of(eu, rig.us)) {
+            server.mine(ALICE + ".new", 3);
+            server.stop();
+        }
+        rig.broker.setAvailable(false);
+        main.start();
+        AtomicInteger failuresLeft = new AtomicInteger(3);
+        main.journal.keptByFailedFlush = 2;
+        main.journal.failFlush = flush -> failuresLeft.getAndDecrement() > 0;
+
+        rig.broker.setAvailable(true);
+
+        rig.assertAllBooked();
+        assertThat(failuresLeft).hasValueLessThan(0);
     }
 
     @Test

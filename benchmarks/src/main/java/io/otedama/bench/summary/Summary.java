@@ -244,8 +244,9 @@ final class Summary {
                 "restart under %,.0f miners: from the stop signal to the next accepted share",
                 result.parameter("miners"));
         String reconnected = "99 % are back after " + seconds(result, "signalTo99PercentBackMillis");
+        String refused = format("; %,.0f connections refused", result.number("connectionsRefused"));
         String bare = "; a bare JVM starts in " + seconds(result, "bareJvmStartMillis");
-        row("cases", description, seconds(result, "signalToFirstShareMillis"), reconnected + bare);
+        row("cases", description, seconds(result, "signalToFirstShareMillis"), reconnected + refused + bare);
     }
 
     private void ckpoolRows() {
