@@ -1,8 +1,5 @@
 package io.otedama.examples;
 
-import java.time.format.DateTimeFormatter;
-import java.time.ZoneOffset;
-import org.junit.jupiter.params.provider.CsvSource;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -16,6 +13,8 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -25,6 +24,7 @@ import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The two ways to start the runnable pool: {@code bin/otedama} with its options file, and plain {@code java -jar}. */
@@ -221,8 +221,10 @@ class StartScriptIT {
         assertThat(java.toFile().setExecutable(true)).isTrue();
         String modified = DateTimeFormatter.ofPattern("yyyyMMdd'T'HHmmss")
                 .withZone(ZoneOffset.UTC)
-                .format(Files.getLastModifiedTime(copy.resolve("otedama-pool.jar")).toInstant());
-        Path cache = Files.writeString(Files.createDirectory(copy.resolve("cds")).resolve(modified + ".aot"), "cache");
+                .format(Files.getLastModifiedTime(copy.resolve("otedama-pool.jar"))
+                        .toInstant());
+        Path cache =
+                Files.writeString(Files.createDirectory(copy.resolve("cds")).resolve(modified + ".aot"), "cache");
         Path settings = Files.writeString(directory.resolve("pool.yaml"), "size: " + size);
 
         try (PoolProcess run = script(copy.resolve("bin/otedama"), javaOptions, command, "-c", settings.toString())) {
