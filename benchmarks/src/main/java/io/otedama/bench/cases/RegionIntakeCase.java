@@ -28,6 +28,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.LongSupplier;
 import java.util.stream.IntStream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -96,10 +97,11 @@ public final class RegionIntakeCase extends RegionCase {
                             data.path(),
                             pool -> store.map(pool::store).orElse(pool).journal(journal)));
                     RegionTransport.Endpoint endpoint = transport.openServer("bench")) {
-                BenchResult result = measure(new Feed(prepare(configs, messages.path()), endpoint, main, journal));
-                store.ifPresent(behind -> result.number(
-                        "storeLagRecords",
-                        journal.durableSequence() - behind.position().sequence()));
+                Optional<LongSupplier> storeLag = store.map(behind ->
+                        () -> journal.durableSequence() - behind.position().sequence());
+                BenchResult result =
+                        measure(new Feed(prepare(configs, messages.path()), endpoint, main, journal), storeLag);
+                storeLag.ifPresent(lag -> result.number("storeLagRecords", lag.getAsLong()));
                 if (transport instanceof InMemoryRegionTransport memory) {
                     memory.clear();
                 }
@@ -150,11 +152,15 @@ public final class RegionIntakeCase extends RegionCase {
         return list;
     }
 
-    private BenchResult measure(Feed feed) throws IOException {
+    private BenchResult measure(Feed feed, Optional<LongSupplier> storeLag) throws IOException {
         // In steps, because the records of new workers make the journal overstate the pool's progress.
         for (int left = batchesPerPhase(); left > 0; left -= BATCHES_IN_FLIGHT) {
             feed.send(Math.min(left, BATCHES_IN_FLIGHT), Pace.MAX);
         }
+        storeLag.ifPresent(lag -> Waits.require(
+                () -> lag.getAsLong() == 0, TIMEOUT_SECONDS, "the query store has not caught up with the warm-up"));
+        ObjectNode paced = phase(feed, new Pace(rate));
+        storeLag.ifPresent(lag -> paced.put("storeLagRecords", lag.getAsLong()));
         return newResult("region-intake")
                 .parameter("workers", workers)
                 .parameter("accounts", Math.min(accounts, workers))
@@ -163,7 +169,7 @@ public final class RegionIntakeCase extends RegionCase {
                 .parameter("shares", shares)
                 .parameter("rate", rate)
                 .parameter("store", hasStore)
-                .number("paced", phase(feed, new Pace(rate)))
+                .number("paced", paced)
                 .number("peak", phase(feed, Pace.MAX))
                 .number(
                         "messageBytesPerShare",
