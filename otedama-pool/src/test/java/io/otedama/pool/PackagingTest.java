@@ -19,6 +19,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -196,18 +197,7 @@ class PackagingTest {
     @Test
     void reloadHandsTheServiceOverToTheNewPoolProcess(@TempDir Path directory) throws Exception {
         Path pools = directory.resolve("pools");
-        Process service = new ProcessBuilder(
-                        // Otherwise a build that ignores SIGHUP, as under nohup, would pass that on to the script.
-                        "env",
-                        "--default-signal=HUP",
-                        "sh",
-                        FILES.resolve("serve").toString(),
-                        "sh",
-                        "-c",
-                        FAKE_POOL_SCRIPT)
-                .directory(directory.toFile())
-                .inheritIO()
-                .start();
+        Process service = serve(FAKE_POOL_SCRIPT, directory);
         try {
             for (int started = 1; started <= 3; started++) {
                 int count = started;
@@ -233,8 +223,69 @@ class PackagingTest {
         }
     }
 
+    /**
+     * Pools are numbered in the order of their start, and the signals stand for replacements and crashes. 0 is the service.
+     * A pool exits with code 0 on SIGTERM and with 3 on SIGUSR1.
+     */
+    @ParameterizedTest
+    @CsvSource({
+        "the first reload overtakes the second, TERM 1; TERM 3; USR1 2, 3",
+        "the second reload fails its checks, USR1 3; TERM 1; USR1 2, 3",
+        "the service is stopped during both, TERM 0, 0",
+        "both new pools crash before the old one has exited, KILL 2; KILL 3; TERM 1, 1"
+    })
+    void serviceFollowsEveryPoolOfTwoQuickReloads(String story, String signals, int exitCode, @TempDir Path directory)
+            throws Exception {
+        Path file = Files.createFile(directory.resolve("pools"));
+        Process service = serve(
+                "trap 'exit 0' TERM; trap 'exit 3' USR1; echo $$ >> pools; while :; do sleep 0.05; done", directory);
+        List<ProcessHandle> processes = new ArrayList<>(List.of(service.toHandle()));
+        try {
+            for (int i = 0; i < 3; i++) {
+                if (i > 0) {
+                    signal(service, "HUP");
+                }
+                await().atMost(Duration.ofMinutes(5))
+                        .until(() -> Files.readAllLines(file).size() == processes.size());
+                processes.add(
+                        ProcessHandle.of(Long.parseLong(Files.readAllLines(file).get(i)))
+                                .orElseThrow());
+            }
+
+            for (String step : signals.split("; ", -1)) {
+                ProcessHandle target = processes.get(Integer.parseInt(step.substring(step.indexOf(' ') + 1)));
+                signal(target.pid(), step.substring(0, step.indexOf(' ')));
+                await().atMost(Duration.ofMinutes(5)).until(() -> !target.isAlive());
+            }
+
+            assertThat(service.waitFor()).as(story).isEqualTo(exitCode);
+            assertThat(processes).as(story).noneMatch(ProcessHandle::isAlive);
+        } finally {
+            processes.forEach(ProcessHandle::destroyForcibly);
+        }
+    }
+
+    private static Process serve(String poolScript, Path directory) throws IOException {
+        // Otherwise a build that ignores SIGHUP, as under nohup, would pass that on to the script.
+        return new ProcessBuilder(
+                        "env",
+                        "--default-signal=HUP",
+                        "sh",
+                        FILES.resolve("serve").toString(),
+                        "sh",
+                        "-c",
+                        poolScript)
+                .directory(directory.toFile())
+                .inheritIO()
+                .start();
+    }
+
     private static void signal(Process service, String name) throws Exception {
-        assertThat(new ProcessBuilder("kill", "-" + name, String.valueOf(service.pid()))
+        signal(service.pid(), name);
+    }
+
+    private static void signal(long pid, String name) throws Exception {
+        assertThat(new ProcessBuilder("kill", "-" + name, String.valueOf(pid))
                         .start()
                         .waitFor())
                 .isZero();
