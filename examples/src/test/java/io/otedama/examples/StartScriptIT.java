@@ -210,10 +210,13 @@ class StartScriptIT {
         "standard, check, -Xmx1g, AOTCache",
         "small, run, '', SharedArchiveFile",
         "standard, ledger, '', SharedArchiveFile",
+        "standard, run, -XX:AOTMode=off, AOTCache",
+        "small, ledger, -XX:AOTMode=on, AOTCache",
+        "standard, run, -XX:+AutoCreateSharedArchive, SharedArchiveFile",
         "standard, run, -Xshare:on, SharedArchiveFile",
         "standard, run, -XX:SharedArchiveFile=own.jsa, SharedArchiveFile"
     })
-    void onlyAStandardPoolWithoutOptionsForClassDataReadsTheMethodProfiles(
+    void aStandardPoolReadsTheMethodProfilesUnlessItsOptionsConflict(
             String size, String command, String javaOptions, String expected) throws Exception {
         Path copy = copyOfDistribution().toRealPath();
         Path java = Files.createDirectories(copy.resolve("runtime/bin")).resolve("java");
