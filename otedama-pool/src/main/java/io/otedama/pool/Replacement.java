@@ -15,7 +15,9 @@ import io.otedama.pool.settings.PoolSettings;
 import io.otedama.storage.journal.FileJournal;
 import io.otedama.stratum.ServerPorts;
 import io.otedama.stratum.StratumPort;
+import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -23,6 +25,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.IntPredicate;
 import java.util.function.UnaryOperator;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -47,6 +51,11 @@ final class Replacement implements AutoCloseable {
 
     /** Connections are refused for up to this long on a port that cannot be shared. */
     private static final Duration POLL_INTERVAL = Duration.ofMillis(1);
+
+    private static final Pattern OPEN_FILES = Pattern.compile("Max open files +(\\d+)");
+
+    /** A generous estimate of the files and sockets that a pool opens for itself. */
+    private static final int OWN_FILES = 512;
 
     private final PoolSettings settings;
     private final Path data;
@@ -91,7 +100,7 @@ final class Replacement implements AutoCloseable {
         }
         // A cluster node starts as a follower, and its open port would attract the miners of the next leader.
         if (isRunning && settings.replica() == null) {
-            ports = new ServerPorts(PoolAssembly.stratum(settings).build());
+            ports = new ServerPorts(PoolAssembly.stratum(settings).build(), spareFiles());
             unheld.addAll(fixedAddresses());
         }
         Timeouts.after(maxWait.toMillis()).execute(Threads.of("otedama-replacement", this::onTimeout)::start);
@@ -104,6 +113,16 @@ final class Replacement implements AutoCloseable {
             if (isFree || stop.isRequestedWithin(POLL_INTERVAL)) {
                 return isFree;
             }
+        }
+    }
+
+    /** Returns how many connections may wait without taking the file descriptors that the pool needs to start. */
+    private static int spareFiles() {
+        try {
+            Matcher limit = OPEN_FILES.matcher(Files.readString(Path.of("/proc/self/limits")));
+            return limit.find() ? Math.max(0, Integer.parseInt(limit.group(1)) - OWN_FILES) : Integer.MAX_VALUE;
+        } catch (IOException notLinux) {
+            return Integer.MAX_VALUE;
         }
     }
 

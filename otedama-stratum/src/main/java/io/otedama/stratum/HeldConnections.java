@@ -1,7 +1,6 @@
 package io.otedama.stratum;
 
 import io.netty.channel.Channel;
-import io.otedama.internal.Threads;
 import java.net.InetAddress;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -17,15 +16,15 @@ import org.jspecify.annotations.Nullable;
  */
 @SuppressWarnings("FutureReturnValueIgnored") // Nothing waits for a connection that was never served to close.
 final class HeldConnections implements BiConsumer<Channel, InetAddress> {
-    private final int capacity;
+    private final WaitingRoom room;
 
     /** In the order of their arrival. Guarded by this. */
     private final Map<Channel, InetAddress> held = new LinkedHashMap<>();
 
     private volatile @Nullable BiConsumer<Channel, InetAddress> server;
 
-    HeldConnections(int capacity) {
-        this.capacity = capacity;
+    HeldConnections(WaitingRoom room) {
+        this.room = room;
     }
 
     /** Takes an accepted connection, on its event loop. */
@@ -42,8 +41,7 @@ final class HeldConnections implements BiConsumer<Channel, InetAddress> {
     private synchronized void hold(Channel channel, InetAddress from) {
         if (server != null) {
             accept(channel, from);
-        } else if (held.size() < capacity) {
-            channel.config().setAutoRead(false);
+        } else if (room.enter(channel, from)) {
             held.put(channel, from);
             channel.closeFuture().addListener(closed -> forget(channel));
         } else {
@@ -62,11 +60,7 @@ final class HeldConnections implements BiConsumer<Channel, InetAddress> {
     /** Passes the held connections and all later ones to an acceptor, each on its event loop. */
     synchronized void handTo(BiConsumer<Channel, InetAddress> acceptor) {
         server = acceptor;
-        held.forEach((channel, from) -> Threads.offer(channel.eventLoop(), () -> {
-            if (channel.isOpen()) {
-                acceptor.accept(channel, from);
-            }
-        }));
+        held.forEach((channel, from) -> room.leave(channel, () -> acceptor.accept(channel, from)));
         held.clear();
     }
 

@@ -19,18 +19,26 @@ import java.util.function.BiConsumer;
 public final class ServerPorts implements AutoCloseable {
     private final EventLoops loops;
     private final TcpListener listener;
-    private final int maxConnections;
+    private final WaitingRoom room;
     private final Map<InetSocketAddress, HeldConnections> held = new HashMap<>();
     private boolean mayHold = true;
 
-    /** Uses the threads, socket options and limits of this configuration, but binds none of its ports yet. */
-    public ServerPorts(StratumConfig config) {
+    ServerPorts(StratumConfig config) {
+        this(config, Integer.MAX_VALUE);
+    }
+
+    /**
+     * Uses the threads, socket options and limits of this configuration, but binds none of its ports yet.
+     *
+     * @param spareFiles the most file descriptors that waiting connections may take
+     */
+    public ServerPorts(StratumConfig config, int spareFiles) {
         loops = new EventLoops(config.name(), config.acceptThreads(), config.eventLoops(), config.nativeTransport());
         listener = new TcpListener(
                 loops,
                 config.limits(),
                 new TcpListener.SocketOptions("stratum.listen", config.backlog(), config.sendBufferBytes()));
-        maxConnections = config.limits().maxConnections();
+        room = new WaitingRoom(config, spareFiles, loops.loops());
     }
 
     /**
@@ -43,7 +51,7 @@ public final class ServerPorts implements AutoCloseable {
         if (!mayHold || held.containsKey(address)) {
             return true;
         }
-        HeldConnections connections = new HeldConnections(maxConnections);
+        HeldConnections connections = new HeldConnections(room);
         boolean isListening = listener.tryBind(address, joinsOwner, connections);
         if (isListening) {
             held.put(address, connections);

@@ -4,8 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.netty.channel.EventLoop;
 import io.otedama.error.ConfigurationException;
+import io.otedama.stratum.transport.NewConnectionLimit;
 import io.otedama.stratum.transport.StratumLimits;
+import io.otedama.testkit.FreePort;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.InetSocketAddress;
@@ -13,6 +16,9 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -122,6 +128,81 @@ class ServerPortsIT extends ServerTest {
 
         assertThat(miner().read()).isNull();
         assertThat(ports.heldConnections()).isEqualTo(2);
+    }
+
+    @Test
+    void oneAddressCannotTakeEveryPlace() throws IOException {
+        ServerPorts ports = holdAfterOldServer(limitedToOnePerAddress().build());
+        miner();
+        awaitHeld(ports, 1);
+
+        assertThat(miner().read()).isNull();
+    }
+
+    @Test
+    void aLoadBalancerMayTakeManyPlaces() throws IOException {
+        ServerPorts ports = holdAfterOldServer(
+                limitedToOnePerAddress().proxies(List.of("127.0.0.1/32")).build());
+        miner();
+        miner();
+
+        awaitHeld(ports, 2);
+    }
+
+    @Test
+    void allPortsShareTheFilesThatTheProcessCanSpare() throws IOException {
+        ServerPorts ports = closeAfterTest(new ServerPorts(config().build(), 1));
+        InetSocketAddress second = new InetSocketAddress(address.getAddress(), FreePort.find());
+        old.close();
+        assertThat(List.of(address, second)).allMatch(each -> ports.hold(each, false));
+        miner();
+        awaitHeld(ports, 1);
+
+        assertThat(closeAfterTest(new MinerSocket(second)).read()).isNull();
+    }
+
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void aMinerThatResetsItsConnectionLeavesQuietly() throws IOException {
+        ServerPorts ports = holdAfterOldServer(config().build());
+        MinerSocket impatient = miner();
+        awaitHeld(ports, 1);
+
+        impatient.socket.setSoLinger(true, 0);
+        impatient.close();
+
+        awaitHeld(ports, 0);
+        assertThat(logged.list).noneMatch(event -> event.getThrowableProxy() != null);
+    }
+
+    /** Otherwise they would exceed the server's limit on connections whose PROXY header has not been read. */
+    @Test
+    void theServerGetsThemNoFasterThanItReadsThem() throws IOException {
+        ServerPorts ports = holdAfterOldServer(config().eventLoops(1).build());
+        int count = 5 * NewConnectionLimit.PER_TURN;
+        for (int i = 0; i < count; i++) {
+            miner();
+        }
+        awaitHeld(ports, count);
+        EventLoop loop = ports.loops().loops().get(0);
+        CompletableFuture<Void> isServed = new CompletableFuture<>();
+        CompletableFuture<Integer> inFirstTurn = new CompletableFuture<>();
+        AtomicInteger received = new AtomicInteger();
+
+        loop.execute(isServed::join);
+        ports.serve(address, (channel, from) -> {
+            received.incrementAndGet();
+            var unused = loop.schedule(() -> inFirstTurn.complete(received.get()), 1, TimeUnit.NANOSECONDS);
+        });
+        isServed.complete(null);
+
+        assertThat(inFirstTurn.join()).isLessThanOrEqualTo(NewConnectionLimit.PER_TURN);
+        await().atMost(Duration.ofMinutes(5)).until(() -> received.get() == count);
+    }
+
+    private StratumConfig.Builder limitedToOnePerAddress() {
+        return config().exemptNetworks(List.of())
+                .limits(StratumLimits.builder().maxConnectionsPerAddress(1).build());
     }
 
     private StratumConfig.Builder config() {

@@ -30,25 +30,32 @@ public final class NewConnectionLimit {
 
     /** Suspends reading from a new connection until its turn comes. Call on its event loop. */
     public void enter(Channel channel) {
+        enter(channel, () -> channel.config().setAutoRead(true));
+    }
+
+    /** Like {@link #enter(Channel)}, but runs {@code onTurn} instead of starting to read, if the connection is still open. */
+    public void enter(Channel channel, Runnable onTurn) {
         AdmissionQueue queue = queues.get(channel.eventLoop());
         if (queue == null) {
             throw new IllegalArgumentException(
                     channel + " is registered with an event loop that this server does not own");
         }
-        queue.enter(channel);
+        queue.enter(new Waiting(channel, onTurn));
     }
+
+    private record Waiting(Channel channel, Runnable onTurn) {}
 
     private static final class AdmissionQueue {
         private final EventLoop loop;
-        private final Queue<Channel> waiting = new ArrayDeque<>();
+        private final Queue<Waiting> waiting = new ArrayDeque<>();
 
         AdmissionQueue(EventLoop loop) {
             this.loop = loop;
         }
 
-        void enter(Channel channel) {
-            channel.config().setAutoRead(false);
-            waiting.add(channel);
+        void enter(Waiting connection) {
+            connection.channel.config().setAutoRead(false);
+            waiting.add(connection);
             if (waiting.size() == 1) {
                 scheduleNextBatch();
             }
@@ -64,9 +71,9 @@ public final class NewConnectionLimit {
 
         private void admitBatch() {
             for (int i = 0; i < PER_TURN && !waiting.isEmpty(); i++) {
-                Channel channel = waiting.remove();
-                if (channel.isOpen()) {
-                    channel.config().setAutoRead(true);
+                Waiting next = waiting.remove();
+                if (next.channel.isOpen()) {
+                    next.onTurn.run();
                 }
             }
             if (!waiting.isEmpty()) {
