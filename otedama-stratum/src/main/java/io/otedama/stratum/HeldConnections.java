@@ -27,6 +27,11 @@ final class HeldConnections implements BiConsumer<Channel, InetAddress> {
         this.room = room;
     }
 
+    /** Returns whether a connection may stay open, on the thread that has accepted it. */
+    boolean admits(Channel channel) {
+        return server != null || room.reserveFile(channel);
+    }
+
     /** Takes an accepted connection, on its event loop. */
     @Override
     public void accept(Channel channel, InetAddress from) {

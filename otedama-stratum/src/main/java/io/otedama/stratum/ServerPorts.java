@@ -52,7 +52,7 @@ public final class ServerPorts implements AutoCloseable {
             return true;
         }
         HeldConnections connections = new HeldConnections(room);
-        boolean isListening = listener.tryBind(address, joinsOwner, connections);
+        boolean isListening = listener.tryBind(address, joinsOwner, connections::admits, connections);
         if (isListening) {
             held.put(address, connections);
         }

@@ -31,16 +31,24 @@ final class WaitingRoom {
         this.pace = new NewConnectionLimit(loops);
     }
 
+    /**
+     * Returns false if the process cannot spare a new connection's file descriptor. Call on the accept thread, which may be
+     * thousands of connections ahead of the event loops.
+     */
+    boolean reserveFile(Channel channel) {
+        if (!files.tryAcquire()) {
+            return false;
+        }
+        channel.closeFuture().addListener(closed -> files.release());
+        return true;
+    }
+
     /** Stops reading from a new connection, on its event loop. Returns false if there is no room for it. */
     boolean enter(Channel channel, InetAddress from) {
         if (gate.enter(from) != AddressVerdict.ADMITTED) {
             return false;
         }
         channel.closeFuture().addListener(closed -> gate.leave(from));
-        if (!files.tryAcquire()) {
-            return false;
-        }
-        channel.closeFuture().addListener(closed -> files.release());
         channel.config().setAutoRead(false);
         channel.pipeline().addLast(new CloseOnError());
         return true;

@@ -151,14 +151,21 @@ class ServerPortsIT extends ServerTest {
 
     @Test
     void allPortsShareTheFilesThatTheProcessCanSpare() throws IOException {
-        ServerPorts ports = closeAfterTest(new ServerPorts(config().build(), 1));
+        ServerPorts ports =
+                closeAfterTest(new ServerPorts(config().eventLoops(1).build(), 1));
         InetSocketAddress second = new InetSocketAddress(address.getAddress(), FreePort.find());
         old.close();
         assertThat(List.of(address, second)).allMatch(each -> ports.hold(each, false));
         miner();
         awaitHeld(ports, 1);
 
-        assertThat(closeAfterTest(new MinerSocket(second)).read()).isNull();
+        CompletableFuture<Void> isDone = new CompletableFuture<>();
+        ports.loops().loops().get(0).execute(isDone::join); // A busy event loop lags behind the accept threads.
+        try {
+            assertThat(closeAfterTest(new MinerSocket(second)).read()).isNull();
+        } finally {
+            isDone.complete(null);
+        }
     }
 
     @Test

@@ -7,6 +7,8 @@ import io.netty.channel.Channel;
 import io.netty.channel.ChannelException;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandler;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.WriteBufferWaterMark;
@@ -18,6 +20,7 @@ import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiConsumer;
+import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -59,7 +62,7 @@ public final class TcpListener implements AutoCloseable {
      */
     public InetSocketAddress bind(InetSocketAddress address, BiConsumer<Channel, InetAddress> acceptor) {
         try {
-            return listen(address, false, acceptor);
+            return listen(bootstrap(initializer(acceptor)), address, false);
         } catch (IOException e) {
             close();
             throw new ConfigurationException(
@@ -72,21 +75,43 @@ public final class TcpListener implements AutoCloseable {
      *
      * @param joinsOwner whether to listen beside a process of this user that already does. The kernel then divides new
      *     connections between the two, so the caller must know that process and be about to stop it
+     * @param admits is asked on the accept thread, before a connection has an event loop; false closes the connection
      * @return whether it is listening
      */
-    public boolean tryBind(InetSocketAddress address, boolean joinsOwner, BiConsumer<Channel, InetAddress> acceptor) {
+    public boolean tryBind(
+            InetSocketAddress address,
+            boolean joinsOwner,
+            Predicate<Channel> admits,
+            BiConsumer<Channel, InetAddress> acceptor) {
         try {
-            listen(address, joinsOwner, acceptor);
+            listen(bootstrap(initializer(acceptor)).handler(new AcceptFilter(admits)), address, joinsOwner);
             return true;
         } catch (IOException e) {
             return false;
         }
     }
 
-    private InetSocketAddress listen(
-            InetSocketAddress address, boolean joinsOwner, BiConsumer<Channel, InetAddress> acceptor)
+    @ChannelHandler.Sharable
+    private static final class AcceptFilter extends ChannelInboundHandlerAdapter {
+        private final Predicate<Channel> admits;
+
+        AcceptFilter(Predicate<Channel> admits) {
+            this.admits = admits;
+        }
+
+        @Override
+        public void channelRead(ChannelHandlerContext ctx, Object accepted) {
+            Channel channel = (Channel) accepted;
+            if (admits.test(channel)) {
+                ctx.fireChannelRead(channel);
+            } else {
+                channel.unsafe().closeForcibly(); // close() needs an event loop.
+            }
+        }
+    }
+
+    private InetSocketAddress listen(ServerBootstrap exclusive, InetSocketAddress address, boolean joinsOwner)
             throws IOException {
-        ServerBootstrap exclusive = bootstrap(initializer(acceptor));
         if (!loops.isEpoll()) {
             return (InetSocketAddress) bindOnce(exclusive, address).localAddress();
         }
