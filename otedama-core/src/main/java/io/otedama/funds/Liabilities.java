@@ -14,8 +14,8 @@ import java.util.stream.Stream;
  *
  * @param balances the miners' mature balances, and {@code pool:unassigned}
  * @param reserve the mature reserve, less what the pool's other accounts are overdrawn by, as they are by the transaction
- *     fees of a per-share pool. It is negative only as far as the pool's immature income or an unassigned
- *     reward can repay it
+ *     fees of a per-share pool. It is negative only as far as the pool's immature income or
+ *     unassigned money can repay it
  * @param maturing the rewards that the ledger regards as mature, but that the wallet cannot spend yet
  * @param early the wallet's part of the rewards that it can spend, but that the ledger still regards as immature
  * @param total the mature balances of all accounts, including the pool's fee
@@ -46,9 +46,11 @@ public record Liabilities(long balances, long reserve, long maturing, long early
                 .flatMap(block -> Stream.ofNullable(accounting.shares(block.hash())))
                 .flatMapToLong(shares -> shares.owed().accounts().mapToLong(shares.owed()::get))
                 .sum();
-        // Sharing a recovered reward returns to the pool what the wallet has already paid out of it.
-        long repayable =
-                Math.max(0, ownImmature) + accounting.recoveredRewards().unassigned();
+        // Sharing a recovered reward or an upstream payment returns to the pool what the wallet has already paid out of
+        // it.
+        long repayable = Math.max(0, ownImmature)
+                + accounting.recoveredRewards().unassigned()
+                + accounting.earnings().unassigned();
         return new Liabilities(balances, Math.max(reserve, -repayable), maturing, early, balances + own);
     }
 

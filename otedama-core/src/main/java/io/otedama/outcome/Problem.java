@@ -149,7 +149,7 @@ enum Problem {
             Kind.UNPAYABLE,
             "FUNDS_SHORTFALL",
             "the wallet does not cover the miners' balances and the reserve",
-            "If blocks reports an issue, rewards are unassigned, or the wallet has made payments that are not booked,"
+            "If blocks reports an issue, pool:unassigned has money, or the wallet has made payments that are not booked,"
                     + " resolve that first. Otherwise find out where the coins went, and send the missing amount to the wallet. If you keep coins"
                     + " outside it, declare them in payments.coldStorage."),
     REWARDS_UNASSIGNED(
