@@ -135,7 +135,7 @@ public final class Accounting implements AutoCloseable {
             case BEST_SHARE -> state.bestShares.add(record);
             case JOB -> applyJob(record);
             case EARNINGS -> state.earnings.onAccount(EarningsRecord.of(record));
-            case RECEIPT -> state.earnings.onReceipt(ReceiptRecord.of(record).receipt());
+            case RECEIPT -> state.earnings.onReceipt(ReceiptRecord.of(record).receipt(), record.epochMillis());
             case ASSIGNMENT -> applyAssignment(AssignmentRecord.of(record));
             case WRITE_OFF -> applyWriteOff(WriteOffRecord.of(record));
             case OVERPAYMENT -> applyOverpayment(OverpaymentRecord.of(record));

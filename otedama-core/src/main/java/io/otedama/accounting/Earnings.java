@@ -132,17 +132,17 @@ public final class Earnings {
      * Records a receipt. One that is already recorded, for example after a write whose outcome was unknown, is at most
      * matched again.
      */
-    void onReceipt(WalletReceipt reported) {
+    void onReceipt(WalletReceipt reported, long nowMillis) {
         if (!byAddress.containsKey(reported.address()) || reported.amount() <= 0) {
             return;
         }
         Receipt existing = find(reported.txid(), reported.address());
         if (existing != null) {
-            matchAgain(existing.paid());
+            matchAgain(existing.paid(), nowMillis);
             return;
         }
         ledger.post(AccountTable.CHAIN, Bucket.PAYABLE, -reported.amount());
-        if (!distributeIfMatched(reported)) {
+        if (!distributeIfMatched(reported, nowMillis)) {
             ledger.post(accounts.acquire(AccountTable.UNASSIGNED), Bucket.PAYABLE, reported.amount());
             put(new Receipt(reported, 0));
             if (rules.tracksRestores()) {
@@ -151,17 +151,18 @@ public final class Earnings {
         }
     }
 
-    private void matchAgain(WalletReceipt paid) {
-        if (waiting.contains(paid) && distributeIfMatched(paid)) {
+    private void matchAgain(WalletReceipt paid, long nowMillis) {
+        if (waiting.contains(paid) && distributeIfMatched(paid, nowMillis)) {
             ledger.post(accounts.find(AccountTable.UNASSIGNED), Bucket.PAYABLE, -paid.amount());
         }
     }
 
-    private boolean distributeIfMatched(WalletReceipt paid) {
+    private boolean distributeIfMatched(WalletReceipt paid, long nowMillis) {
         EarningsAccount account = accountOf(paid);
         List<EarningsPeriod> periods = account.periods();
         Optional<Match> match = match(paid, periods);
-        match.ifPresent(found -> distribute(paid, periods, found, found.work().endMillis(account.rule(), paid), false));
+        match.ifPresent(found -> offsetRepeatedCredits(
+                distribute(paid, periods, found), found.work().endMillis(account.rule(), paid), nowMillis));
         return match.isPresent();
     }
 
@@ -197,7 +198,10 @@ public final class Earnings {
                 EarningsMatch.days(periods, account.rule().cutoffHour(), record.firstDay(), record.lastDay());
         if (match.isPresent()) {
             ledger.post(accounts.find(AccountTable.UNASSIGNED), Bucket.PAYABLE, -paid.amount());
-            distribute(paid, periods, new Match(match.get(), List.of()), CHOSEN_BY_OPERATOR, record.isAdditional());
+            ReceiptShares shares = distribute(paid, periods, new Match(match.get(), List.of()));
+            if (!record.isAdditional()) {
+                offsetRepeatedCredits(shares, CHOSEN_BY_OPERATOR, record.epochMillis());
+            }
             waiting.limitTo(unassigned());
         }
         return match.isPresent();
@@ -248,8 +252,7 @@ public final class Earnings {
         return paid.height() + (paid.coinbase() ? Math.max(0, accountOf(paid).maturity() - 1) : 0);
     }
 
-    private void distribute(
-            WalletReceipt paid, List<EarningsPeriod> periods, Match match, long workEndMillis, boolean isAdditional) {
+    private ReceiptShares distribute(WalletReceipt paid, List<EarningsPeriod> periods, Match match) {
         PayoutTerms terms = Objects.requireNonNull(schemes.terms());
         accountOf(paid).settle(periods, match.work(), paid.amount());
         waiting.onDistributed(paid, match);
@@ -261,11 +264,13 @@ public final class Earnings {
         shares.parts().forEach((account, amount) -> ledger.post(account, Bucket.PAYABLE, amount));
         put(new Receipt(paid, ledger.sequence()));
         lastShared = shares;
-        if (!isAdditional) {
-            ReceiptCredits credits = credits(shares, terms, workEndMillis);
-            lastShared = shares.withAlreadyPaid(alreadyPaid(credits));
-            overpayments.onReceipt(credits);
-        }
+        return shares;
+    }
+
+    private void offsetRepeatedCredits(ReceiptShares shares, long workEndMillis, long nowMillis) {
+        ReceiptCredits credits = credits(shares, Objects.requireNonNull(schemes.terms()), workEndMillis);
+        lastShared = shares.withAlreadyPaid(alreadyPaid(credits));
+        overpayments.onReceipt(credits, nowMillis);
     }
 
     private AccountAmounts alreadyPaid(ReceiptCredits credits) {
@@ -279,7 +284,12 @@ public final class Earnings {
         if (donee >= AccountTable.FIRST_MINER) {
             amounts.merge(donee, shares.donation(), Math::addExact);
         }
-        return new ReceiptCredits(amounts, spendableHeight(shares.receipt()), workEndMillis);
+        // Lost shares would have displaced this ledger's from an upstream's window, so only the work of whole days is
+        // sure to count.
+        boolean paysForDays = workEndMillis == CHOSEN_BY_OPERATOR
+                || accountOf(shares.receipt()).rule() instanceof EarningsRule.Daily;
+        Map<Integer, Long> earned = paysForDays ? shares.limitedToExpectedValue(amounts) : Map.of();
+        return new ReceiptCredits(amounts, earned, spendableHeight(shares.receipt()), workEndMillis);
     }
 
     private void put(Receipt receipt) {

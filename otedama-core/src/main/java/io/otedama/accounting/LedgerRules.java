@@ -31,7 +31,8 @@ import io.otedama.spi.BootRecord;
  *       the transaction fees of recent jobs. An account's own fee replaces the pool's.
  *   <li>Version 10 starts with BOOT format 8. The state keeps how far the journals of regional servers are booked.
  *   <li>Version 11 starts with BOOT format 9. Deposits can be recorded. The state keeps when the ledger began, the
- *       rewards in the wallet whose blocks the ledger lacks, and the periods that restores have lost.
+ *       rewards in the wallet whose blocks the ledger lacks, and the periods that restores have lost. When income that was
+ *       paid out before a restore is divided again, those who were paid cover the difference before those who were not.
  * </ul>
  */
 final class LedgerRules {

@@ -64,7 +64,7 @@ final class LedgerState {
         schemes = new ActiveSchemes(rules, accounts, ledger, journal, workers, ownFees, this::hasOpenRounds);
         carriedDebts = new CarriedDebts(ledger);
         reversals = new Reversals(ledger, carriedDebts);
-        overpayments = new Overpayments(accounts, ledger, regions::maturity);
+        overpayments = new Overpayments(accounts, ledger, regions::maturity, rules::tracksFunds);
         restoreStatus = new RestoreStatus(journal);
         earnings = new Earnings(rules, accounts, ledger, schemes, ownFees, overpayments, recovered);
 
@@ -121,6 +121,7 @@ final class LedgerState {
             restores.write(out);
             recovered.write(out);
             overpayments.doubledCredits().write(out);
+            overpayments.writeReductions(out);
             difficultyPins.write(out);
             banDecisions.write(out);
         }
@@ -171,6 +172,7 @@ final class LedgerState {
             restores.read(in);
             recovered.read(in);
             overpayments.doubledCredits().read(in);
+            overpayments.readReductions(in);
             difficultyPins.read(in);
             banDecisions.read(in);
         }

@@ -4,6 +4,7 @@ import io.otedama.accounting.restore.Overpayments;
 import io.otedama.ledger.AccountTable;
 import io.otedama.payout.PayoutTerms;
 import io.otedama.spi.WalletReceipt;
+import java.math.BigInteger;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -41,6 +42,16 @@ public record ReceiptShares(
                 division.parts(),
                 AccountAmounts.of(expected),
                 AccountAmounts.NONE);
+    }
+
+    /** Returns what these credits would be if the receipt were no larger than the expected value of its work. */
+    Map<Integer, Long> limitedToExpectedValue(Map<Integer, Long> credits) {
+        BigInteger paid = BigInteger.valueOf(receipt.amount());
+        BigInteger value = paid.min(BigInteger.valueOf(expected.total()));
+        Map<Integer, Long> limited = new TreeMap<>(credits);
+        limited.replaceAll((account, credit) ->
+                BigInteger.valueOf(credit).multiply(value).divide(paid).longValueExact());
+        return limited;
     }
 
     ReceiptShares withAlreadyPaid(AccountAmounts amounts) {

@@ -83,7 +83,7 @@ public final class RecoveredRewards {
         Map<Integer, Long> ofMiners = new HashMap<>();
         credits.forEach(ofMiners::put);
         ofMiners.keySet().removeIf(account -> !state.accounts.isMiner(account));
-        state.overpayments.onReward(new RewardCredits(ofMiners, record.height()));
+        state.overpayments.onReward(new RewardCredits(ofMiners, record.height()), record.epochMillis());
         return true;
     }
 

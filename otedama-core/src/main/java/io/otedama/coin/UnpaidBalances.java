@@ -131,6 +131,8 @@ final class UnpaidBalances implements AutoCloseable {
                     accounting -> accounting.overpayments().lateOffsets().at(now)));
             offsetCredits.updateDoubled(gate.ask(
                     accounting -> accounting.overpayments().doubledCredits().at(now)));
+            offsetCredits.updateReduced(
+                    gate.ask(accounting -> accounting.overpayments().recentReductions(now)));
         } catch (RuntimeException e) {
             LOG.debug("Cannot read the offset credits: {}", e.toString());
         }

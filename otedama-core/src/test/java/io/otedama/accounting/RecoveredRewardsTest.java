@@ -3,15 +3,19 @@ package io.otedama.accounting;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.otedama.chain.Hash256;
+import io.otedama.internal.LittleEndian;
 import io.otedama.ledger.AccountTable;
 import io.otedama.ledger.Bucket;
 import io.otedama.spi.BlockRecord.Status;
 import io.otedama.spi.BootRecord;
+import io.otedama.spi.CorrectionRecord;
 import io.otedama.spi.FundsRecord;
 import io.otedama.spi.OverpaymentRecord;
 import io.otedama.spi.OverpaymentRecord.Timing;
 import io.otedama.spi.PaymentIntentRecord.Input;
 import io.otedama.spi.PaymentIntentRecord.Output;
+import io.otedama.spi.PaymentStatusRecord;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
@@ -23,7 +27,10 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** A reward is in the ledger once, in whichever order its block and its recovery are journaled. */
 class RecoveredRewardsTest {
     private static final Hash256 BLOCK = AccountingRig.hash(1);
+    private static final Hash256 PAYMENT = AccountingRig.hash(2);
+    private static final Hash256 SECOND_BLOCK = AccountingRig.hash(3);
     private static final long REWARD = 1_000;
+    private static final long NOW = 1_700_000_000_000L;
 
     private final AccountingRig rig = new AccountingRig();
 
@@ -111,10 +118,9 @@ class RecoveredRewardsTest {
     @Test
     void schemeOffsetsPaymentThatWasBookedBeforeItConfirmed() {
         rig.correct(1, "chain", "alice");
-        Hash256 txid = AccountingRig.hash(2);
         // An unconfirmed payment has no chain height unless the pool has upstream earnings.
-        rig.append(OverpaymentRecord.of(1, txid, new Timing(110, 0, 1), Map.of("alice", 750L)));
-        rig.intent(1, txid, 0, List.of(new Input(txid, 0)), List.of(new Output(rig.account("alice"), 1, 751)));
+        rig.append(OverpaymentRecord.of(1, PAYMENT, new Timing(110, 0, 1), Map.of("alice", 750L)));
+        rig.intent(1, PAYMENT, 0, List.of(new Input(PAYMENT, 0)), List.of(new Output(rig.account("alice"), 1, 751)));
         recover();
         RecoveredRewards recovered = rig.accounting.recoveredRewards();
         assertThat(recovered.alreadyPaidByScheme(recovered.list(), reward -> 107))
@@ -126,6 +132,87 @@ class RecoveredRewardsTest {
 
         assertThat(payable("alice")).isZero();
         assertThat(payable("bob")).isEqualTo(250);
+    }
+
+    /** Books a lost payment that gave alice her part of two rewards. Bob's parts were too small to be paid. */
+    private void bookPaymentOfTwoRewards() {
+        rig.correct(1, "chain", "alice");
+        rig.append(OverpaymentRecord.of(1, PAYMENT, new Timing(110, 110, 1), Map.of("alice", 1_500L)));
+        rig.intent(1, PAYMENT, 0, List.of(new Input(PAYMENT, 0)), List.of(new Output(rig.account("alice"), 1, 1_501)));
+        recover();
+        rig.append(FundsRecord.rewardRecovered(1, SECOND_BLOCK, 8, REWARD));
+    }
+
+    private void shareByScheme(Hash256 block) {
+        rig.append(FundsRecord.sharedByScheme(NOW, block, 107, "restore"));
+    }
+
+    private Map<String, Long> reductionsAfter(Duration time) {
+        return rig.accounting.overpayments().recentReductions(NOW + time.toMillis());
+    }
+
+    @Test
+    void unpaidMinerGetsItsPartOfEveryRewardThatOnePaymentHasPaid() {
+        bookPaymentOfTwoRewards();
+        RecoveredRewards recovered = rig.accounting.recoveredRewards();
+        assertThat(recovered.alreadyPaidByScheme(recovered.list(), reward -> 107))
+                .isEqualTo(1_500);
+
+        shareByScheme(BLOCK);
+        shareByScheme(SECOND_BLOCK);
+
+        assertThat(List.of(payable("alice"), payable("bob"))).containsExactly(0L, 500L);
+        assertThat(reductionsAfter(Duration.ZERO)).isEmpty();
+    }
+
+    @Test
+    void reductionIsReportedForADayAndSurvivesASnapshot() {
+        bookPaymentOfTwoRewards();
+
+        shareByScheme(BLOCK);
+
+        assertThat(payable("bob")).isZero();
+        assertThat(reductionsAfter(Duration.ofHours(23))).isEqualTo(Map.of("bob", 250L));
+        assertThat(reductionsAfter(Duration.ofHours(24))).isEmpty();
+        assertThat(rig.restored(rig.accounting.state()).overpayments().recentReductions(NOW))
+                .isEqualTo(Map.of("bob", 250L));
+    }
+
+    @Test
+    void rewardThatIsSharedByListRefundsReduction() {
+        bookPaymentOfTwoRewards();
+
+        shareByScheme(BLOCK);
+        rig.append(FundsRecord.sharedByList(NOW, SECOND_BLOCK, 107, Map.of("alice", 750L, "bob", 250L), "restore"));
+
+        assertThat(List.of(payable("alice"), payable("bob"))).containsExactly(0L, 500L);
+    }
+
+    @Test
+    void reductionThatOperatorHasMadeUpForIsNotRefundedToo() {
+        bookPaymentOfTwoRewards();
+        shareByScheme(BLOCK);
+
+        rig.append(new CorrectionRecord()
+                .encode(LittleEndian.bytes(512), NOW, 200, "pool:fee", "bob", "restore")
+                .asAdditional());
+        assertThat(reductionsAfter(Duration.ZERO)).isEqualTo(Map.of("bob", 50L));
+        shareByScheme(SECOND_BLOCK);
+
+        assertThat(List.of(payable("alice"), payable("bob"))).containsExactly(0L, 500L);
+    }
+
+    @Test
+    void cancellationRefundsWhatIsLeftOfReduction() {
+        bookPaymentOfTwoRewards();
+        shareByScheme(BLOCK);
+        rig.correct(600, "chain", "alice");
+        assertThat(payable("bob")).isEqualTo(100);
+
+        rig.payment(1, PaymentStatusRecord.Status.CANCELLED, PAYMENT);
+
+        assertThat(List.of(payable("alice"), payable("bob"))).containsExactly(1_351L, 250L);
+        assertThat(reductionsAfter(Duration.ZERO)).isEmpty();
     }
 
     @Test

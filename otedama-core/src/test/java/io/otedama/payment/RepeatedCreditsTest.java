@@ -581,8 +581,7 @@ class RepeatedCreditsTest {
 
     @Test
     void unpaidPartOfReceiptStaysOwed() throws Exception {
-        rig.policy = rig.policy.withThreshold(2 * SHARE);
-        rig.reboot();
+        payFrom(2 * SHARE);
         useUpstream("daily");
         mine(1, 4);
         mine(2, 1);
@@ -598,6 +597,98 @@ class RepeatedCreditsTest {
 
         assertThat(receivedBy(3)).containsExactly(4 * SHARE, 0L, 2 * SHARE);
         assertThat(rig.balance(2, Bucket.PAYABLE)).isEqualTo(SHARE);
+    }
+
+    /** The lost work is the second miner's, so the new division raises the parts of the first and the third. */
+    @Test
+    void minersWhoWerePaidCoverTheExcessBeforeThoseWhoWereNot() throws Exception {
+        payFrom(3 * SHARE);
+        useUpstream("daily");
+        mine(1, 8);
+        mine(3, 2);
+        rig.backUp();
+        mine(2, 10);
+        mine(1, 4);
+        Hash256 txid = receive(24 * SHARE, false);
+        pay();
+        restore(true);
+        recordAllSends();
+
+        rig.publish(assignment(txid));
+
+        assertThat(payableTo(3)).containsExactly(0L, 0L, 2 * SHARE);
+    }
+
+    /** The pool gets back what it paid for the second day when the operator moves that receipt to its fee. */
+    @Test
+    void workInTheBackupIsOwedWhateverElseTheWalletHasPaid() throws Exception {
+        payFrom(3 * SHARE);
+        useUpstream("daily");
+        mine(1, 8);
+        mine(2, 2);
+        rig.backUp();
+        mine(1, 10);
+        Hash256 txid = receive(20 * SHARE, false);
+        pay();
+        mine(1, 20);
+        receive(20 * SHARE, false);
+        pay();
+        restore(true);
+        recordAllSends();
+
+        rig.publish(assignment(txid));
+
+        assertThat(payableTo(2)).containsExactly(0L, 2 * SHARE);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"daily", "blocks"})
+    void aReceiptIsNotPaidAgainToTheOnlyMinerInTheBackup(String pays) throws Exception {
+        payFrom(3 * SHARE);
+        useUpstream(pays);
+        mine(1, 1);
+        rig.backUp();
+        mine(1, 1);
+        mine(2, 18);
+        Hash256 txid = receive(20 * SHARE, pays.equals("blocks"));
+        pay();
+        restore(true);
+        recordAllSends();
+
+        if (rig.query(accounting -> accounting.earnings().unassigned()) > 0) {
+            rig.publish(assignment(txid));
+        }
+
+        assertThat(payableTo(2)).containsExactly(2 * SHARE, 0L);
+    }
+
+    /** The first receipt cannot cover what was paid of both, so the second miner's part does until the next one. */
+    @Test
+    void aLaterReceiptReturnsWhatAnUnpaidMinerHasCovered() throws Exception {
+        payFrom(5 * SHARE);
+        useUpstream("blocks");
+        mine(1, 18);
+        mine(2, 2);
+        rig.backUp();
+        receive(20 * SHARE, true);
+        receive(20 * SHARE, true);
+        pay();
+        restore(true);
+        recordAllSends();
+        rig.round();
+
+        assertThat(payableTo(2)).containsExactly(0L, 4 * SHARE);
+    }
+
+    private void payFrom(long threshold) {
+        rig.policy = rig.policy.withThreshold(threshold);
+        rig.reboot();
+    }
+
+    private List<Long> payableTo(int miners) {
+        return IntStream.rangeClosed(1, miners)
+                .mapToObj(miner -> rig.balance(miner, Bucket.PAYABLE))
+                .toList();
     }
 
     @Test

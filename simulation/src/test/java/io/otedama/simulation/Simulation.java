@@ -23,6 +23,7 @@ import io.otedama.simulation.feature.PaymentRemedies;
 import io.otedama.simulation.feature.Payments;
 import io.otedama.simulation.feature.PayoutHolds;
 import io.otedama.simulation.feature.PayoutSchemes;
+import io.otedama.simulation.feature.ReducedCredits;
 import io.otedama.simulation.feature.Trials;
 import io.otedama.simulation.feature.Upstreams;
 import io.otedama.simulation.feature.WrongClock;
@@ -92,6 +93,7 @@ final class Simulation {
                 new Approvals(),
                 new OutcomeRemedies(),
                 new Funds(),
+                new ReducedCredits(),
                 new CustomerAccounts(),
                 new Corrections(),
                 new ChainFaults(),

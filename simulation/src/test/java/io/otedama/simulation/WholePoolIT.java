@@ -203,6 +203,18 @@ class WholePoolIT {
         assertThat(result.notes()).anyMatch(note -> note.contains("the operator assigns"));
     }
 
+    /** The copy has half of the day's work, and the application settles with some customers, whom the wallet never pays. */
+    @Test
+    void anUpstreamPaymentThatARestoreDividesAgainRaisesNoFalseAlarmAndUnderpaysNobody() {
+        Result result = simulate(
+                3,
+                "days=2,operatorSteps=6,scheme=prop,upstreams=true,sources=one_upstream,miners=4,accounts=true,names=true,miner-1=address,miner-2=settled,miner-3=name,miner-4=settled,backups=true,backupHours=24",
+                "170:restore");
+
+        assertThat(result.notes()).anyMatch(note -> note.contains("CREDITS_REDUCED"));
+        assertThat(result.notes()).anyMatch(note -> note.contains("makes up for a reduction"));
+    }
+
     /** The upstream stands in for one outage only, so its unassigned money never reaches the payout threshold. */
     @Test
     @Tag(Tags.LONG)

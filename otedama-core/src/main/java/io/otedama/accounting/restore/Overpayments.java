@@ -4,8 +4,8 @@ import io.otedama.account.AccountDirectory;
 import io.otedama.account.AddressChange;
 import io.otedama.account.Payout;
 import io.otedama.account.RegisteredAccount;
-import io.otedama.internal.Apportionment;
 import io.otedama.internal.RecentMap;
+import io.otedama.internal.StoredTimes;
 import io.otedama.ledger.AccountTable;
 import io.otedama.ledger.Bucket;
 import io.otedama.ledger.Ledger;
@@ -15,16 +15,17 @@ import io.otedama.ledger.StateWriter;
 import io.otedama.spi.OverpaymentRecord;
 import io.otedama.spi.OverpaymentRecord.Timing;
 import io.otedama.spi.PaymentIntentRecord;
-import java.util.ArrayList;
+import java.time.Duration;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
 import java.util.function.IntSupplier;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -46,9 +47,16 @@ import org.jspecify.annotations.Nullable;
  * <p>A booking may have attributed an excess to a named account or to its payout address, whichever of them the credit
  * was for. A correction for either is therefore offset against its own excess first, and then against the other's.
  *
- * <p>If the backup lacks some of the work that an upstream payment was for, that payment is now divided among other
- * miners than before. The excess that the payees' own shares do not cover is then offset against everybody's shares, so
- * that the pool never pays out more than it received.
+ * <p>If the backup lacks some of the work behind an upstream payment or a reward, that income is now divided differently. So
+ * that it is not paid out twice, the excess that the payees' own credits do not cover is taken from others:
+ *
+ * <ol>
+ *   <li>from what is left of the payees' credits, because they have already received what they earned;
+ *   <li>then from the miners whom the wallet has not paid, but never what their work in this ledger has earned. Such a
+ *       <em>reduction</em> is an estimate, so it is reported, and is refunded if the payees' later credits cover their excess.
+ * </ol>
+ *
+ * <p>The pool bears the rest.
  */
 public final class Overpayments {
     /** More than a year of hourly payments; the oldest are dropped. */
@@ -56,18 +64,13 @@ public final class Overpayments {
 
     public static final Predicate<Timing> ANY_PAYMENT = timing -> true;
 
-    private static final int NO_PAYEE = -1;
-
-    /**
-     * An amount to take from an account's new credit.
-     *
-     * @param payee the account whose excess it covers, or {@link #NO_PAYEE}
-     */
-    private record Offset(Overpayment overpayment, int account, long amount, int payee) {}
+    private static final long REPORTED_MS = Duration.ofDays(1).toMillis();
 
     private final AccountTable accounts;
     private final Ledger ledger;
     private final IntSupplier maturity;
+    private final BooleanSupplier sparesUnpaidMiners;
+    private final StoredTimes storedTimes = new StoredTimes();
     private final Map<Long, Overpayment> byPayment = RecentMap.byAge(MAX_PAYMENTS);
 
     private final LateOffsets lateOffsets = new LateOffsets();
@@ -76,7 +79,10 @@ public final class Overpayments {
     /** An overpayment that is journaled while its payment is not yet. */
     private @Nullable Overpayment announced;
 
-    public Overpayments(AccountTable accounts, Ledger ledger, IntSupplier maturity) {
+    /** @param sparesUnpaidMiners false under the older rules, which take an excess from all miners' credits alike */
+    public Overpayments(
+            AccountTable accounts, Ledger ledger, IntSupplier maturity, BooleanSupplier sparesUnpaidMiners) {
+        this.sparesUnpaidMiners = sparesUnpaidMiners;
         this.maturity = maturity;
         this.accounts = accounts;
         this.ledger = ledger;
@@ -121,19 +127,28 @@ public final class Overpayments {
     }
 
     public long alreadyPaid(String name, long amount, AccountDirectory customers, Predicate<Timing> mayHavePaid) {
-        return sum(ofCorrection(name, amount, customers, mayHavePaid));
+        return ofCorrection(name, amount, customers, mayHavePaid).total();
     }
 
     /** Offsets a correction that may repeat a lost one, and returns the amount that was offset. */
     public long onCorrection(String name, long amount, AccountDirectory customers, Predicate<Timing> mayHavePaid) {
-        return apply(ofCorrection(name, amount, customers, mayHavePaid));
+        OffsetPlan plan = ofCorrection(name, amount, customers, mayHavePaid);
+        apply(plan);
+        return plan.total();
     }
 
     /** Offsets transferred money that may repeat a lost credit, and returns the amounts that were offset by payment id. */
     Map<Long, Long> onTransfer(int address, long amount) {
-        Plan plan = ofCredit(address, amount, ANY_PAYMENT);
-        apply(plan.offsets);
-        return plan.amountsByPayment();
+        OffsetPlan plan = ofCredit(address, amount, ANY_PAYMENT);
+        apply(plan);
+        Map<Long, Long> amounts = new TreeMap<>();
+        byPayment.forEach((id, overpayment) -> {
+            Long offset = plan.amountsByOverpayment().get(overpayment);
+            if (offset != null) {
+                amounts.put(id, offset);
+            }
+        });
+        return amounts;
     }
 
     public LateOffsets lateOffsets() {
@@ -156,6 +171,21 @@ public final class Overpayments {
         });
         doubledCredits.onAdditional(name, amount, offsets);
         doubledCredits.retainPayments(byPayment.keySet());
+        makeUpForReductions(account, amount);
+    }
+
+    /** Keeps a reduction that the operator has credited again from being refunded too. */
+    private void makeUpForReductions(int owner, long amount) {
+        long left = amount;
+        for (Overpayment overpayment : byPayment.values()) {
+            for (Map.Entry<Integer, Long> reduction : new TreeMap<>(overpayment.reductions()).entrySet()) {
+                if (ledger.owner(reduction.getKey()) == owner) {
+                    long madeUp = Math.min(left, reduction.getValue());
+                    overpayment.onMadeUp(reduction.getKey(), madeUp);
+                    left -= madeUp;
+                }
+            }
+        }
     }
 
     boolean isEmpty() {
@@ -184,19 +214,19 @@ public final class Overpayments {
         return timing -> spendableHeight <= Math.max(timing.chainHeight(), timing.newestPaidBlock());
     }
 
-    private Plan ofCredit(int account, long amount, Predicate<Timing> mayHavePaid) {
-        return new Plan(Map.of(account, amount)).offsetOwnExcess(mayHavePaid, false);
+    private OffsetPlan ofCredit(int account, long amount, Predicate<Timing> mayHavePaid) {
+        return plan(Map.of(account, amount), mayHavePaid).offsetOwnExcess(false);
     }
 
-    private List<Offset> ofCorrection(
+    private OffsetPlan ofCorrection(
             String name, long amount, AccountDirectory customers, Predicate<Timing> mayHavePaid) {
         int account = accounts.find(name);
-        // An address that the ledger does not know is in no payment.
-        return account < 0
-                ? List.of()
-                : ofCredit(account, amount, mayHavePaid)
-                        .offsetExcessOf(linkedTo(name, customers), account, mayHavePaid)
-                        .offsets;
+        if (account < 0) { // An address that the ledger does not know is in no payment.
+            return new OffsetPlan(ledger, List.of(), Map.of());
+        }
+        Predicate<String> isLinked = linkedTo(name, customers);
+        return ofCredit(account, amount, mayHavePaid)
+                .offsetExcessOf(payee -> isLinked.test(accounts.name(payee)), account);
     }
 
     /** Selects the payout addresses of a named account, or the named accounts that pay to an address. */
@@ -234,35 +264,42 @@ public final class Overpayments {
                 .forEach(account -> credits.put(account, ledger.balance(account, Bucket.PAYABLE)));
         postings.run();
         credits.replaceAll((account, before) -> Math.max(0, ledger.balance(account, Bucket.PAYABLE) - before));
-        apply(new Plan(credits).offsetOwnExcess(mayHavePaid, true).offsets);
+        apply(plan(credits, mayHavePaid).offsetOwnExcess(true));
     }
 
     /**
      * The credits from one upstream payment.
      *
+     * @param earned how much of each credit the work in this ledger has earned, whatever work a restore has lost
      * @param spendableHeight the chain height from which the wallet could spend it
      * @param workEndMillis the end of the time that it pays for; {@link Long#MAX_VALUE} if the operator chose the days,
      *     because other days may have been chosen before the restore
      */
-    public record ReceiptCredits(Map<Integer, Long> amounts, int spendableHeight, long workEndMillis) {}
+    public record ReceiptCredits(
+            Map<Integer, Long> amounts, Map<Integer, Long> earned, int spendableHeight, long workEndMillis) {}
 
     /** Returns how much of each credit would be offset, by account. Changes nothing. */
     public Map<Integer, Long> alreadyPaid(ReceiptCredits credits) {
-        Map<Integer, Long> amounts = new TreeMap<>();
-        ofReceipt(credits).forEach(offset -> amounts.merge(offset.account, offset.amount, Math::addExact));
-        return amounts;
+        return ofReceipt(credits).amountsByAccount();
     }
 
-    public void onReceipt(ReceiptCredits credits) {
-        apply(ofReceipt(credits));
+    public void onReceipt(ReceiptCredits credits, long nowMillis) {
+        applyAt(ofReceipt(credits), nowMillis);
     }
 
-    private List<Offset> ofReceipt(ReceiptCredits credits) {
-        Predicate<Timing> mayHavePaid = timing -> credits.spendableHeight <= timing.chainHeight();
-        return new Plan(credits.amounts)
-                .offsetOwnExcess(mayHavePaid, true)
-                .offsetProRata(mayHavePaid.and(timing -> credits.workEndMillis > timing.completeUntilMillis()))
-                .offsets;
+    private OffsetPlan ofReceipt(ReceiptCredits credits) {
+        return ofDivision(
+                plan(credits.amounts, timing -> credits.spendableHeight <= timing.chainHeight()),
+                timing -> credits.workEndMillis > timing.completeUntilMillis(),
+                credits.earned);
+    }
+
+    /** @param mayDiffer selects the payments that may have paid another division of the same income */
+    private OffsetPlan ofDivision(OffsetPlan plan, Predicate<Timing> mayDiffer, Map<Integer, Long> earned) {
+        plan.offsetOwnExcess(true);
+        return sparesUnpaidMiners.getAsBoolean()
+                ? plan.offsetProRata(mayDiffer, plan.payees()::contains).reduce(mayDiffer, earned)
+                : plan.offsetProRata(mayDiffer, account -> true);
     }
 
     /**
@@ -272,35 +309,67 @@ public final class Overpayments {
      */
     public record RewardCredits(Map<Integer, Long> amounts, int spendableHeight) {}
 
-    /** Returns how much would be offset in all if these rewards were shared in this order. Changes nothing. */
+    /** Returns how much would go to {@code pool:fee} in all if these rewards were shared in this order. Changes nothing. */
     public long alreadyPaid(List<RewardCredits> rewards) {
-        Plan plan = new Plan(Map.of());
+        List<Overpayment> copies =
+                byPayment.values().stream().map(Overpayment::copy).toList();
+        long total = 0;
         for (RewardCredits reward : rewards) {
-            plan = plan.offsetReward(reward);
+            for (OffsetPlan.Posting posting : ofReward(reward, copies).record()) {
+                total = Math.addExact(total, posting.amount());
+            }
         }
-        return sum(plan.offsets);
+        return total;
     }
 
-    public void onReward(RewardCredits credits) {
-        apply(new Plan(Map.of()).offsetReward(credits).offsets);
+    public void onReward(RewardCredits credits, long nowMillis) {
+        applyAt(ofReward(credits, byPayment.values()), nowMillis);
+    }
+
+    /** The scheme divides by today's work, so no miner is known to have earned any of the reward. */
+    private OffsetPlan ofReward(RewardCredits reward, Collection<Overpayment> overpayments) {
+        return ofDivision(
+                new OffsetPlan(ledger, matching(overpayments, mayHaveSpent(reward.spendableHeight)), reward.amounts),
+                ANY_PAYMENT,
+                Map.of());
+    }
+
+    /** Returns the reductions of the last day that are neither refunded nor made up for, by account. */
+    public Map<String, Long> recentReductions(long nowMillis) {
+        Map<String, Long> amounts = new TreeMap<>();
+        for (Overpayment overpayment : byPayment.values()) {
+            if (nowMillis - storedTimes.corrected(overpayment.lastReductionMillis(), nowMillis) < REPORTED_MS) {
+                overpayment
+                        .reductions()
+                        .forEach((account, amount) ->
+                                amounts.merge(accounts.name(ledger.owner(account)), amount, Math::addExact));
+            }
+        }
+        amounts.values().removeIf(amount -> amount == 0);
+        return amounts;
+    }
+
+    private OffsetPlan plan(Map<Integer, Long> credits, Predicate<Timing> mayHavePaid) {
+        return new OffsetPlan(ledger, matching(mayHavePaid), credits);
     }
 
     private List<Overpayment> matching(Predicate<Timing> filter) {
-        return byPayment.values().stream()
+        return matching(byPayment.values(), filter);
+    }
+
+    private static List<Overpayment> matching(Collection<Overpayment> overpayments, Predicate<Timing> filter) {
+        return overpayments.stream()
                 .filter(overpayment -> filter.test(overpayment.timing()))
                 .toList();
     }
 
-    private long apply(List<Offset> offsets) {
-        for (Offset offset : offsets) {
-            offset.overpayment.onRecovered(offset.account, offset.amount, offset.payee);
-            post(offset.account, offset.amount);
-        }
-        return sum(offsets);
+    private void applyAt(OffsetPlan plan, long nowMillis) {
+        apply(plan);
+        plan.withReductions().forEach(overpayment -> overpayment.setLastReductionMillis(nowMillis));
     }
 
-    private static long sum(List<Offset> offsets) {
-        return offsets.stream().mapToLong(Offset::amount).sum();
+    private void apply(OffsetPlan plan) {
+        plan.record().forEach(posting -> post(posting.account(), posting.amount()));
     }
 
     private void post(int account, long amount) {
@@ -323,93 +392,13 @@ public final class Overpayments {
         announced = in.getBoolean() ? Overpayment.read(in) : null;
     }
 
-    /** Computes the offsets for some new credits, oldest payment first, without changing the ledger. */
-    private final class Plan {
-        private final Map<Integer, Long> credits = new TreeMap<>();
-        private final Map<Overpayment, Long> planned = new HashMap<>();
-        private final List<Offset> offsets = new ArrayList<>();
+    /** Writes what the older formats of {@link #write} lack. */
+    public void writeReductions(StateWriter out) {
+        byPayment.values().forEach(overpayment -> overpayment.writeReductions(out));
+    }
 
-        Plan(Map<Integer, Long> amounts) {
-            setCredits(amounts);
-        }
-
-        private void setCredits(Map<Integer, Long> amounts) {
-            credits.clear();
-            amounts.forEach((account, amount) -> credits.merge(ledger.owner(account), amount, Math::addExact));
-        }
-
-        /** A payment that the backup lacked may have paid this reward already, and to other miners than these. */
-        Plan offsetReward(RewardCredits reward) {
-            setCredits(reward.amounts);
-            Predicate<Timing> mayHavePaid = mayHaveSpent(reward.spendableHeight);
-            return offsetOwnExcess(mayHavePaid, true).offsetProRata(mayHavePaid);
-        }
-
-        /**
-         * @param isCapped whether to stop at what the pool still bears. A correction is not capped, because its payee
-         *     would get it twice even if other miners' credits have covered the pool's loss
-         */
-        Plan offsetOwnExcess(Predicate<Timing> mayHavePaid, boolean isCapped) {
-            for (Overpayment overpayment : matching(mayHavePaid)) {
-                overpayment.excess().forEach((account, excess) -> {
-                    long credit = credits.getOrDefault(ledger.owner(account), 0L);
-                    long limit = isCapped ? Math.min(excess, uncovered(overpayment)) : excess;
-                    add(new Offset(overpayment, account, Math.min(limit, credit), account));
-                });
-            }
-            return this;
-        }
-
-        /** Offsets what is left of one account's credit against the excess of other payees. */
-        Plan offsetExcessOf(Predicate<String> payees, int account, Predicate<Timing> mayHavePaid) {
-            for (Overpayment overpayment : matching(mayHavePaid)) {
-                overpayment.excess().forEach((payee, excess) -> {
-                    long credit = credits.getOrDefault(ledger.owner(account), 0L);
-                    if (credit > 0 && payees.test(accounts.name(payee))) {
-                        add(new Offset(overpayment, account, Math.min(excess, credit), payee));
-                    }
-                });
-            }
-            return this;
-        }
-
-        Plan offsetProRata(Predicate<Timing> mayHavePaid) {
-            for (Overpayment overpayment : matching(mayHavePaid)) {
-                List<Integer> payees = List.copyOf(credits.keySet());
-                long[] weights = payees.stream().mapToLong(credits::get).toArray();
-                long amount =
-                        Math.min(uncovered(overpayment), LongStream.of(weights).sum());
-                if (amount > 0) {
-                    long[] parts = Apportionment.divide(amount, weights);
-                    for (int i = 0; i < parts.length; i++) {
-                        add(new Offset(overpayment, payees.get(i), parts[i], NO_PAYEE));
-                    }
-                }
-            }
-            return this;
-        }
-
-        Map<Long, Long> amountsByPayment() {
-            Map<Long, Long> amounts = new TreeMap<>();
-            byPayment.forEach((id, overpayment) -> {
-                Long amount = planned.get(overpayment);
-                if (amount != null) {
-                    amounts.put(id, amount);
-                }
-            });
-            return amounts;
-        }
-
-        private long uncovered(Overpayment overpayment) {
-            return overpayment.outstanding() - planned.getOrDefault(overpayment, 0L);
-        }
-
-        private void add(Offset offset) {
-            if (offset.amount > 0) {
-                offsets.add(offset);
-                credits.merge(ledger.owner(offset.account), -offset.amount, Math::addExact);
-                planned.merge(offset.overpayment, offset.amount, Math::addExact);
-            }
-        }
+    /** Call after {@link #read}. */
+    public void readReductions(StateReader in) {
+        byPayment.values().forEach(overpayment -> overpayment.readReductions(in));
     }
 }

@@ -2,6 +2,7 @@ package io.otedama.coin.restore;
 
 import io.otedama.accounting.restore.DoubledCredits;
 import io.otedama.accounting.restore.LateOffsets;
+import io.otedama.accounting.restore.Overpayments;
 import io.otedama.chain.CoinUnit;
 import io.otedama.chain.Network;
 import io.otedama.spi.ComponentHealth;
@@ -11,8 +12,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Reports the {@link LateOffsets} and {@link DoubledCredits} of one coin. Only the log names the accounts. Updated by one
- * thread, read by any.
+ * Reports the {@link LateOffsets}, {@link DoubledCredits} and {@linkplain Overpayments reductions} of one coin. Only the log
+ * names the accounts. Updated by one thread, read by any.
  */
 public final class OffsetCredits {
     private static final String COMPONENT = "offset credits";
@@ -22,11 +23,13 @@ public final class OffsetCredits {
     private static final String REMEDY = "Check the accounts that the log names. If a credit was new, and no repeat of"
             + " one that the backup lacks, credit that amount again with ledger correct --additional. Otherwise this"
             + " report ends after a day.";
+    private static final String REDUCED_CAUSE = "the wallet had paid that money to other miners before a restore";
     private static final Logger LOG = LoggerFactory.getLogger(OffsetCredits.class);
 
     private final Network chain;
     private volatile Map<String, Long> amounts = Map.of();
     private volatile Map<String, Long> doubled = Map.of();
+    private volatile Map<String, Long> reduced = Map.of();
 
     public OffsetCredits(Network chain) {
         this.chain = chain;
@@ -61,16 +64,51 @@ public final class OffsetCredits {
         doubled = latest;
     }
 
+    /**
+     * Logs every change, because a refund lowers what the operator may want to credit.
+     *
+     * @param latest base units by account
+     */
+    public void updateReduced(Map<String, Long> latest) {
+        latest.forEach((account, amount) -> {
+            if (!amount.equals(reduced.get(account))) {
+                LOG.warn("The credits to {} are now reduced by {}, because {}", account, format(amount), REDUCED_CAUSE);
+            }
+        });
+        reduced.keySet().stream()
+                .filter(account -> !latest.containsKey(account))
+                .forEach(account -> LOG.warn(
+                        "The reduction of the credits to {} was refunded or credited again, or is a day old", account));
+        reduced = latest;
+    }
+
     /** Returns null if there is nothing to report. */
     public @Nullable ComponentHealth health() {
         Map<String, Long> twice = doubled;
-        return twice.isEmpty() ? offsetHealth() : doubledHealth(twice);
+        Map<String, Long> lacking = reduced;
+        if (!twice.isEmpty()) {
+            return doubledHealth(twice);
+        }
+        return lacking.isEmpty() ? offsetHealth() : reducedHealth(lacking);
+    }
+
+    private ComponentHealth reducedHealth(Map<String, Long> lacking) {
+        return ComponentHealth.degraded(
+                        COMPONENT,
+                        "the credits to " + lacking.size() + " unpaid account(s) are reduced by " + formatSum(lacking)
+                                + ", because " + REDUCED_CAUSE)
+                .because(
+                        "CREDITS_REDUCED",
+                        "credits to unpaid miners are reduced, because " + REDUCED_CAUSE,
+                        "First share or assign all that is in pool:unassigned, which may refund them. To have the pool bear"
+                                + " what is left, credit the amounts that the log names with ledger correct --additional,"
+                                + " after a ledger deposit if pool:fee is too low. Otherwise this report ends after a day.");
     }
 
     private ComponentHealth doubledHealth(Map<String, Long> twice) {
-        long sum = twice.values().stream().reduce(0L, Math::addExact);
         return ComponentHealth.degraded(
-                        COMPONENT, twice.size() + " account(s) may have been credited up to " + format(sum) + " twice")
+                        COMPONENT,
+                        twice.size() + " account(s) may have been credited up to " + formatSum(twice) + " twice")
                 .because(
                         "CREDITS_DOUBLED",
                         "a cancellation refunded offset credits to accounts that have also had an additional credit",
@@ -83,10 +121,13 @@ public final class OffsetCredits {
         if (current.isEmpty()) {
             return null;
         }
-        long sum = current.values().stream().reduce(0L, Math::addExact);
-        String detail = format(sum) + " of the credits to " + current.size()
+        String detail = formatSum(current) + " of the credits to " + current.size()
                 + " named account(s) went to pool:fee, because their addresses were overpaid before a restore";
         return ComponentHealth.degraded(COMPONENT, detail).because(CODE, CAUSE, REMEDY);
+    }
+
+    private String formatSum(Map<String, Long> byAccount) {
+        return format(byAccount.values().stream().reduce(0L, Math::addExact));
     }
 
     private String format(long amount) {
