@@ -47,7 +47,10 @@ public record ReceiptShares(
     /** Returns what these credits would be if the receipt were no larger than the expected value of its work. */
     Map<Integer, Long> limitedToExpectedValue(Map<Integer, Long> credits) {
         BigInteger paid = BigInteger.valueOf(receipt.amount());
-        BigInteger value = paid.min(BigInteger.valueOf(expected.total()));
+        BigInteger value = expected.accounts()
+                .mapToObj(account -> BigInteger.valueOf(expected.get(account)))
+                .reduce(BigInteger.ZERO, BigInteger::add)
+                .min(paid);
         Map<Integer, Long> limited = new TreeMap<>(credits);
         limited.replaceAll((account, credit) ->
                 BigInteger.valueOf(credit).multiply(value).divide(paid).longValueExact());

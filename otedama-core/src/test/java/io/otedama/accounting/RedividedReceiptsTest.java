@@ -16,6 +16,8 @@ import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Who bears the difference when a restored ledger divides an upstream payment that the wallet has partly paid out. */
 class RedividedReceiptsTest {
@@ -84,6 +86,20 @@ class RedividedReceiptsTest {
         rig.assign(rig.receive(25, 4_000, false), 0, 0);
 
         assertThat(rig.payable("carol")).isEqualTo(900);
+    }
+
+    /** On a test network, work at an upstream's real difficulty is worth more than any amount. */
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void expectedValueMayExceedEveryAmount(boolean isReleased) {
+        EarningsRig rig =
+                pool(isReleased ? AccountingRig.ofFormat(BootRecord.FORMAT_REGIONS) : new AccountingRig(), "prop");
+        rig.mine(1, "alice", Long.MAX_VALUE);
+        rig.mine(1, "carol", Long.MAX_VALUE);
+
+        assertThat(rig.assign(rig.receive(25, 2_400, false), 0, 0)).isTrue();
+
+        assertThat(List.of(rig.payable("alice"), rig.payable("carol"))).containsExactly(1_200L, 1_200L);
     }
 
     @Test
