@@ -23,6 +23,7 @@ import io.otedama.spi.SettlementRecord;
 import io.otedama.spi.TransferRecord;
 import io.otedama.spi.WithdrawalRecord;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
@@ -119,14 +120,19 @@ final class Decisions {
             }
             overpayments.lateOffsets().onAdditional(correction.to(), amount);
         } else if (!correction.isReturn()) {
-            offsetRepeatedCredit(correction.to(), amount, Overpayments.ANY_PAYMENT);
+            offsetRepeatedCredits(Map.of(correction.to(), amount), Overpayments.ANY_PAYMENT);
         }
         references.add(correction.reference(), new CorrectionReferences.Use(from, to, amount, correction.sequence()));
         schemes.publishTerms();
     }
 
-    /** Offsets a credit that the operator has made against what payments recorded after a restore have paid of it. */
-    void offsetRepeatedCredit(String name, long amount, Predicate<Timing> mayHavePaid) {
+    /** Offsets credits that the operator has made against what payments recorded after a restore have paid of them. */
+    void offsetRepeatedCredits(Map<String, Long> credits, Predicate<Timing> mayHavePaid) {
+        credits.forEach((name, amount) -> offsetRepeatedCredit(name, amount, mayHavePaid));
+        overpayments.refund();
+    }
+
+    private void offsetRepeatedCredit(String name, long amount, Predicate<Timing> mayHavePaid) {
         long offset = overpayments.onCorrection(name, amount, transfers.customers(), mayHavePaid);
         int account = accounts.find(name);
         if (transfers.isNamed(account) && overpayments.hasAny(mayHavePaid)) {

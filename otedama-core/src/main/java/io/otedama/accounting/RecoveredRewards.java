@@ -97,8 +97,7 @@ public final class RecoveredRewards {
         Map<Integer, Long> credits = new TreeMap<>(Map.of(AccountTable.POOL, reward.amount - sum(listed)));
         listed.forEach((name, amount) -> credits.merge(state.accounts.acquire(name), amount, Math::addExact));
         distribute(reward, AccountAmounts.of(credits));
-        listed.forEach((name, amount) ->
-                state.decisions.offsetRepeatedCredit(name, amount, Overpayments.mayHaveSpent(record.height())));
+        state.decisions.offsetRepeatedCredits(listed, Overpayments.mayHaveSpent(record.height()));
         return true;
     }
 

@@ -2,7 +2,9 @@ package io.otedama.ledger;
 
 import io.otedama.annotation.Internal;
 import java.util.Arrays;
+import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 
 /**
  * A double-entry ledger in base units. Entries are only ever added; a mistake is undone by an opposite entry. Every
@@ -116,6 +118,15 @@ public final class Ledger {
     /** Returns the account that receives this account's postings: itself, unless it was merged into another. */
     public int owner(int account) {
         return mergedInto.isEmpty() ? account : mergedInto.getOrDefault(account, account);
+    }
+
+    /** Returns an account and those that were merged into it. */
+    public IntStream withMerged(int owner) {
+        return IntStream.concat(
+                IntStream.of(owner),
+                mergedInto.entrySet().stream()
+                        .filter(join -> join.getValue() == owner)
+                        .mapToInt(Map.Entry::getKey));
     }
 
     /** Returns the number of merged accounts, which never decreases. */

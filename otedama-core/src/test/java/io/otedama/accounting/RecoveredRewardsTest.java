@@ -6,16 +6,19 @@ import io.otedama.chain.Hash256;
 import io.otedama.internal.LittleEndian;
 import io.otedama.ledger.AccountTable;
 import io.otedama.ledger.Bucket;
+import io.otedama.ledger.PostingListener;
 import io.otedama.spi.BlockRecord.Status;
 import io.otedama.spi.BootRecord;
 import io.otedama.spi.CorrectionRecord;
 import io.otedama.spi.FundsRecord;
+import io.otedama.spi.JournalCursor;
 import io.otedama.spi.OverpaymentRecord;
 import io.otedama.spi.OverpaymentRecord.Timing;
 import io.otedama.spi.PaymentIntentRecord.Input;
 import io.otedama.spi.PaymentIntentRecord.Output;
 import io.otedama.spi.PaymentStatusRecord;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
@@ -186,6 +189,54 @@ class RecoveredRewardsTest {
         rig.append(FundsRecord.sharedByList(NOW, SECOND_BLOCK, 107, Map.of("alice", 750L, "bob", 250L), "restore"));
 
         assertThat(List.of(payable("alice"), payable("bob"))).containsExactly(0L, 500L);
+    }
+
+    /** A refund is divided among all unpaid miners, so one for each listed account would need their product in postings. */
+    @Test
+    void listRefundsOnceHoweverManyPayeesItNames() {
+        rig.correct(1, "chain", "alice");
+        rig.append(OverpaymentRecord.of(1, PAYMENT, new Timing(110, 110, 1), Map.of("alice", 850L, "dave", 150L)));
+        rig.intent(1, PAYMENT, 0, List.of(new Input(PAYMENT, 0)), List.of(new Output(rig.account("alice"), 1, 851)));
+        recover();
+        rig.append(FundsRecord.rewardRecovered(1, SECOND_BLOCK, 8, REWARD));
+        shareByScheme(BLOCK);
+
+        rig.append(FundsRecord.sharedByList(NOW, SECOND_BLOCK, 107, Map.of("alice", 100L, "dave", 150L), "restore"));
+
+        assertThat(postingsOfLastRecordTo("bob")).containsExactly(250L);
+    }
+
+    private List<Long> postingsOfLastRecordTo(String name) {
+        List<Long> amounts = new ArrayList<>();
+        PostingListener listener = (sequence, account, bucket, delta) -> {
+            if (sequence == rig.accounting.lastSequence() && account == rig.account(name)) {
+                amounts.add(delta);
+            }
+        };
+        try (Accounting replay = new Accounting(rig.journal, listener);
+                JournalCursor cursor = rig.journal.readFrom(1)) {
+            while (cursor.next()) {
+                replay.apply(cursor.record());
+            }
+        }
+        return amounts;
+    }
+
+    @Test
+    void reductionFollowsAMergedAccount() {
+        bookPaymentOfTwoRewards();
+        shareByScheme(BLOCK);
+        rig.correct(1, "chain", "robert");
+        rig.join("bob", "robert");
+        assertThat(reductionsAfter(Duration.ZERO)).isEqualTo(Map.of("robert", 250L));
+
+        rig.append(new CorrectionRecord()
+                .encode(LittleEndian.bytes(512), NOW, 200, "pool:fee", "robert", "restore")
+                .asAdditional());
+        shareByScheme(SECOND_BLOCK);
+
+        assertThat(payable("robert")).isEqualTo(501);
+        assertThat(reductionsAfter(Duration.ZERO)).isEmpty();
     }
 
     @Test

@@ -30,7 +30,7 @@ final class OffsetPlan {
      */
     private record Offset(Overpayment overpayment, int account, long amount, int payee) {}
 
-    /** An amount that moves from an account to {@code pool:fee}, or back if it is negative. */
+    /** An amount that moves from an account to {@code pool:fee}. */
     record Posting(int account, long amount) {}
 
     private final Ledger ledger;
@@ -125,7 +125,10 @@ final class OffsetPlan {
     }
 
     /** Divides as much of an amount as the limits allow, in proportion to them. An amount below 1 has no parts. */
-    private static Map<Integer, Long> divide(long amount, Map<Integer, Long> limits) {
+    static Map<Integer, Long> divide(long amount, Map<Integer, Long> limits) {
+        if (amount <= 0) {
+            return Map.of();
+        }
         long[] weights = limits.values().stream().mapToLong(Long::longValue).toArray();
         long total = Math.min(amount, LongStream.of(weights).sum());
         Map<Integer, Long> parts = new TreeMap<>();
@@ -178,17 +181,18 @@ final class OffsetPlan {
         return reductions.stream().map(Offset::overpayment).distinct();
     }
 
-    /**
-     * Notes the offsets in their overpayments, and returns the postings to make. What the payees give back beyond the pool's
-     * own loss is refunded to the miners whose credits were reduced earlier.
-     */
+    /** Returns the {@linkplain Overpayment#refund refunds} that would follow, by the account that receives them. */
+    Map<Integer, Long> refunds() {
+        Map<Integer, Long> refunds = new TreeMap<>();
+        planned.forEach((overpayment, amount) -> divide(overpayment.refundOf(amount), overpayment.reductions())
+                .forEach((account, refund) -> refunds.merge(ledger.owner(account), refund, Math::addExact)));
+        return refunds;
+    }
+
+    /** Notes the offsets in their overpayments, and returns the postings to make. */
     List<Posting> record() {
         List<Posting> postings = new ArrayList<>();
-        planned.forEach((overpayment, amount) -> divide(amount - overpayment.outstanding(), overpayment.reductions())
-                .forEach((account, refund) -> {
-                    overpayment.onRefunded(account, refund);
-                    postings.add(new Posting(account, -refund));
-                }));
+
         for (Offset offset : offsets) {
             offset.overpayment.onRecovered(offset.account, offset.amount, offset.payee);
             postings.add(new Posting(offset.account, offset.amount));

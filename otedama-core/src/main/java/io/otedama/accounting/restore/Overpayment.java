@@ -28,6 +28,12 @@ final class Overpayment {
      */
     private final Map<Integer, Long> reductions = new TreeMap<>();
 
+    /** The sum of {@link #reductions}. */
+    private long reduced;
+
+    /** What has been recovered beyond the pool's own loss. It is {@linkplain #refund refunded} before the record ends. */
+    private long refundable;
+
     private long lastReductionMillis;
 
     /**
@@ -46,7 +52,7 @@ final class Overpayment {
     Overpayment copy() {
         Overpayment copy = new Overpayment(txid, timing, excess);
         copy.recovered.putAll(recovered);
-        copy.reductions.putAll(reductions);
+        reductions.forEach(copy::changeReduction);
         copy.lastReductionMillis = lastReductionMillis;
         copy.outstanding = outstanding;
         return copy;
@@ -86,7 +92,11 @@ final class Overpayment {
 
     /** Returns what the pool and the miners with reduced credits bear together. */
     long recoverable() {
-        return reductions.values().stream().reduce(outstanding, Math::addExact);
+        return Math.addExact(outstanding, reduced - refundable);
+    }
+
+    boolean hasReductions() {
+        return reduced > 0;
     }
 
     /** Returns the accounts that it paid beyond their balances, possibly more than once each. */
@@ -103,24 +113,45 @@ final class Overpayment {
     }
 
     void onReduced(int account, long amount) {
-        reductions.merge(account, amount, Math::addExact);
+        changeReduction(account, amount);
         take(account, amount);
+    }
+
+    private void changeReduction(int account, long delta) {
+        reductions.merge(account, delta, Math::addExact);
+        reduced = Math.addExact(reduced, delta);
     }
 
     private void take(int account, long amount) {
         recovered.merge(account, amount, Math::addExact);
+        refundable += refundOf(amount);
         outstanding = Math.max(0, outstanding - amount);
     }
 
-    void onRefunded(int account, long amount) {
-        recovered.computeIfPresent(account, (key, taken) -> taken == amount ? null : taken - amount);
-        onMadeUp(account, amount);
+    /** Returns how much of a further offset would be refunded. */
+    long refundOf(long offset) {
+        return Math.min(Math.max(0, offset - outstanding), reduced - refundable);
     }
 
-    /** Notes that the pool has taken over this much of an account's reduction. */
-    void onMadeUp(int account, long amount) {
-        reductions.merge(account, -amount, Math::addExact);
-        outstanding = Math.addExact(outstanding, amount);
+    /** Takes what the payees have given back beyond the pool's own loss off the reductions, and returns it by account. */
+    Map<Integer, Long> refund() {
+        Map<Integer, Long> refunds = OffsetPlan.divide(refundable, reductions);
+        refundable = 0;
+        refunds.forEach((account, amount) -> {
+            recovered.computeIfPresent(account, (key, taken) -> taken - amount == 0 ? null : taken - amount);
+            changeReduction(account, -amount);
+        });
+        return refunds;
+    }
+
+    /** Has the pool take over up to this much of an account's reduction, and returns how much that is. */
+    long makeUp(int account, long limit) {
+        long amount = Math.min(limit, reductions.getOrDefault(account, 0L));
+        if (amount > 0) {
+            changeReduction(account, -amount);
+            outstanding = Math.addExact(outstanding, amount);
+        }
+        return amount;
     }
 
     void write(StateWriter out) {
@@ -145,7 +176,7 @@ final class Overpayment {
     }
 
     void readReductions(StateReader in) {
-        reductions.putAll(in.getMap(in::getInt, in::getLong));
+        in.getMap(in::getInt, in::getLong).forEach(this::changeReduction);
         lastReductionMillis = in.getLong();
     }
 }

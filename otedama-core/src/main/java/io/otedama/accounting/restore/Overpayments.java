@@ -27,6 +27,7 @@ import java.util.function.IntSupplier;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.agrona.collections.Long2LongCounterMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -130,11 +131,26 @@ public final class Overpayments {
         return ofCorrection(name, amount, customers, mayHavePaid).total();
     }
 
-    /** Offsets a correction that may repeat a lost one, and returns the amount that was offset. */
+    /** Returns what {@code pool:fee} would refund after a correction in favour of this account, by account. Changes nothing. */
+    public Map<Integer, Long> refundsAfter(String name, long amount, AccountDirectory customers) {
+        return ofCorrection(name, amount, customers, ANY_PAYMENT).refunds();
+    }
+
+    /**
+     * Offsets a correction that may repeat a lost one, and returns the amount that was offset. Call {@link #refund} after the
+     * last one of a record.
+     */
     public long onCorrection(String name, long amount, AccountDirectory customers, Predicate<Timing> mayHavePaid) {
         OffsetPlan plan = ofCorrection(name, amount, customers, mayHavePaid);
-        apply(plan);
+        offset(plan);
         return plan.total();
+    }
+
+    /** Refunds the reductions that the offsets so far have made unnecessary. Each refund is a pass over all unpaid miners. */
+    public void refund() {
+        byPayment
+                .values()
+                .forEach(overpayment -> overpayment.refund().forEach((account, amount) -> post(account, -amount)));
     }
 
     /** Offsets transferred money that may repeat a lost credit, and returns the amounts that were offset by payment id. */
@@ -176,14 +192,11 @@ public final class Overpayments {
 
     /** Keeps a reduction that the operator has credited again from being refunded too. */
     private void makeUpForReductions(int owner, long amount) {
+        int[] owned = ledger.withMerged(owner).toArray();
         long left = amount;
         for (Overpayment overpayment : byPayment.values()) {
-            for (Map.Entry<Integer, Long> reduction : new TreeMap<>(overpayment.reductions()).entrySet()) {
-                if (ledger.owner(reduction.getKey()) == owner) {
-                    long madeUp = Math.min(left, reduction.getValue());
-                    overpayment.onMadeUp(reduction.getKey(), madeUp);
-                    left -= madeUp;
-                }
+            for (int account : owned) {
+                left -= overpayment.makeUp(account, left);
             }
         }
     }
@@ -318,6 +331,9 @@ public final class Overpayments {
             for (OffsetPlan.Posting posting : ofReward(reward, copies).record()) {
                 total = Math.addExact(total, posting.amount());
             }
+            for (Overpayment copy : copies) {
+                total -= copy.refund().values().stream().reduce(0L, Math::addExact);
+            }
         }
         return total;
     }
@@ -336,16 +352,15 @@ public final class Overpayments {
 
     /** Returns the reductions of the last day that are neither refunded nor made up for, by account. */
     public Map<String, Long> recentReductions(long nowMillis) {
-        Map<String, Long> amounts = new TreeMap<>();
+        Long2LongCounterMap byOwner = new Long2LongCounterMap(0);
         for (Overpayment overpayment : byPayment.values()) {
-            if (nowMillis - storedTimes.corrected(overpayment.lastReductionMillis(), nowMillis) < REPORTED_MS) {
-                overpayment
-                        .reductions()
-                        .forEach((account, amount) ->
-                                amounts.merge(accounts.name(ledger.owner(account)), amount, Math::addExact));
+            if (overpayment.hasReductions()
+                    && nowMillis - storedTimes.corrected(overpayment.lastReductionMillis(), nowMillis) < REPORTED_MS) {
+                overpayment.reductions().forEach((account, amount) -> byOwner.getAndAdd(ledger.owner(account), amount));
             }
         }
-        amounts.values().removeIf(amount -> amount == 0);
+        Map<String, Long> amounts = new HashMap<>();
+        byOwner.forEach((account, amount) -> amounts.put(accounts.name((int) account), amount));
         return amounts;
     }
 
@@ -369,6 +384,11 @@ public final class Overpayments {
     }
 
     private void apply(OffsetPlan plan) {
+        offset(plan);
+        refund();
+    }
+
+    private void offset(OffsetPlan plan) {
         plan.record().forEach(posting -> post(posting.account(), posting.amount()));
     }
 
