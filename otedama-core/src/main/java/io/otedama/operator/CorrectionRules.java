@@ -13,6 +13,7 @@ import io.otedama.error.PoolException;
 import io.otedama.ledger.AccountTable;
 import io.otedama.ledger.Bucket;
 import io.otedama.ledger.PaymentBook.Payment;
+import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -67,12 +68,20 @@ final class CorrectionRules {
         long alreadyPaid = correction.additional()
                 ? 0
                 : accounting.overpayments().alreadyPaid(target, amount, accounting.customers());
-        long returned = from == AccountTable.POOL ? alreadyPaid : 0;
+        Map<Integer, Long> refunds = alreadyPaid == 0
+                ? Map.of()
+                : accounting.overpayments().refundsAfter(target, amount, accounting.customers());
+        long refunded = refunds.values().stream().reduce(0L, Math::addExact);
+        long returned = from == AccountTable.POOL ? alreadyPaid - refunded : 0;
         if (amount - returned > Math.max(0, owed) || amount <= 0) {
             throw new FieldConflictException(
                     fieldToCorrect(correction),
                     correction.from() + " has " + coins.of(Math.max(0, owed)) + " that can be moved"
                             + (correction.amount() == null ? "" : ", not " + coins.of(amount))
+                            + (from == AccountTable.POOL && refunded > 0
+                                    ? "; what the wallet has already paid returns to it, except for "
+                                            + coins.of(refunded) + " that is refunded to other miners"
+                                    : "")
                             + (earned > 0
                                     ? "; its shares have earned another " + coins.of(earned)
                                             + " that is not credited yet"
@@ -88,8 +97,16 @@ final class CorrectionRules {
         long credited = amount - alreadyPaid;
         long repaid = to < 0 ? 0 : Math.min(credited, accounting.carries().advance(to));
         return new CorrectionReport(
-                new Side(correction.from(), owed(from), owed + recovered - amount + returned, immature(from)),
-                new Side(target, owed(to), Math.addExact(owed(to), credited - repaid), immature(to)),
+                new Side(
+                        correction.from(),
+                        owed(from),
+                        owed + recovered - amount + returned + refunds.getOrDefault(from, 0L),
+                        immature(from)),
+                new Side(
+                        target,
+                        owed(to),
+                        Math.addExact(owed(to), credited - repaid + refunds.getOrDefault(to, 0L)),
+                        immature(to)),
                 amount,
                 0,
                 alreadyPaid);

@@ -3,6 +3,8 @@ package io.otedama.payment;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.otedama.Correction;
+import io.otedama.CorrectionReport;
 import io.otedama.accounting.Accounting;
 import io.otedama.chain.BlockTemplate;
 import io.otedama.chain.Difficulty;
@@ -13,6 +15,7 @@ import io.otedama.history.StatementEntries;
 import io.otedama.ledger.AccountTable;
 import io.otedama.ledger.Bucket;
 import io.otedama.ledger.PaymentBook.Payment;
+import io.otedama.operator.CorrectionAction;
 import io.otedama.payment.PayoutStatus.State;
 import io.otedama.spi.AssignmentRecord;
 import io.otedama.spi.BlockRecord;
@@ -21,6 +24,7 @@ import io.otedama.spi.ConfigRecord;
 import io.otedama.spi.EarningsRecord;
 import io.otedama.spi.EntryEvent;
 import io.otedama.spi.EntryKind;
+import io.otedama.spi.FundsRecord;
 import io.otedama.spi.JobRecord;
 import io.otedama.spi.JournalCursor;
 import io.otedama.spi.PaymentNoteRecord;
@@ -678,6 +682,48 @@ class RepeatedCreditsTest {
         rig.round();
 
         assertThat(payableTo(2)).containsExactly(0L, 4 * SHARE);
+    }
+
+    @Test
+    void correctionReportsWhatItsRefundCostsThePool() throws Exception {
+        reduceSecondMinerForALostCorrection();
+        rig.publish(FundsRecord.deposit(now(), "pool:fee", 100 * SHARE, "test", ""));
+
+        CorrectionReport report = repeatLostCorrection();
+
+        assertThat(payableTo(2)).containsExactly(0L, 2 * SHARE);
+        assertThat(report.alreadyPaid()).isEqualTo(10 * SHARE);
+        assertThat(report.from().after()).isEqualTo(fees());
+    }
+
+    @Test
+    void correctionWhoseRefundWouldOverdrawThePoolIsRejected() throws Exception {
+        reduceSecondMinerForALostCorrection();
+
+        assertThatThrownBy(this::repeatLostCorrection).hasMessageContaining("pool:fee has");
+
+        assertThat(payableTo(2)).containsExactly(0L, 0L);
+    }
+
+    private void reduceSecondMinerForALostCorrection() throws Exception {
+        payFrom(5 * SHARE);
+        useUpstream("blocks");
+        mine(1, 18);
+        mine(2, 2);
+        rig.backUp();
+        rig.credit(1, 10 * SHARE);
+        receive(20 * SHARE, true);
+        pay();
+        restore(true);
+        recordAllSends();
+        rig.round();
+        assertThat(payableTo(2)).containsExactly(0L, 0L);
+    }
+
+    private CorrectionReport repeatLostCorrection() {
+        return new NamedAccounts(rig)
+                .apply(new CorrectionAction(
+                        new Correction("pool:fee", NamedAccounts.address(1), 10 * SHARE, "restore")));
     }
 
     private void payFrom(long threshold) {
