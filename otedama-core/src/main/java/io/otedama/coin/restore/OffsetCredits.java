@@ -43,7 +43,7 @@ public final class OffsetCredits {
                         "{} of the credits to {} went to pool:fee, because payments booked after a restore had already"
                                 + " paid that much to its addresses. If it is owed on top of them, credit it again as"
                                 + " additional",
-                        format(amount),
+                        formatForCorrection(amount),
                         account);
             }
         });
@@ -58,7 +58,7 @@ public final class OffsetCredits {
                         "{} may have been credited up to {} twice: as additional, and by the cancellation of a payment that"
                                 + " its credits were offset against",
                         account,
-                        format(amount));
+                        formatForCorrection(amount));
             }
         });
         doubled = latest;
@@ -72,7 +72,11 @@ public final class OffsetCredits {
     public void updateReduced(Map<String, Long> latest) {
         latest.forEach((account, amount) -> {
             if (!amount.equals(reduced.get(account))) {
-                LOG.warn("The credits to {} are now reduced by {}, because {}", account, format(amount), REDUCED_CAUSE);
+                LOG.warn(
+                        "The credits to {} are now reduced by {}, because {}",
+                        account,
+                        formatForCorrection(amount),
+                        REDUCED_CAUSE);
             }
         });
         reduced.keySet().stream()
@@ -101,7 +105,7 @@ public final class OffsetCredits {
                         "CREDITS_REDUCED",
                         "credits to unpaid miners are reduced, because " + REDUCED_CAUSE,
                         "First share or assign all that is in pool:unassigned, which may refund them. To have the pool bear"
-                                + " what is left, credit the amounts that the log names with ledger correct --additional,"
+                                + " what is left, credit the base units that the log names with ledger correct --additional,"
                                 + " after a ledger deposit if pool:fee is too low. Otherwise this report ends after a day.");
     }
 
@@ -128,6 +132,11 @@ public final class OffsetCredits {
 
     private String formatSum(Map<String, Long> byAccount) {
         return format(byAccount.values().stream().reduce(0L, Math::addExact));
+    }
+
+    /** Adds the unit that {@code ledger correct} takes. */
+    private String formatForCorrection(long amount) {
+        return format(amount) + " (" + amount + " base units)";
     }
 
     private String format(long amount) {
