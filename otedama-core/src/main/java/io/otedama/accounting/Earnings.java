@@ -105,9 +105,13 @@ public final class Earnings {
     }
 
     void onAccount(EarningsRecord record) {
-        EarningsAccount account = byAddress.computeIfAbsent(record.address(), EarningsAccount::new);
+        EarningsAccount account = open(record.address());
         account.configure(EarningsRule.parse(record.rule()), record.maturity());
         bySlot[record.slot()] = account;
+    }
+
+    private EarningsAccount open(String address) {
+        return byAddress.computeIfAbsent(address, any -> new EarningsAccount(address, rules));
     }
 
     /** @param job an upstream job that carries a template of the pool's own node */
@@ -341,7 +345,7 @@ public final class Earnings {
     }
 
     void write(StateWriter out) {
-        out.putAll(byAddress, (address, account) -> account.write(out.putText(address), rules.tracksRestores()));
+        out.putAll(byAddress, (address, account) -> account.write(out.putText(address)));
         for (EarningsAccount account : bySlot) {
             out.putText(account == null ? "" : account.address());
         }
@@ -358,7 +362,7 @@ public final class Earnings {
 
     void read(StateReader in) {
         for (int i = in.getInt(); i > 0; i--) {
-            byAddress.computeIfAbsent(in.getText(), EarningsAccount::new).read(in, rules.tracksRestores());
+            open(in.getText()).read(in);
         }
         Arrays.setAll(bySlot, slot -> byAddress.get(in.getText()));
         in.getList(() -> new Receipt(readPaid(in), in.getLong())).forEach(this::put);

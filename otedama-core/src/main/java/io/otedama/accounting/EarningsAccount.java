@@ -37,6 +37,7 @@ public final class EarningsAccount {
     private static final int SPARE_HEIGHTS = 100;
 
     private final String address;
+    private final LedgerRules rules;
     private EarningsRule rule = EarningsRule.DEFAULT;
     private int maturity;
     private @Nullable WorkPrice price;
@@ -44,14 +45,20 @@ public final class EarningsAccount {
     /** Oldest first. */
     private List<EarningsPeriod> periods = new ArrayList<>();
 
+    /** The work of past hours that waits for the first price, oldest first. */
+    private final List<HourOfWork> awaitingPrice = new ArrayList<>();
+
     private final WorkSums unpriced = new WorkSums();
     private long unpricedHour;
     private int unpricedHeight;
     private BigInteger settledValue = BigInteger.ZERO;
     private long shared;
 
-    EarningsAccount(String address) {
+    private record HourOfWork(long hour, BlockWeights work) {}
+
+    EarningsAccount(String address, LedgerRules rules) {
         this.address = address;
+        this.rules = rules;
     }
 
     void configure(EarningsRule newRule, int coinbaseMaturity) {
@@ -63,10 +70,19 @@ public final class EarningsAccount {
         long hour = EarningsPeriod.hourOf(epochMillis);
         if (hour != unpricedHour) {
             convertWork();
+            setAsideWorkWithoutPrice();
             unpricedHour = hour;
             periods = compacted(periods);
         }
         unpriced.add(account, workHi, workLo);
+    }
+
+    /** Under the older rules, and beyond the limit, such work counts for a later hour. */
+    private void setAsideWorkWithoutPrice() {
+        if (rules.tracksFunds() && !unpriced.isEmpty() && awaitingPrice.size() < HOURLY_RETENTION_HOURS) {
+            awaitingPrice.add(new HourOfWork(unpricedHour, BlockWeights.of(unpriced)));
+            unpriced.clear();
+        }
     }
 
     /** Sets the current price of work. Work that arrived before the first price is valued at that first price. */
@@ -74,6 +90,8 @@ public final class EarningsAccount {
         if (!newPrice.equals(price)) {
             convertWork();
             price = newPrice;
+            awaitingPrice.forEach(past -> insert(periods, past.hour, 0, newPrice.valuesOf(past.work)));
+            awaitingPrice.clear();
         }
     }
 
@@ -97,25 +115,30 @@ public final class EarningsAccount {
     /** Returns all periods, including the work that has not been converted yet. Changes nothing. */
     List<EarningsPeriod> periods() {
         List<EarningsPeriod> all = new ArrayList<>(periods);
-        Map<Integer, BigInteger> values = price == null ? Map.of() : price.valuesOf(unpriced);
-        if (values.isEmpty()) {
-            return all;
+        if (price != null) {
+            insert(all, unpricedHour, unpricedHeight, price.valuesOf(BlockWeights.of(unpriced)));
         }
-        EarningsPeriod hour = new EarningsPeriod(
-                unpricedHour, unpricedHour + 1, unpricedHeight, BlockWeights.of(values, BigInteger.ZERO), false);
+        return all;
+    }
+
+    private static void insert(List<EarningsPeriod> all, long hour, int height, Map<Integer, BigInteger> values) {
+        if (values.isEmpty()) {
+            return;
+        }
+        EarningsPeriod period =
+                new EarningsPeriod(hour, hour + 1, height, BlockWeights.of(values, BigInteger.ZERO), false);
         int position = all.size();
-        while (position > 0 && all.get(position - 1).startHour() > unpricedHour) { // The clock was set back.
+        while (position > 0 && all.get(position - 1).startHour() > hour) { // The clock was set back.
             position--;
         }
         if (position > 0
-                && all.get(position - 1).endHour() > unpricedHour
-                && all.get(position - 1).height() == unpricedHeight
+                && all.get(position - 1).endHour() > hour
+                && all.get(position - 1).height() == height
                 && !all.get(position - 1).settled()) {
-            all.set(position - 1, all.get(position - 1).plus(hour));
+            all.set(position - 1, all.get(position - 1).plus(period));
         } else {
-            all.add(position, hour);
+            all.add(position, period);
         }
-        return all;
     }
 
     /**
@@ -222,7 +245,8 @@ public final class EarningsAccount {
         return shared;
     }
 
-    void write(StateWriter out, boolean withHeights) {
+    void write(StateWriter out) {
+        boolean withHeights = rules.tracksRestores();
         out.putText(rule.toString()).putInt(maturity).putBoolean(price != null);
         if (price != null) {
             out.putWork(price.networkWork()).putLong(price.coinbaseValue());
@@ -233,9 +257,13 @@ public final class EarningsAccount {
         if (withHeights) {
             out.putInt(unpricedHeight);
         }
+        if (rules.tracksFunds()) {
+            out.putAll(awaitingPrice, past -> past.work.write(out.putLong(past.hour)));
+        }
     }
 
-    void read(StateReader in, boolean withHeights) {
+    void read(StateReader in) {
+        boolean withHeights = rules.tracksRestores();
         configure(EarningsRule.parse(in.getText()), in.getInt());
         price = in.getBoolean() ? new WorkPrice(in.getWork(), in.getLong()) : null;
         periods = in.getList(() -> EarningsPeriod.read(in, withHeights));
@@ -244,5 +272,8 @@ public final class EarningsAccount {
         settledValue = in.getBigInteger();
         shared = in.getLong();
         unpricedHeight = withHeights ? in.getInt() : 0;
+        if (rules.tracksFunds()) {
+            awaitingPrice.addAll(in.getList(() -> new HourOfWork(in.getLong(), BlockWeights.read(in))));
+        }
     }
 }

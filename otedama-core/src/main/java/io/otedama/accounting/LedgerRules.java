@@ -33,6 +33,7 @@ import io.otedama.spi.BootRecord;
  *   <li>Version 11 starts with BOOT format 9. Deposits can be recorded. The state keeps when the ledger began, the
  *       rewards in the wallet whose blocks the ledger lacks, and the periods that restores have lost. When income that was
  *       paid out before a restore is divided again, those who were paid cover the difference before those who were not.
+ *       Upstream work keeps its hour while it waits for the first template of the pool's own node.
  * </ul>
  */
 final class LedgerRules {

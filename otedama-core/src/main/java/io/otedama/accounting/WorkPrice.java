@@ -1,7 +1,7 @@
 package io.otedama.accounting;
 
 import io.otedama.chain.Work;
-import io.otedama.ledger.WorkSums;
+import io.otedama.payout.BlockWeights;
 import java.math.BigInteger;
 import java.util.Map;
 import java.util.TreeMap;
@@ -15,16 +15,16 @@ import java.util.TreeMap;
 record WorkPrice(Work networkWork, long coinbaseValue) {
 
     /** Returns the positive expected values by ledger account, scaled as in {@link EarningsPeriod}. */
-    Map<Integer, BigInteger> valuesOf(WorkSums work) {
+    Map<Integer, BigInteger> valuesOf(BlockWeights work) {
         BigInteger reward = EarningsPeriod.toValue(coinbaseValue);
         BigInteger perBlock = networkWork.toBigInteger();
         Map<Integer, BigInteger> values = new TreeMap<>();
-        for (int account = 0; account < work.limit(); account++) {
-            BigInteger value = work.get(account).multiply(reward).divide(perBlock);
+        work.forEach((hashes, account) -> {
+            BigInteger value = hashes.multiply(reward).divide(perBlock);
             if (value.signum() > 0) {
                 values.put(account, value);
             }
-        }
+        });
         return values;
     }
 }

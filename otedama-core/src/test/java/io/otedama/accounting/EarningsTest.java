@@ -14,6 +14,7 @@ import io.otedama.ledger.Bucket;
 import io.otedama.payment.PaymentPlanner;
 import io.otedama.payout.EarningsRule;
 import io.otedama.spi.BlockRecord.Status;
+import io.otedama.spi.BootRecord;
 import io.otedama.spi.EarningsRecord;
 import io.otedama.spi.ReceiptRecord;
 import io.otedama.spi.ShareRecord;
@@ -97,6 +98,37 @@ class EarningsTest {
         rig.mine(1, "alice", 10_000);
 
         assertThat(rig.account().unsettledDays()).containsOnly(entry(FIRST_DAY, 31_100L));
+    }
+
+    @Test
+    void workBeforeTheFirstTemplateKeepsItsDay() {
+        EarningsRig rig = mineForTwoDaysWithoutTemplate(new AccountingRig());
+        byte[] snapshot = rig.ledger.accounting.state();
+        assertThat(rig.ledger.restored(snapshot).state()).isEqualTo(snapshot);
+
+        rig.job(REWARD);
+        rig.receive(26, 300, false);
+
+        assertThat(List.of(rig.payable("alice"), rig.payable("bob"))).containsExactly(100L, 200L);
+        assertThat(rig.account().unsettledDays()).containsOnly(entry(FIRST_DAY + 1, 1_000L));
+    }
+
+    @Test
+    void journalOfAReleaseDatesWorkBeforeTheFirstTemplateAsItDid() {
+        EarningsRig rig = mineForTwoDaysWithoutTemplate(AccountingRig.ofFormat(BootRecord.FORMAT_REGIONS));
+
+        rig.job(REWARD);
+
+        assertThat(rig.account().unsettledDays()).containsOnly(entry(FIRST_DAY + 1, 1_300L));
+    }
+
+    private static EarningsRig mineForTwoDaysWithoutTemplate(AccountingRig ledger) {
+        EarningsRig rig = new EarningsRig(ledger, "pplns", "daily");
+        rig.jobWithoutTemplate();
+        rig.mine(1, "alice", 100);
+        rig.mine(23, "bob", 200);
+        rig.mine(25, "bob", 1_000);
+        return rig;
     }
 
     @Test
