@@ -227,7 +227,7 @@ final class Decisions {
 
     void apply(PaymentStatusRecord status) {
         if (status.status() == PaymentStatusRecord.Status.CANCELLED && payments.find(status.paymentId()) != null) {
-            overpayments.onCancelled(status.paymentId());
+            overpayments.onCancelled(status.paymentId(), status.epochMillis());
             overpayments.doubledCredits().onCancelled(status.paymentId(), status.epochMillis());
             transfers.unpaid().onCancelled(status.paymentId());
         }

@@ -266,6 +266,24 @@ class RecoveredRewardsTest {
         assertThat(reductionsAfter(Duration.ZERO)).isEmpty();
     }
 
+    /** Bob counts as paid because of a second payment, and covers alice's excess with the rest of his part. */
+    @Test
+    void payeeOfCancelledPaymentIsTreatedAsUnpaid() {
+        bookPaymentOfTwoRewards();
+        Hash256 toBob = AccountingRig.hash(4);
+        rig.correct(1, "chain", "bob");
+        rig.append(OverpaymentRecord.of(1, toBob, new Timing(110, 110, 1), Map.of("bob", 50L)));
+        rig.intent(2, toBob, 0, List.of(new Input(toBob, 0)), List.of(new Output(rig.account("bob"), 1, 51)));
+        shareByScheme(BLOCK);
+        assertThat(reductionsAfter(Duration.ZERO)).isEmpty();
+
+        rig.payment(2, PaymentStatusRecord.Status.CANCELLED, toBob);
+        assertThat(reductionsAfter(Duration.ZERO)).isEqualTo(Map.of("bob", 200L));
+        shareByScheme(SECOND_BLOCK);
+
+        assertThat(List.of(payable("alice"), payable("bob"))).containsExactly(0L, 501L);
+    }
+
     @Test
     void upgradedLedgerCoversBlocksOfItsLastStartAndIsNotNew() {
         AccountingRig released = AccountingRig.ofFormat(BootRecord.FORMAT_REGIONS);

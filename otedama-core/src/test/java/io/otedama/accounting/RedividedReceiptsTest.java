@@ -70,6 +70,21 @@ class RedividedReceiptsTest {
     }
 
     @Test
+    void minerWhomAReleaseHasReducedStillCountsAsUnpaidAfterTheUpgrade() {
+        EarningsRig rig = pool(AccountingRig.ofFormat(BootRecord.FORMAT_REGIONS), "prop");
+        rig.mine(1, "carol", 100);
+        rig.mine(25, "carol", 300);
+        book(rig, Map.of("bob", 50_000L));
+        rig.assign(rig.receive(25, 1_000, false), 0, 0);
+        rig.ledger.start();
+
+        rig.assign(rig.receive(49, 1_000, false), 1, 1);
+
+        assertThat(rig.payable("carol")).isEqualTo(300);
+        assertThat(reductions(rig)).isEqualTo(Map.of("carol", 700L));
+    }
+
+    @Test
     void unpaidMinerReceivesWhatThePayeesHaveLeft() {
         EarningsRig rig = divideAgain(new AccountingRig());
 

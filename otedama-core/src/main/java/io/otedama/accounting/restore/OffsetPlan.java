@@ -8,11 +8,9 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.IntPredicate;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
@@ -81,14 +79,6 @@ final class OffsetPlan {
             });
         }
         return this;
-    }
-
-    /** Returns the accounts that any of the payments has paid beyond their balances. */
-    Set<Integer> payees() {
-        return overpayments.stream()
-                .flatMap(Overpayment::payees)
-                .map(ledger::owner)
-                .collect(Collectors.toSet());
     }
 
     /** Offsets what is left of the selected accounts' credits, in proportion, against anybody's excess. */
@@ -192,7 +182,6 @@ final class OffsetPlan {
     /** Notes the offsets in their overpayments, and returns the postings to make. */
     List<Posting> record() {
         List<Posting> postings = new ArrayList<>();
-
         for (Offset offset : offsets) {
             offset.overpayment.onRecovered(offset.account, offset.amount, offset.payee);
             postings.add(new Posting(offset.account, offset.amount));

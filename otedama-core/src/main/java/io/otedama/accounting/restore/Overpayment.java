@@ -5,7 +5,10 @@ import io.otedama.ledger.StateReader;
 import io.otedama.ledger.StateWriter;
 import io.otedama.spi.OverpaymentRecord.Timing;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.IntPredicate;
 import java.util.stream.Stream;
 
 /**
@@ -16,16 +19,16 @@ final class Overpayment {
     private final Hash256 txid;
     private final Timing timing;
 
+    /** The accounts that had an excess. Empty if the payment was recorded under the older rules. */
+    private final Set<Integer> payees = new TreeSet<>();
+
     /** The part that has not been offset against the payee's own credits. */
     private final Map<Integer, Long> excess;
 
     /** What was taken from each account's credits, to be returned if the payment is cancelled. */
     private final Map<Integer, Long> recovered = new TreeMap<>();
 
-    /**
-     * The part of {@link #recovered} that came from miners whom the payment did not pay, and that is still to be refunded. An
-     * entry stays at 0, because it is what tells such a miner from a payee.
-     */
+    /** The part of {@link #recovered} that came from miners whom no recorded payment paid, and that is still to be refunded. */
     private final Map<Integer, Long> reductions = new TreeMap<>();
 
     /** The sum of {@link #reductions}. */
@@ -51,6 +54,7 @@ final class Overpayment {
 
     Overpayment copy() {
         Overpayment copy = new Overpayment(txid, timing, excess);
+        copy.payees.addAll(payees);
         copy.recovered.putAll(recovered);
         reductions.forEach(copy::changeReduction);
         copy.lastReductionMillis = lastReductionMillis;
@@ -101,9 +105,22 @@ final class Overpayment {
 
     /** Returns the accounts that it paid beyond their balances, possibly more than once each. */
     Stream<Integer> payees() {
-        return Stream.concat(
-                excess.keySet().stream(),
-                recovered.keySet().stream().filter(account -> !reductions.containsKey(account)));
+        return Stream.concat(payees.stream(), excess.keySet().stream());
+    }
+
+    /** Remembers the payees beyond the time when their excess is offset. */
+    void rememberPayees() {
+        payees.addAll(excess.keySet());
+    }
+
+    /** Counts what the selected accounts have covered as reductions, because they turn out not to have been paid. */
+    void onUnpaid(IntPredicate accounts, long nowMillis) {
+        recovered.forEach((account, amount) -> {
+            if (accounts.test(account)) {
+                changeReduction(account, amount - reductions.getOrDefault(account, 0L));
+                lastReductionMillis = nowMillis;
+            }
+        });
     }
 
     /** @param payee the account whose excess this reduces, if it has one */
@@ -119,6 +136,7 @@ final class Overpayment {
 
     private void changeReduction(int account, long delta) {
         reductions.merge(account, delta, Math::addExact);
+        reductions.remove(account, 0L);
         reduced = Math.addExact(reduced, delta);
     }
 
@@ -173,10 +191,12 @@ final class Overpayment {
     void writeReductions(StateWriter out) {
         out.putAll(reductions, (account, units) -> out.putInt(account).putLong(units));
         out.putLong(lastReductionMillis);
+        out.putAll(payees, out::putInt);
     }
 
     void readReductions(StateReader in) {
         in.getMap(in::getInt, in::getLong).forEach(this::changeReduction);
         lastReductionMillis = in.getLong();
+        payees.addAll(in.getList(in::getInt));
     }
 }

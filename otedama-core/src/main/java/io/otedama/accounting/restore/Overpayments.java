@@ -18,6 +18,7 @@ import io.otedama.spi.PaymentIntentRecord;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -99,27 +100,49 @@ public final class Overpayments {
         } else if (overpayment != null
                 && byPayment.values().stream()
                         .noneMatch(existing -> existing.txid().equals(record.txid()))) {
-            byPayment.put(-record.sequence(), overpayment); // No payment has a negative id.
+            add(-record.sequence(), overpayment); // No payment has a negative id.
         }
     }
 
     public void onPayment(PaymentIntentRecord payment) {
         if (announced != null && announced.txid().equals(payment.txid())) {
-            byPayment.put(payment.paymentId(), announced);
+            add(payment.paymentId(), announced);
         }
         announced = null;
+    }
+
+    private void add(long paymentId, Overpayment overpayment) {
+        if (sparesUnpaidMiners.getAsBoolean()) {
+            overpayment.rememberPayees();
+        }
+        byPayment.put(paymentId, overpayment);
     }
 
     /**
      * Reverts the offsets of a cancelled payment. It paid nothing, so the credits that were offset against it are owed
      * after all.
      */
-    public void onCancelled(long paymentId) {
+    public void onCancelled(long paymentId, long nowMillis) {
         Overpayment cancelled = byPayment.remove(paymentId);
         if (cancelled != null) {
             cancelled.recovered().forEach((account, amount) -> post(account, -amount));
             lateOffsets.onCancelled(paymentId);
+            if (sparesUnpaidMiners.getAsBoolean()) {
+                Set<Integer> unpaid = payeesOf(List.of(cancelled));
+                unpaid.removeAll(payeesOf(byPayment.values()));
+                byPayment
+                        .values()
+                        .forEach(other -> other.onUnpaid(account -> unpaid.contains(ledger.owner(account)), nowMillis));
+            }
         }
+    }
+
+    /** Returns the accounts that any of these payments has paid beyond their balances. */
+    private Set<Integer> payeesOf(Collection<Overpayment> overpayments) {
+        return overpayments.stream()
+                .flatMap(Overpayment::payees)
+                .map(ledger::owner)
+                .collect(Collectors.toCollection(HashSet::new));
     }
 
     /** Returns how much of a correction in favour of this account would be offset. Changes nothing. */
@@ -302,16 +325,21 @@ public final class Overpayments {
 
     private OffsetPlan ofReceipt(ReceiptCredits credits) {
         return ofDivision(
-                plan(credits.amounts, timing -> credits.spendableHeight <= timing.chainHeight()),
+                credits.amounts,
+                matching(timing -> credits.spendableHeight <= timing.chainHeight()),
                 timing -> credits.workEndMillis > timing.completeUntilMillis(),
                 credits.earned);
     }
 
     /** @param mayDiffer selects the payments that may have paid another division of the same income */
-    private OffsetPlan ofDivision(OffsetPlan plan, Predicate<Timing> mayDiffer, Map<Integer, Long> earned) {
-        plan.offsetOwnExcess(true);
+    private OffsetPlan ofDivision(
+            Map<Integer, Long> credits,
+            List<Overpayment> mayHavePaid,
+            Predicate<Timing> mayDiffer,
+            Map<Integer, Long> earned) {
+        OffsetPlan plan = new OffsetPlan(ledger, mayHavePaid, credits).offsetOwnExcess(true);
         return sparesUnpaidMiners.getAsBoolean()
-                ? plan.offsetProRata(mayDiffer, plan.payees()::contains).reduce(mayDiffer, earned)
+                ? plan.offsetProRata(mayDiffer, payeesOf(mayHavePaid)::contains).reduce(mayDiffer, earned)
                 : plan.offsetProRata(mayDiffer, account -> true);
     }
 
@@ -345,9 +373,7 @@ public final class Overpayments {
     /** The scheme divides by today's work, so no miner is known to have earned any of the reward. */
     private OffsetPlan ofReward(RewardCredits reward, Collection<Overpayment> overpayments) {
         return ofDivision(
-                new OffsetPlan(ledger, matching(overpayments, mayHaveSpent(reward.spendableHeight)), reward.amounts),
-                ANY_PAYMENT,
-                Map.of());
+                reward.amounts, matching(overpayments, mayHaveSpent(reward.spendableHeight)), ANY_PAYMENT, Map.of());
     }
 
     /** Returns the reductions of the last day that are neither refunded nor made up for, by account. */
