@@ -215,6 +215,26 @@ class WholePoolIT {
         assertThat(result.notes()).anyMatch(note -> note.contains("makes up for a reduction"));
     }
 
+    @Test
+    void aNamedAccountReceivesItsPartOfLostBlocksWhoseCoinbasesPaidOthers() {
+        Result result = simulate(
+                1,
+                "scheme=tides,direct=true,miners=2,accounts=true,names=true,miner-1=address,miner-2=name,backups=true,backupHours=12",
+                "100:restore");
+
+        assertThat(result.notes()).anyMatch(note -> note.contains("shares a recovered reward: LIST"));
+    }
+
+    @Test
+    void aSettlementOfLostSharesCanBeRepeated() {
+        Result result = simulate(
+                1,
+                "scheme=pps,miners=2,accounts=true,names=true,miner-1=settled,backups=true,backupHours=24",
+                "130:restore");
+
+        assertThat(result.notes()).anyMatch(note -> note.contains("for the lost shares of miner-1"));
+    }
+
     /** The upstream stands in for one outage only, so its unassigned money never reaches the payout threshold. */
     @Test
     @Tag(Tags.LONG)

@@ -151,7 +151,7 @@ final class CoinEarnings {
                 .filter(found -> found.id.equals(id))
                 .reduce((older, newer) -> newer)
                 .orElse(null); // A regional server lost it before it was booked.
-        if (block == null || termsOnCoin.apply(block.finder.terms).direct() || block.isLost) {
+        if (block == null || block.isLost) {
             return Map.of();
         }
         if (!block.hasMatured) {
@@ -162,6 +162,9 @@ final class CoinEarnings {
         Map<String, Long> parts = new HashMap<>();
         block.finalParts.forEach((miner, part) -> parts.put(miner, part.least() - ROUNDING / 2));
         parts.values().removeIf(part -> part <= 0);
+        if (termsOnCoin.apply(block.finder.terms).direct()) {
+            parts.keySet().removeIf(miner -> chain.coinbasePays(id, miner));
+        }
         return parts;
     }
 

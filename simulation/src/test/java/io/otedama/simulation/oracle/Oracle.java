@@ -192,7 +192,7 @@ public final class Oracle implements ShareLog {
 
     /**
      * Returns what each miner earned from a mature block that a restore has lost, as an operator with perfect records would
-     * list it. It is empty if the coinbase has paid miners itself.
+     * list it. It leaves out the miners whom the coinbase has paid itself.
      */
     public Map<String, Long> recover(ObservedChain chain, String block) {
         return coins.get(chain).recover(block);
@@ -230,6 +230,12 @@ public final class Oracle implements ShareLog {
     public Bounds earnedByMining(ObservedChain chain, String miner) {
         Bounds blocks = coins.get(chain).earned(miner);
         return chain.equals(primary) ? blocks.plus(earnedPerShare(miner)) : blocks;
+    }
+
+    /** Returns the most that a miner has earned from the per-share credits that restores have lost. */
+    public long lostPerShareCredit(String miner) {
+        Bounds earned = earnedPerShare(miner);
+        return earned.most() - earned.least();
     }
 
     /** Shares that a restore has lost may have been paid before it. */
