@@ -68,7 +68,7 @@ final class CoinChecks {
             lastReadNs = nowNs;
             unresponsiveSinceNs = null;
             unpayable = payability.evaluate(nowNs, reading);
-            late = payment.evaluate(nowMillis, reading);
+            late = payment.evaluate(nowNs, nowMillis, reading);
         } else if (unresponsiveSinceNs == null) {
             unresponsiveSinceNs = nowNs;
         } else if (nowNs - unresponsiveSinceNs >= UNRESPONSIVE_NS) {

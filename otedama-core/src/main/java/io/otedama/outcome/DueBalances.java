@@ -26,7 +26,8 @@ import org.jspecify.annotations.Nullable;
  * show when a hold, a delay or a threshold last changed, so the wait of a registered account, or of an address with an
  * unpaid transfer, begins at the first reading.
  *
- * <p>A wait also begins anew when transfers are suspended or resumed, because no run could pay it in between.
+ * <p>A wait also begins anew when transfers are suspended or resumed, or the wall clock jumps ahead, because no run
+ * could pay it in between.
  */
 final class DueBalances {
     private final Payees payees;
@@ -39,6 +40,8 @@ final class DueBalances {
     private @Nullable Set<String> undated;
 
     private long firstSequence;
+    private long updatedNs;
+    private long updatedMillis;
 
     /**
      * How long one balance has been due.
@@ -53,7 +56,13 @@ final class DueBalances {
         this.payees = payees;
     }
 
-    void update(long nowMillis, LedgerReading reading) {
+    void update(long nowNs, long nowMillis, LedgerReading reading) {
+        long elapsedMillis = TimeUnit.NANOSECONDS.toMillis(nowNs - updatedNs);
+        if (StoredTimes.isInFuture(nowMillis, updatedMillis + elapsedMillis)) {
+            waits = Map.of();
+        }
+        updatedNs = nowNs;
+        updatedMillis = nowMillis;
         Map<String, Wait> current = new HashMap<>();
         Set<String> stillUndated = new HashSet<>();
         for (Balance balance : reading.balances()) {

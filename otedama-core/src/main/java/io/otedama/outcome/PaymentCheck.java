@@ -71,10 +71,10 @@ final class PaymentCheck {
         return coin.payer() == Payer.WALLET && coin.policy().interval().compareTo(PaymentPolicy.ON_REQUEST) < 0;
     }
 
-    List<Finding> evaluate(long nowMillis, LedgerReading reading) {
+    List<Finding> evaluate(long nowNs, long nowMillis, LedgerReading reading) {
         List<Finding> findings = new ArrayList<>();
         if (hasSchedule()) {
-            due.update(nowMillis, reading);
+            due.update(nowNs, nowMillis, reading);
             backdateFromHistory();
             Predicate<DueBalances.Wait> isSuspended = DueBalances.Wait::isSuspended;
             boolean needsApproval = coin.policy().approval() == PaymentPolicy.Approval.HELD;

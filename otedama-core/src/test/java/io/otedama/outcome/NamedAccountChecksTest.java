@@ -171,6 +171,17 @@ class NamedAccountChecksTest {
     }
 
     @Test
+    void aClockThatJumpsAheadMakesNoBalanceOverdue() {
+        owe(ALICE);
+        assertThat(problemsWithin(1)).isEmpty();
+
+        clockErrorMillis = YEAR_MS;
+
+        assertThat(problemsWithin(2)).isEmpty();
+        assertThat(problemsWithin(3)).containsExactly(Problem.OVERDUE);
+    }
+
+    @Test
     void aStartWhileTheClockWasAheadIsNoDowntime() {
         assertThat(new Downtime(nowMillis, nowMillis + YEAR_MS).waited(nowMillis, nowMillis + HOUR_MS))
                 .hasHours(1);
