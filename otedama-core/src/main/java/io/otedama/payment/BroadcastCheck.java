@@ -184,7 +184,9 @@ final class BroadcastCheck {
      * operator must supply a fee that the miners bore.
      */
     private String feeAdvice(WalletSend send) {
-        if (!send.payeesUnknown() || context.policy().feePayer() != FeePayer.OUTPUTS) {
+        if (!send.payeesUnknown()
+                || send.height() == WalletSend.WAITS
+                || context.policy().feePayer() != FeePayer.OUTPUTS) {
             return "";
         }
         return context.wallet()

@@ -22,7 +22,7 @@ enum Obstacle {
     UNKNOWN_PAYEES(
             "PAYMENT_PAYEES_UNKNOWN",
             "the wallet has sent a transaction that is not in the journal, and has no record of its payees",
-            "If it paid miners, first share any rewards that a restore has lost, and book their amounts with payout paid. Then run payout ignore."),
+            "Wait until it is confirmed, or remove it as the detail says. If it paid miners, first share any rewards that a restore has lost, and book their amounts with payout paid. Then run payout ignore."),
     LOST_BLOCKS(
             "PAYMENTS_HELD_FOR_LOST_BLOCKS",
             "mature blocks left the chain after miners were credited for them",

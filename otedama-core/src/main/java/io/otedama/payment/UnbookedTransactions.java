@@ -371,8 +371,16 @@ final class UnbookedTransactions {
 
     /** Returns a message that explains why a send with unknown payees cannot be recorded, and what to do instead. */
     static String explainUnknownPayees(WalletSend send) {
-        return "the wallet sent transaction " + send.txid() + " at " + Instant.ofEpochMilli(send.epochMillis())
-                + ", which the journal lacks, and has no record of whom it paid. If it paid miners,"
+        String finding =
+                "the wallet sent transaction " + send.txid() + " at " + Instant.ofEpochMilli(send.epochMillis())
+                        + ", which the journal lacks, and has no record of whom it paid. ";
+        if (send.height() == WalletSend.WAITS) {
+            return finding
+                    + "It is not confirmed, so do not book it yet: the pool cannot track a manual booking. If blocks keep"
+                    + " omitting it although they are not full, remove it from every node's mempool (Monero: `flush_txpool "
+                    + send.txid() + "`). Its miners are then paid again";
+        }
+        return finding + "If it paid miners,"
                 + " wait until any regional servers have caught up,"
                 + " share the rewards that `ledger rewards` lists while the pool runs,"
                 + " repeat any corrections that a restore has lost, and book their amounts with `payout paid "

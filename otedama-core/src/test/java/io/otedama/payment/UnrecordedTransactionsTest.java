@@ -84,6 +84,23 @@ class UnrecordedTransactionsTest {
         rig.settle(2);
     }
 
+    /** Nothing tracks a manual booking, so its miners would never be paid if the transaction did not confirm. */
+    @Test
+    void anUnconfirmedSendWithUnknownPayeesIsNotToBeBookedYet() throws Exception {
+        rig.bootWithNewestRules();
+        rig.wallet.reportsHeights = true;
+        rig.credit(1, 50_000);
+        rig.clock.advance(Duration.ofMinutes(5));
+        Hash256 txid = rig.sendExternally(1, 50_000);
+        rig.wallet.payeesUnknown.add(txid);
+
+        assertThat(rig.dueRound().state()).isEqualTo(State.HELD);
+        assertThat(rig.run.status().reason()).contains("not confirmed").doesNotContain("payout paid " + txid);
+
+        rig.wallet.mine(1);
+        assertThat(rig.dueRound().reason()).contains("payout paid " + txid);
+    }
+
     @Test
     void journaledSendWithUnknownPayeesDoesNotHoldPayouts() throws Exception {
         rig.credit(1, 50_000);

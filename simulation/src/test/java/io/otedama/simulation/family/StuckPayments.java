@@ -36,11 +36,23 @@ final class StuckPayments implements Feature {
             if (!command.find()) {
                 throw new AssertionError("the operator finds no instructions in " + issue);
             }
-            if (!coin.isCongested()) {
-                world.note("the operator runs " + command.group());
-                coin.chain().flush(Hash256.ofDisplay(command.group(1)));
-            }
+            flush(world, Hash256.ofDisplay(command.group(1)));
         });
+        world.operator()
+                .on(
+                        "^Wait until it is confirmed, or remove it",
+                        issue -> FLUSH.matcher(issue.detail())
+                                .results()
+                                .map(command -> Hash256.ofDisplay(command.group(1)))
+                                .filter(txid -> coin.chain().omissions(txid) >= FamilyWallet.STUCK_BLOCKS)
+                                .forEach(txid -> flush(world, txid)));
+    }
+
+    private void flush(World world, Hash256 txid) {
+        if (!coin.isCongested()) {
+            world.note("the operator runs flush_txpool " + txid);
+            coin.chain().flush(txid);
+        }
     }
 
     private void excuse(World world, Transaction payment) {
