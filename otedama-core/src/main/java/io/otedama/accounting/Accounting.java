@@ -202,6 +202,7 @@ public final class Accounting implements AutoCloseable {
             state.schemes.onAccountsSupported();
         }
         state.earnings.onBoot(isUpgrade);
+        state.overpayments.onBoot();
     }
 
     private void applyCorrection(CorrectionRecord correction) {

@@ -276,12 +276,32 @@ class RecoveredRewardsTest {
         rig.intent(2, toBob, 0, List.of(new Input(toBob, 0)), List.of(new Output(rig.account("bob"), 1, 51)));
         shareByScheme(BLOCK);
         assertThat(reductionsAfter(Duration.ZERO)).isEmpty();
+        byte[] snapshot = rig.accounting.state();
+        assertThat(rig.restored(snapshot).state()).isEqualTo(snapshot);
 
         rig.payment(2, PaymentStatusRecord.Status.CANCELLED, toBob);
         assertThat(reductionsAfter(Duration.ZERO)).isEqualTo(Map.of("bob", 200L));
         shareByScheme(SECOND_BLOCK);
 
         assertThat(List.of(payable("alice"), payable("bob"))).containsExactly(0L, 501L);
+    }
+
+    @Test
+    void cancellationDoesNotReviveReductionThatOperatorHasMadeUpFor() {
+        bookPaymentOfTwoRewards();
+        shareByScheme(BLOCK);
+        rig.append(new CorrectionRecord()
+                .encode(LittleEndian.bytes(512), NOW, 250, "pool:fee", "bob", "restore")
+                .asAdditional());
+        Hash256 toBob = AccountingRig.hash(4);
+        rig.append(OverpaymentRecord.of(1, toBob, new Timing(110, 110, 1), Map.of("bob", 50L)));
+        rig.intent(2, toBob, 0, List.of(new Input(toBob, 0)), List.of(new Output(rig.account("bob"), 250, 300)));
+
+        rig.payment(2, PaymentStatusRecord.Status.CANCELLED, toBob);
+        assertThat(reductionsAfter(Duration.ZERO)).isEmpty();
+        shareByScheme(SECOND_BLOCK);
+
+        assertThat(List.of(payable("alice"), payable("bob"))).containsExactly(0L, 500L);
     }
 
     @Test

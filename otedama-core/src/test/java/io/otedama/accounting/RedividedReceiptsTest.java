@@ -85,6 +85,22 @@ class RedividedReceiptsTest {
     }
 
     @Test
+    void payeeThatAReleaseHasBookedStillCountsAsPaidOnceItsExcessIsOffset() {
+        EarningsRig rig = pool(AccountingRig.ofFormat(BootRecord.FORMAT_REGIONS), "prop");
+        rig.mine(1, "alice", 100);
+        rig.mine(25, "alice", 300);
+        book(rig, Map.of("alice", 1_000L, "bob", 50_000L));
+        rig.ledger.start();
+
+        rig.assign(rig.receive(25, 1_000, false), 0, 0);
+        rig.assign(rig.receive(49, 1_000, false), 1, 1);
+
+        assertThat(reductions(rig)).isEmpty();
+        assertThat(rig.payable("alice")).isZero();
+        assertThat(rig.ledger.replayed().state()).isEqualTo(rig.ledger.accounting.state());
+    }
+
+    @Test
     void unpaidMinerReceivesWhatThePayeesHaveLeft() {
         EarningsRig rig = divideAgain(new AccountingRig());
 

@@ -39,6 +39,7 @@ final class OffsetPlan {
 
     private final Map<Overpayment, Long> planned = new LinkedHashMap<>();
     private final List<Offset> offsets = new ArrayList<>();
+    private final List<Offset> covers = new ArrayList<>();
     private final List<Offset> reductions = new ArrayList<>();
 
     /** @param overpayments those that may have paid these credits, oldest first */
@@ -81,13 +82,22 @@ final class OffsetPlan {
         return this;
     }
 
-    /** Offsets what is left of the selected accounts' credits, in proportion, against anybody's excess. */
-    OffsetPlan offsetProRata(Predicate<Timing> payments, IntPredicate accounts) {
+    /** Offsets what is left of all credits, in proportion, against anybody's excess, as the older rules do. */
+    OffsetPlan offsetProRata(Predicate<Timing> payments) {
+        return takeProRata(offsets, payments, account -> true);
+    }
+
+    /** Covers anybody's excess with what is left of the payees' credits, in proportion. */
+    OffsetPlan cover(Predicate<Timing> payments, IntPredicate payees) {
+        return takeProRata(covers, payments, payees);
+    }
+
+    private OffsetPlan takeProRata(List<Offset> list, Predicate<Timing> payments, IntPredicate accounts) {
         for (Overpayment overpayment : selected(payments)) {
             Map<Integer, Long> available = new TreeMap<>(credits);
             available.keySet().removeIf(account -> !accounts.test(account));
             divide(overpayment.recoverable() - planned(overpayment), available)
-                    .forEach((account, part) -> add(offsets, new Offset(overpayment, account, part, NO_PAYEE)));
+                    .forEach((account, part) -> add(list, new Offset(overpayment, account, part, NO_PAYEE)));
         }
         return this;
     }
@@ -155,7 +165,7 @@ final class OffsetPlan {
 
     Map<Integer, Long> amountsByAccount() {
         Map<Integer, Long> amounts = new TreeMap<>();
-        Stream.of(offsets, reductions)
+        Stream.of(offsets, covers, reductions)
                 .flatMap(Collection::stream)
                 .forEach(offset -> amounts.merge(offset.account, offset.amount, Math::addExact));
         return amounts;
@@ -185,6 +195,10 @@ final class OffsetPlan {
         for (Offset offset : offsets) {
             offset.overpayment.onRecovered(offset.account, offset.amount, offset.payee);
             postings.add(new Posting(offset.account, offset.amount));
+        }
+        for (Offset cover : covers) {
+            cover.overpayment.onCovered(cover.account, cover.amount);
+            postings.add(new Posting(cover.account, cover.amount));
         }
         for (Offset reduction : reductions) {
             reduction.overpayment.onReduced(reduction.account, reduction.amount);

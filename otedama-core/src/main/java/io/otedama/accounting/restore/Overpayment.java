@@ -5,6 +5,7 @@ import io.otedama.ledger.StateReader;
 import io.otedama.ledger.StateWriter;
 import io.otedama.spi.OverpaymentRecord.Timing;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -19,7 +20,7 @@ final class Overpayment {
     private final Hash256 txid;
     private final Timing timing;
 
-    /** The accounts that had an excess. Empty if the payment was recorded under the older rules. */
+    /** The accounts that had an excess under the current rules. Empty under the older ones. */
     private final Set<Integer> payees = new TreeSet<>();
 
     /** The part that has not been offset against the payee's own credits. */
@@ -30,6 +31,9 @@ final class Overpayment {
 
     /** The part of {@link #recovered} that came from miners whom no recorded payment paid, and that is still to be refunded. */
     private final Map<Integer, Long> reductions = new TreeMap<>();
+
+    /** The part of {@link #recovered} that accounts gave for others' excess, because they counted as paid. */
+    private final Map<Integer, Long> covered = new TreeMap<>();
 
     /** The sum of {@link #reductions}. */
     private long reduced;
@@ -56,6 +60,7 @@ final class Overpayment {
         Overpayment copy = new Overpayment(txid, timing, excess);
         copy.payees.addAll(payees);
         copy.recovered.putAll(recovered);
+        copy.covered.putAll(covered);
         reductions.forEach(copy::changeReduction);
         copy.lastReductionMillis = lastReductionMillis;
         copy.outstanding = outstanding;
@@ -103,9 +108,9 @@ final class Overpayment {
         return reduced > 0;
     }
 
-    /** Returns the accounts that it paid beyond their balances, possibly more than once each. */
+    /** Returns the {@linkplain #rememberPayees remembered} accounts that it paid beyond their balances. */
     Stream<Integer> payees() {
-        return Stream.concat(payees.stream(), excess.keySet().stream());
+        return payees.stream();
     }
 
     /** Remembers the payees beyond the time when their excess is offset. */
@@ -115,17 +120,20 @@ final class Overpayment {
 
     /** Counts what the selected accounts have covered as reductions, because they turn out not to have been paid. */
     void onUnpaid(IntPredicate accounts, long nowMillis) {
-        recovered.forEach((account, amount) -> {
-            if (accounts.test(account)) {
-                changeReduction(account, amount - reductions.getOrDefault(account, 0L));
-                lastReductionMillis = nowMillis;
-            }
-        });
+        for (int account : covered.keySet().stream().filter(accounts::test).toList()) {
+            changeReduction(account, Objects.requireNonNull(covered.remove(account)));
+            lastReductionMillis = nowMillis;
+        }
     }
 
     /** @param payee the account whose excess this reduces, if it has one */
     void onRecovered(int account, long amount, int payee) {
         excess.computeIfPresent(payee, (key, left) -> left == amount ? null : left - amount);
+        take(account, amount);
+    }
+
+    void onCovered(int account, long amount) {
+        covered.merge(account, amount, Math::addExact);
         take(account, amount);
     }
 
@@ -192,11 +200,13 @@ final class Overpayment {
         out.putAll(reductions, (account, units) -> out.putInt(account).putLong(units));
         out.putLong(lastReductionMillis);
         out.putAll(payees, out::putInt);
+        out.putAll(covered, (account, units) -> out.putInt(account).putLong(units));
     }
 
     void readReductions(StateReader in) {
         in.getMap(in::getInt, in::getLong).forEach(this::changeReduction);
         lastReductionMillis = in.getLong();
         payees.addAll(in.getList(in::getInt));
+        covered.putAll(in.getMap(in::getInt, in::getLong));
     }
 }

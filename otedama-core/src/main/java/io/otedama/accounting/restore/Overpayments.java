@@ -90,6 +90,13 @@ public final class Overpayments {
         this.ledger = ledger;
     }
 
+    /** Call after a start has activated its rules. The older ones keep a payee only while it has an excess. */
+    public void onBoot() {
+        if (sparesUnpaidMiners.getAsBoolean()) {
+            byPayment.values().forEach(Overpayment::rememberPayees);
+        }
+    }
+
     public void onRecord(OverpaymentRecord record) {
         Map<Integer, Long> excess = new TreeMap<>();
         record.amounts().forEach((name, amount) -> excess.put(accounts.acquire(name), amount));
@@ -339,8 +346,8 @@ public final class Overpayments {
             Map<Integer, Long> earned) {
         OffsetPlan plan = new OffsetPlan(ledger, mayHavePaid, credits).offsetOwnExcess(true);
         return sparesUnpaidMiners.getAsBoolean()
-                ? plan.offsetProRata(mayDiffer, payeesOf(mayHavePaid)::contains).reduce(mayDiffer, earned)
-                : plan.offsetProRata(mayDiffer, account -> true);
+                ? plan.cover(mayDiffer, payeesOf(mayHavePaid)::contains).reduce(mayDiffer, earned)
+                : plan.offsetProRata(mayDiffer);
     }
 
     /**
