@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
@@ -46,6 +47,9 @@ class MoneroWalletTest {
      */
     private final Map<String, String> responses = new ConcurrentHashMap<>();
 
+    /** Runs when the wallet is asked for its incoming transfers in the mempool. */
+    private volatile Runnable onMempoolListed = () -> {};
+
     private HttpServer server;
     private MoneroWallet wallet;
 
@@ -68,14 +72,16 @@ class MoneroWalletTest {
 
     private void respond(HttpExchange exchange) throws IOException {
         try (exchange) {
-            String method = new ObjectMapper()
-                    .readTree(exchange.getRequestBody())
-                    .path("method")
+            JsonNode request = new ObjectMapper().readTree(exchange.getRequestBody());
+            String method = request.path("method")
                     .asText(exchange.getRequestURI().getPath().substring(1));
             byte[] body = responses
                     .getOrDefault(method, "{'result':{},'status':'OK'}")
                     .replace('\'', '"')
                     .getBytes(ISO_8859_1);
+            if (request.at("/params/pool").asBoolean()) {
+                onMempoolListed.run();
+            }
             exchange.getResponseHeaders().add("Connection", "close");
             exchange.sendResponseHeaders(200, body.length);
             exchange.getResponseBody().write(body);
@@ -154,6 +160,16 @@ class MoneroWalletTest {
         stubOutgoingTransfer("'note':'" + note + "','destinations':[" + destinationJson(MoneroSamples.ALICE) + "]");
 
         assertThat(wallet.sentSince(0).get(0).outputs()).hasSize(1);
+    }
+
+    /** A wallet that refreshes incrementally keeps a transfer pending until it has listed the whole mempool. */
+    @Test
+    void transferThatHasLeftTheMempoolLeavesTheHistory() {
+        stubResult("get_transfers", "'pending':[{'txid':'" + TXID + "','amount':9,'fee':1,'timestamp':5}]");
+        onMempoolListed = () -> stubResult("get_transfers", "");
+
+        assertThat(wallet.sentSince(0)).hasSize(1);
+        assertThat(wallet.sentSince(0)).isEmpty();
     }
 
     @Test
