@@ -376,9 +376,12 @@ final class UnbookedTransactions {
                         + ", which the journal lacks, and has no record of whom it paid. ";
         if (send.height() == WalletSend.WAITS) {
             return finding
-                    + "It is not confirmed, so do not book it yet: the pool cannot track a manual booking. If blocks keep"
-                    + " omitting it although they are not full, remove it from every node's mempool (Monero: `flush_txpool "
-                    + send.txid() + "`). Its miners are then paid again";
+                    + "If it paid no miner, run `payout ignore " + send.txid()
+                    + "`. Otherwise do not book it while it is not confirmed: the pool cannot track a manual booking."
+                    + " If ten blocks that were not full have omitted it, remove it. For Monero, run `flush_txpool "
+                    + send.txid() + "` in every monerod of the pool and of its wallet; for other coins, run"
+                    + " `abandontransaction " + send.txid() + "` once it has left the mempool. The pool then pays its"
+                    + " miners, so they are paid twice if another node still mines it";
         }
         return finding + "If it paid miners,"
                 + " wait until any regional servers have caught up,"

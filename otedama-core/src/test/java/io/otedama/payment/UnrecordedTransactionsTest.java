@@ -96,6 +96,8 @@ class UnrecordedTransactionsTest {
 
         assertThat(rig.dueRound().state()).isEqualTo(State.HELD);
         assertThat(rig.run.status().reason()).contains("not confirmed").doesNotContain("payout paid " + txid);
+        assertThat(rig.run.status().reason())
+                .contains("payout ignore " + txid, "flush_txpool " + txid, "abandontransaction " + txid, "paid twice");
 
         rig.wallet.mine(1);
         assertThat(rig.dueRound().reason()).contains("payout paid " + txid);

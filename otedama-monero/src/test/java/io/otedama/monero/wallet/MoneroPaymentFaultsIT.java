@@ -312,15 +312,32 @@ class MoneroPaymentFaultsIT {
         assertPaidOnce();
     }
 
-    @Test
-    void transferWithUnknownPayeesHoldsPayouts() throws IOException {
-        creditNewPayee();
+    /** Makes a transfer that the wallet forgets, and returns its id. */
+    private static String transferAndKillWallet() throws IOException {
         String txid = wallet.call(
                         "transfer", Map.of("destinations", List.of(Map.of("address", OUTSIDE_ADDRESS, "amount", XMR))))
                 .path("tx_hash")
                 .asText();
         wallet.kill();
         wallet.start();
+        return txid;
+    }
+
+    @Test
+    void flushingATransferWithUnknownPayeesEndsTheHold() throws IOException {
+        creditNewPayee();
+        String txid = transferAndKillWallet();
+        assertThat(pool.runRound().reason()).contains("flush_txpool " + txid);
+
+        daemon.call("flush_txpool", Map.of("txids", List.of(txid)));
+
+        assertPaidOnce();
+    }
+
+    @Test
+    void transferWithUnknownPayeesHoldsPayouts() throws IOException {
+        creditNewPayee();
+        String txid = transferAndKillWallet();
 
         assertThat(pool.runRound().reason()).as("in the mempool").contains("payout ignore " + txid);
         daemon.generate(1, OUTSIDE_ADDRESS);
