@@ -45,9 +45,8 @@ final class SendHistory {
     List<WalletSend> since(Daemon daemon, Predicate<Hash256> isKnown) {
         // In this order, a transaction that is mined in the meantime appears twice instead of not at all.
         List<Transaction> missedSpends = findMissedSpends(daemon);
-        // Asking for "pool" makes the wallet list the whole mempool. Its incremental refresh never notices that a
-        // transfer
-        // has left it, and would keep that one pending.
+        // Asking for "pool" makes the wallet list the whole mempool. Its incremental refresh never notices
+        // that a transfer has left it, and would keep that one pending.
         List<JsonNode> pending = entries("pending", Map.of("pending", true, "pool", true));
         Map<Hash256, WalletSend> sends = new LinkedHashMap<>();
         List<JsonNode> mined = minedSince(isKnown);

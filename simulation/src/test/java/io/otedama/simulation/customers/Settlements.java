@@ -48,7 +48,10 @@ final class Settlements implements Feature {
                 .map(balance -> balance.immature() + balance.payable() + balance.paid())
                 .orElse(0L);
         long missing = world.oracle().destinations(coin).settled().getOrDefault(customer.miner, 0L) - booked;
-        if (missing > 0 && missing <= world.oracle().lostPerShareCredit(customer.miner)) {
+        boolean lacksOnlyLostShares =
+                booked >= world.oracle().earned(coin, customer.miner).least()
+                        && missing <= world.oracle().lostPerShareCredit(customer.miner);
+        if (missing > 0 && lacksOnlyLostShares) {
             world.note("the operator credits " + missing + " for the lost shares of " + customer.miner);
             Correction credit = new Correction("pool:reserve", customer.miner, missing, "shares lost in a restore");
             world.operator().attempt(() -> world.poolCoin(coin).corrections().write(credit));
