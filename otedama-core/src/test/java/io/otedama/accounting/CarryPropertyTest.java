@@ -20,6 +20,7 @@ import org.junit.jupiter.api.Test;
 @Tag(Tags.SLOW)
 class CarryPropertyTest {
     private static final int SIMULATIONS = SeededRandom.rounds(6, 12);
+    private static final int MAX_SIMULATIONS = 100;
     private static final int STEPS = 1_200;
     private static final int CHECK_EVERY = 7;
     private static final int FEE = 250;
@@ -31,7 +32,8 @@ class CarryPropertyTest {
         long carried = 0;
         long advances = 0;
         long orphans = 0;
-        for (int i = 0; i < SIMULATIONS; i++) {
+        // Only some courses pay a debt twice, so a seed may need more of them to cover that case.
+        for (int i = 0; i < SIMULATIONS || (advances == 0 && i < MAX_SIMULATIONS); i++) {
             CarrySimulation simulation = run(random.nextLong());
             carried += simulation.carried;
             advances += simulation.maxAdvance > 0 ? 1 : 0;
