@@ -3,7 +3,6 @@ package io.otedama.accounting.restore;
 import io.otedama.internal.StoredTimes;
 import io.otedama.ledger.StateReader;
 import io.otedama.ledger.StateWriter;
-import java.time.Duration;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -14,8 +13,6 @@ import java.util.TreeMap;
  * or was new, so no money is moved. Amounts are in base units. Not thread-safe.
  */
 public final class DoubledCredits {
-    private static final long REPORTED_MS = Duration.ofDays(1).toMillis();
-
     private record Doubled(long amount, long sinceMillis) {}
 
     /** The offsets that an additional credit has followed, by payment id and account. */
@@ -42,7 +39,7 @@ public final class DoubledCredits {
     }
 
     public void onCancelled(long paymentId, long nowMillis) {
-        byAccount.values().removeIf(doubled -> nowMillis - doubled.sinceMillis >= REPORTED_MS);
+        byAccount.values().removeIf(doubled -> nowMillis - doubled.sinceMillis >= Overpayments.REPORTED_MS);
         madeUp.getOrDefault(paymentId, Map.of())
                 .forEach((account, amount) -> byAccount.merge(
                         account,
@@ -63,7 +60,7 @@ public final class DoubledCredits {
     public Map<String, Long> at(long nowMillis) {
         Map<String, Long> amounts = new TreeMap<>();
         byAccount.forEach((account, doubled) -> {
-            if (nowMillis - storedTimes.corrected(doubled.sinceMillis, nowMillis) < REPORTED_MS) {
+            if (nowMillis - storedTimes.corrected(doubled.sinceMillis, nowMillis) < Overpayments.REPORTED_MS) {
                 amounts.put(account, doubled.amount);
             }
         });

@@ -3,7 +3,6 @@ package io.otedama.accounting.restore;
 import io.otedama.internal.StoredTimes;
 import io.otedama.ledger.StateReader;
 import io.otedama.ledger.StateWriter;
-import java.time.Duration;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -12,8 +11,6 @@ import java.util.TreeMap;
  * keeps them for the health report. Amounts are in base units. Not thread-safe.
  */
 public final class LateOffsets {
-    private static final long REPORTED_MS = Duration.ofDays(1).toMillis();
-
     /** One account's offsets, by the id of the payment that each was made against. */
     private record Offsets(Map<Long, Long> byPayment, long untilMillis) {}
 
@@ -27,7 +24,7 @@ public final class LateOffsets {
         Map<Long, Long> reported =
                 earlier != null && nowMillis < earlier.untilMillis ? earlier.byPayment : new TreeMap<>();
         reported.merge(paymentId, amount, Math::addExact);
-        byAccount.put(account, new Offsets(reported, nowMillis + REPORTED_MS));
+        byAccount.put(account, new Offsets(reported, nowMillis + Overpayments.REPORTED_MS));
     }
 
     /** Notes an additional credit, with which the operator makes up for offsets, those of the oldest payment first. */
@@ -60,7 +57,8 @@ public final class LateOffsets {
     public Map<String, Long> at(long nowMillis) {
         Map<String, Long> amounts = new TreeMap<>();
         byAccount.forEach((account, offsets) -> {
-            if (nowMillis - storedTimes.corrected(offsets.untilMillis - REPORTED_MS, nowMillis) < REPORTED_MS) {
+            if (nowMillis - storedTimes.corrected(offsets.untilMillis - Overpayments.REPORTED_MS, nowMillis)
+                    < Overpayments.REPORTED_MS) {
                 amounts.put(account, offsets.byPayment.values().stream().reduce(0L, Math::addExact));
             }
         });

@@ -66,7 +66,8 @@ public final class Overpayments {
 
     public static final Predicate<Timing> ANY_PAYMENT = timing -> true;
 
-    private static final long REPORTED_MS = Duration.ofDays(1).toMillis();
+    /** How long health reports a reduction, a late offset or a doubled credit. */
+    static final long REPORTED_MS = Duration.ofDays(1).toMillis();
 
     private final AccountTable accounts;
     private final Ledger ledger;
