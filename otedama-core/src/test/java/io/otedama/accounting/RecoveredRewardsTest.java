@@ -150,6 +150,12 @@ class RecoveredRewardsTest {
         rig.append(FundsRecord.sharedByScheme(NOW, block, 107, "restore"));
     }
 
+    private void creditBobAdditionally(long amount) {
+        rig.append(new CorrectionRecord()
+                .encode(LittleEndian.bytes(512), NOW, amount, "pool:fee", "bob", "restore")
+                .asAdditional());
+    }
+
     private Map<String, Long> reductionsAfter(Duration time) {
         return rig.accounting.overpayments().recentReductions(NOW + time.toMillis());
     }
@@ -244,9 +250,7 @@ class RecoveredRewardsTest {
         bookPaymentOfTwoRewards();
         shareByScheme(BLOCK);
 
-        rig.append(new CorrectionRecord()
-                .encode(LittleEndian.bytes(512), NOW, 200, "pool:fee", "bob", "restore")
-                .asAdditional());
+        creditBobAdditionally(200);
         assertThat(reductionsAfter(Duration.ZERO)).isEqualTo(Map.of("bob", 50L));
         shareByScheme(SECOND_BLOCK);
 
@@ -290,9 +294,7 @@ class RecoveredRewardsTest {
     void cancellationDoesNotReviveReductionThatOperatorHasMadeUpFor() {
         bookPaymentOfTwoRewards();
         shareByScheme(BLOCK);
-        rig.append(new CorrectionRecord()
-                .encode(LittleEndian.bytes(512), NOW, 250, "pool:fee", "bob", "restore")
-                .asAdditional());
+        creditBobAdditionally(250);
         Hash256 toBob = AccountingRig.hash(4);
         rig.append(OverpaymentRecord.of(1, toBob, new Timing(110, 110, 1), Map.of("bob", 50L)));
         rig.intent(2, toBob, 0, List.of(new Input(toBob, 0)), List.of(new Output(rig.account("bob"), 250, 300)));
