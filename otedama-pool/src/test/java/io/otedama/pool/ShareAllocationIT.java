@@ -87,7 +87,7 @@ class ShareAllocationIT {
         ShareJournal file = FileJournal.open(
                 DataDirectory.JOURNAL.in(data), JournalConfig.defaults().withDurability(Durability.OPERATING_SYSTEM));
         BackupSettings backup =
-                new BackupSettings(true, () -> new DirectoryTarget(target), target, null, Duration.ofSeconds(1));
+                new BackupSettings(true, () -> new DirectoryTarget(target), target, null, Duration.ofSeconds(1), true);
         ShareJournal journal = BackedUpJournal.of(file, backup, data, Writer.POOL);
 
         measure(pool -> pool.journal(journal));

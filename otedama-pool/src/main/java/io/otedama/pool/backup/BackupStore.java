@@ -3,10 +3,12 @@ package io.otedama.pool.backup;
 import io.otedama.error.PoolException;
 import io.otedama.ledger.StateReader;
 import io.otedama.spi.BackupTarget;
+import io.otedama.storage.backup.DirectoryTarget;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.FileSystemException;
 import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -55,6 +57,11 @@ public final class BackupStore implements AutoCloseable {
         return highestClaim().isPresent()
                 || logEnd().isPresent()
                 || !baseNames().isEmpty();
+    }
+
+    /** Returns whether the target is a directory on the same disk as the data directory. */
+    public boolean sharesDeviceWith(Path data) throws IOException {
+        return target instanceof DirectoryTarget directory && directory.sharesDeviceWith(data);
     }
 
     Optional<Claim> highestClaim() throws IOException {

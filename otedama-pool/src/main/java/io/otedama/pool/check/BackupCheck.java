@@ -15,7 +15,6 @@ import io.otedama.spi.StorePosition;
 import io.otedama.storage.journal.JournalReader;
 import io.otedama.storage.snapshot.FileLedgerStore;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -69,15 +68,17 @@ record BackupCheck(PoolSettings settings, Problems problems, Problems hints) {
         try (BackupStore store = new BackupStore(backup.openTarget(), backup.keyBytes())) {
             checkTarget(store, data, lines);
         }
-        Path directory = backup.directory();
-        if (directory != null && isSameFileSystem(directory, data)) {
-            hints.add(TO, "is on the same file system as the data directory", "Choose another disk, or S3");
-        }
     }
 
     private void checkTarget(BackupStore store, Path data, Consumer<String> lines) {
         try {
             TargetProbe.requireUsable(store);
+            if (!settings.backup().acceptsSameDevice() && store.sharesDeviceWith(data)) {
+                hints.add(
+                        TO,
+                        "is on the same file system or disk as the data directory, so one failure would lose both",
+                        "Mount or choose another disk, use S3, or accept that with backup.sameDevice: true");
+            }
             Optional<StorePosition> last = TargetProbe.lastRecord(store);
             lines.accept("backup " + store.location() + " records="
                     + last.map(StorePosition::sequence).orElse(0L));
@@ -101,18 +102,6 @@ record BackupCheck(PoolSettings settings, Problems problems, Problems hints) {
         try (JournalReader journal = JournalReader.open(DataDirectory.JOURNAL.in(data))) {
             return TargetProbe.isIn(journal, record);
         } catch (JournalException e) {
-            return false;
-        }
-    }
-
-    private static boolean isSameFileSystem(Path directory, Path data) {
-        Path existing = data.toAbsolutePath();
-        while (existing != null && !Files.exists(existing)) {
-            existing = existing.getParent();
-        }
-        try {
-            return existing != null && Files.getFileStore(directory).equals(Files.getFileStore(existing));
-        } catch (IOException e) {
             return false;
         }
     }

@@ -54,4 +54,10 @@ public final class BackupOptions extends SectionOptions {
         put("interval", interval);
         return this;
     }
+
+    /** Accepts a directory on the same disk as the data directory, although one failure then loses both. */
+    public BackupOptions sameDevice(boolean accepted) {
+        put("sameDevice", accepted);
+        return this;
+    }
 }

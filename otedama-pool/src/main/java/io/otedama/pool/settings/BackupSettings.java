@@ -31,13 +31,15 @@ import org.jspecify.annotations.Nullable;
  * @param directory the target if it is a directory, and otherwise null
  * @param key the encryption key in hex; null for a backup that is not encrypted
  * @param interval the time between two uploads for which nobody waits
+ * @param acceptsSameDevice whether the operator accepts a target on the data directory's disk
  */
 public record BackupSettings(
         boolean isSet,
         @Nullable Supplier<BackupTarget> target,
         @Nullable Path directory,
         @Nullable String key,
-        Duration interval) {
+        Duration interval,
+        boolean acceptsSameDevice) {
 
     /** Matches an encryption key. */
     public static final Pattern KEY = Pattern.compile("[0-9a-fA-F]{" + 2 * KeySource.KEY_BYTES + "}");
@@ -54,9 +56,9 @@ public record BackupSettings(
     private static final int MAX_INTERVAL_SECONDS = 60;
 
     /** The settings do not mention a backup. */
-    public static final BackupSettings UNSET = new BackupSettings(false, null, null, null, DEFAULT_INTERVAL);
+    public static final BackupSettings UNSET = new BackupSettings(false, null, null, null, DEFAULT_INTERVAL, false);
 
-    private static final BackupSettings NONE = new BackupSettings(true, null, null, null, DEFAULT_INTERVAL);
+    private static final BackupSettings NONE = new BackupSettings(true, null, null, null, DEFAULT_INTERVAL, false);
 
     /**
      * Reads the section of a pool.
@@ -90,12 +92,13 @@ public record BackupSettings(
     static BackupSettings readTarget(Section section) {
         if (!section.has("to")) {
             section.skip("key");
-            section.rejectWithout("backup.to", TO_REMEDY, "interval");
+            section.rejectWithout("backup.to", TO_REMEDY, "interval", "sameDevice");
             section.rejectWithout("backup.to", TO_REMEDY, S3_KEYS.toArray(String[]::new));
             section.end();
             return UNSET;
         }
         String key = readKey(section);
+        boolean sameDevice = section.flag("sameDevice");
         Duration interval = section.seconds("interval", DEFAULT_INTERVAL);
         if (interval.toSeconds() < 1 || interval.toSeconds() > MAX_INTERVAL_SECONDS) {
             section.addProblem(
@@ -106,14 +109,14 @@ public record BackupSettings(
         if (custom != null) {
             BackupTarget borrowed = readCustom(section, custom);
             section.end();
-            return new BackupSettings(true, () -> borrowed, null, key, interval);
+            return new BackupSettings(true, () -> borrowed, null, key, interval, sameDevice);
         }
         String to = Objects.requireNonNullElse(section.text("to"), "");
         Path directory = isS3(to) ? null : readDirectory(section, to);
         Supplier<BackupTarget> target =
                 isS3(to) ? readS3(section, to) : directory == null ? null : () -> new DirectoryTarget(directory);
         section.end();
-        return new BackupSettings(true, target, directory, key, interval);
+        return new BackupSettings(true, target, directory, key, interval, sameDevice);
     }
 
     /** Returns whether the text names a bucket rather than a directory. */

@@ -118,4 +118,12 @@ class BackupCheckTest {
         assertRejected(check("pool", "payout: pplns"), "this ledger is backed up to " + target);
         assertThat(check("pool", "payout: pplns\nbackup: none").out()).contains("check: ok");
     }
+
+    @Test
+    void operatorCanAcceptTheSameDevice() throws IOException {
+        CommandRun check = check("pool", "payout: pplns\nbackup: {to: '%s', sameDevice: yes}".formatted(target));
+
+        assertThat(check.out()).contains("check: ok");
+        assertThat(check.err()).doesNotContain("same file system");
+    }
 }

@@ -106,6 +106,12 @@ public final class DirectoryTarget implements BackupTarget {
         }
     }
 
+    /** Returns whether the failure of one disk would take both this target and that directory, as far as the host shows. */
+    public boolean sharesDeviceWith(Path data) throws IOException {
+        requireRoot();
+        return Disks.OF_HOST.areShared(root, data);
+    }
+
     private void requireRoot() throws IOException {
         if (!Files.isDirectory(root)) {
             throw new IOException(root + " is not a directory that this user can access; mount or create it");
