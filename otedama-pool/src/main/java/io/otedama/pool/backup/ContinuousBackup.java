@@ -327,7 +327,7 @@ public final class ContinuousBackup implements JournalBackup {
 
     @Override
     public ComponentHealth health() {
-        return progress.health(journal.durableSequence());
+        return log.keys().addTo(progress.health(journal.durableSequence()));
     }
 
     @Override

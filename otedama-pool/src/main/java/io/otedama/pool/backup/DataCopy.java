@@ -79,6 +79,7 @@ public record DataCopy(long records, int files, long bytes) {
                 && !name.startsWith(DataDirectory.CUSTOM_JOURNAL.in(root))
                 && !name.startsWith(DataDirectory.REPLICA.in(root)) // Restoring an old Raft vote could lose shares.
                 && !name.startsWith(DataDirectory.REQUESTS.in(root))
+                && !name.startsWith(DataDirectory.KEY_COPIES.in(root))
                 && !EXCLUDED_FILES.matcher(name.getFileName().toString()).matches();
     }
 

@@ -6,7 +6,6 @@ import io.otedama.ledger.StateWriter;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -19,27 +18,10 @@ import java.util.TreeMap;
  * @param contents by file name; a file that does not exist has no entry
  */
 record KeyFiles(Map<String, ByteBuffer> contents) {
+    static final String TOKEN_KEY = "gateway-token-key.json";
+    static final String REVOKED_TOKENS = "gateway-revoked.json";
     static final List<String> NAMES = List.of(
-            "region.key",
-            "sv2-authority.key",
-            "federation.key",
-            "gateway-keys.json",
-            "gateway-token-key.json",
-            "gateway-revoked.json");
-
-    static KeyFiles in(Path data) throws IOException {
-        Map<String, ByteBuffer> contents = new TreeMap<>();
-        for (String name : NAMES) {
-            try {
-                if (Files.exists(data.resolve(name))) {
-                    contents.put(name, ByteBuffer.wrap(Files.readAllBytes(data.resolve(name))));
-                }
-            } catch (NoSuchFileException e) {
-                // It was deleted just now.
-            }
-        }
-        return new KeyFiles(contents);
-    }
+            "region.key", "sv2-authority.key", "federation.key", "gateway-keys.json", TOKEN_KEY, REVOKED_TOKENS);
 
     /** Makes these the only key files of a directory. */
     void restoreTo(Path data) throws IOException {

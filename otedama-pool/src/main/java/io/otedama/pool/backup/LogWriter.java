@@ -60,6 +60,7 @@ final class LogWriter implements AutoCloseable {
     private final BackupStore store;
     private final ShareJournal journal;
     private final Path data;
+    private final KeyFileWatch keys;
     private final RecordPack pack = new RecordPack();
     private final RepeatLog repeats = new RepeatLog(LOG);
     private volatile @Nullable Claim claim;
@@ -80,6 +81,12 @@ final class LogWriter implements AutoCloseable {
         this.store = store;
         this.journal = journal;
         this.data = data;
+        this.keys = new KeyFileWatch(data);
+    }
+
+    /** Thread-safe. */
+    KeyFileWatch keys() {
+        return keys;
     }
 
     /**
@@ -184,7 +191,7 @@ final class LogWriter implements AutoCloseable {
             uploadedKeyFiles = null;
         }
         long end = journal.durableSequence();
-        KeyFiles keyFiles = KeyFiles.in(data);
+        KeyFiles keyFiles = keys.read();
         Piece activity = newActivity();
         while (end > 0
                 && (head == null

@@ -73,7 +73,7 @@ public final class RestoreDestination {
     private static boolean isCreatedAtStartup(Path entry) throws IOException {
         String name = entry.getFileName().toString();
         return Files.isDirectory(entry)
-                ? Directories.list(entry, "*").isEmpty()
+                ? Directories.list(entry, "*").isEmpty() || entry.endsWith(DataDirectory.KEY_COPIES.in(Path.of("")))
                 : name.endsWith(".lock")
                         || KeyFiles.NAMES.contains(name)
                         || entry.endsWith(DataDirectory.CUSTOM_GUARD.in(Path.of("")));

@@ -52,6 +52,8 @@ public enum DataDirectory {
     FEDERATION_NOTES("federation.json"),
     /** The key with which a regional server or a main pool signs its messages. */
     REGION_KEY("region.key"),
+    /** The last good content of each key file, which the continuous backup uploads if the file is lost. */
+    KEY_COPIES("key-copies"),
     /** A regional server's copy of the main pool's settings and account names. */
     MAIN_POOL_COPY("main-pool.dat"),
     /** Everything that belongs to a cluster node. */

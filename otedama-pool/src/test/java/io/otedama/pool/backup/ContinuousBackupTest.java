@@ -82,11 +82,9 @@ class ContinuousBackupTest {
     void restoreHasEveryConfirmedRecordAndTheLatestKeyFiles() throws IOException {
         Files.createDirectories(directory.resolve("original"));
         Files.writeString(directory.resolve("original/gateway-keys.json"), "stolen");
-        Files.writeString(directory.resolve("original/region.key"), "retired");
         JournalWriter original = startOriginal();
         long last = original.appendAndBackUp(70_000);
         Files.writeString(original.data.resolve("gateway-keys.json"), "revoked");
-        Files.delete(original.data.resolve("region.key"));
         original.backup.backUp().join();
         original.append(5);
         original.kill();
@@ -99,7 +97,6 @@ class ContinuousBackupTest {
         assertThat(records(directory.resolve("copy")).subList(0, (int) last))
                 .isEqualTo(records(original.data).subList(0, (int) last));
         assertThat(directory.resolve("copy/gateway-keys.json")).hasContent("revoked");
-        assertThat(directory.resolve("copy/region.key")).doesNotExist();
         assertThat(directory.resolve("copy/journal/RESTORED")).doesNotExist();
     }
 

@@ -1,0 +1,148 @@
+package io.otedama.pool.backup;
+
+import static io.otedama.pool.backup.JournalWriter.KEY;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.otedama.internal.Directories;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The backup follows a key's rotation, but not its loss. */
+@Timeout(300)
+class LostKeyFilesTest {
+    private static final String LOST = "KEY_FILE_LOST";
+    private static final String AUTHORITY = "sv2-authority.key";
+
+    @TempDir
+    Path directory;
+
+    private Path data;
+    private Path target;
+    private JournalWriter writer;
+
+    @BeforeEach
+    void backUpAllKeys() throws IOException {
+        target = Files.createDirectory(directory.resolve("target"));
+        data = Files.createDirectory(directory.resolve("data"));
+        for (String name : KeyFiles.NAMES) {
+            Files.writeString(data.resolve(name), "first");
+        }
+        writer = new JournalWriter(data, target, KEY).start(false);
+        assertThat(codeAfterUpload()).isEmpty();
+    }
+
+    @AfterEach
+    void stop() {
+        writer.close();
+    }
+
+    private void start() {
+        writer = new JournalWriter(data, target, KEY).start(true);
+    }
+
+    private String codeAfterUpload() {
+        writer.appendAndBackUp(1);
+        return writer.backup.health().code();
+    }
+
+    private Path restored() throws IOException {
+        Path copy = Files.createTempDirectory(directory, "copy");
+        JournalWriter.restore(target, KEY, copy, false);
+        return copy;
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"deleted", "emptied", "unreadable"})
+    void lostKeysStayInBackupAndInHealthUntilTheyReturn(String loss) throws IOException {
+        for (String name : KeyFiles.NAMES) {
+            Files.delete(data.resolve(name));
+            switch (loss) {
+                case "emptied" -> Files.createFile(data.resolve(name));
+                case "unreadable" -> Files.createDirectory(data.resolve(name));
+                default -> {}
+            }
+        }
+        for (int run = 0; run < 2; run++) {
+            assertThat(codeAfterUpload()).isEqualTo(LOST);
+            assertThat(writer.backup.health().detail()).contains(KeyFiles.NAMES);
+            Path copy = restored();
+            KeyFiles.NAMES.forEach(name -> assertThat(copy.resolve(name)).hasContent("first"));
+            stop();
+            start();
+        }
+
+        for (String name : KeyFiles.NAMES) {
+            Files.deleteIfExists(data.resolve(name));
+            Files.copy(
+                    data.resolve("key-copies/" + name + (name.endsWith(".key") ? ".lost" : ".copy")),
+                    data.resolve(name));
+        }
+        assertThat(codeAfterUpload()).isEmpty();
+    }
+
+    @Test
+    void newTokenKeyEndsTheListOfRevokedTokens() throws IOException {
+        Files.delete(data.resolve(KeyFiles.TOKEN_KEY));
+        Files.delete(data.resolve(KeyFiles.REVOKED_TOKENS));
+        assertThat(codeAfterUpload()).isEqualTo(LOST);
+        Files.writeString(data.resolve(KeyFiles.TOKEN_KEY), "second");
+
+        assertThat(codeAfterUpload()).isEmpty();
+        assertThat(restored().resolve(KeyFiles.REVOKED_TOKENS)).doesNotExist();
+    }
+
+    @Test
+    void keyOutlivesItsLocalCopy() throws IOException {
+        Files.delete(data.resolve(AUTHORITY));
+        Directories.delete(data.resolve("key-copies"));
+
+        assertThat(codeAfterUpload()).isEqualTo(LOST);
+        assertThat(restored().resolve(AUTHORITY)).hasContent("first");
+    }
+
+    @Test
+    void keyThatReplacesLostOneNeedsAcceptanceButRevocationsDoNot() throws IOException {
+        Files.delete(data.resolve(AUTHORITY));
+        Files.delete(data.resolve("gateway-keys.json"));
+        assertThat(codeAfterUpload()).isEqualTo(LOST);
+        stop();
+        Files.writeString(data.resolve(AUTHORITY), "generated");
+        Files.writeString(data.resolve("gateway-keys.json"), "generated");
+        start();
+
+        assertThat(codeAfterUpload()).isEqualTo(LOST);
+        assertThat(restored().resolve(AUTHORITY)).hasContent("first");
+        assertThat(restored().resolve("gateway-keys.json")).hasContent("generated");
+
+        stop();
+        Directories.delete(data.resolve("key-copies"));
+        start();
+        assertThat(codeAfterUpload()).isEmpty();
+        assertThat(restored().resolve(AUTHORITY)).hasContent("generated");
+    }
+
+    @Test
+    void keysAreRotatedAndRetiredWhilePoolIsStopped() throws IOException {
+        stop();
+        Files.delete(data.resolve(AUTHORITY));
+        Files.delete(data.resolve("region.key"));
+        Files.delete(data.resolve("key-copies/region.key.copy"));
+        start();
+        assertThat(codeAfterUpload()).isEqualTo(LOST);
+
+        Files.writeString(data.resolve(AUTHORITY), "second");
+
+        assertThat(writer.backup.health().code()).isEmpty();
+        assertThat(codeAfterUpload()).isEmpty();
+        assertThat(restored().resolve(AUTHORITY)).hasContent("second");
+        assertThat(restored().resolve("region.key")).doesNotExist();
+    }
+}
