@@ -22,6 +22,7 @@ import io.otedama.spi.BlockRecord.Status;
 import io.otedama.spi.BootRecord;
 import io.otedama.spi.ConfigRecord;
 import io.otedama.spi.CorrectionRecord;
+import io.otedama.spi.CredentialRecord;
 import io.otedama.spi.DifficultyPinRecord;
 import io.otedama.spi.EarningsRecord;
 import io.otedama.spi.FundsRecord;
@@ -159,6 +160,7 @@ public final class Accounting implements AutoCloseable {
             case FUNDS -> applyFunds(FundsRecord.of(record));
             case DIFFICULTY_PIN -> state.difficultyPins.apply(DifficultyPinRecord.of(record));
             case BAN_DECISION -> state.banDecisions.apply(BanDecisionRecord.of(record));
+            case CREDENTIAL -> state.credentials.apply(CredentialRecord.of(record));
             case MERGED, TARGET -> {} // These records serve the ledgers of other coins and the round statistics.
         }
         if (record.type() != RecordType.SHARE) { // Shares cause no postings.
@@ -427,6 +429,11 @@ public final class Accounting implements AutoCloseable {
         return state.rules.tracksFunds();
     }
 
+    /** Returns whether every reader of the journal supports the records of BOOT format 10. */
+    public boolean tracksAccess() {
+        return state.rules.tracksAccess();
+    }
+
     /** Returns the registered accounts. Unlike the rest of the ledger, they may be read on any thread. */
     public Customers customers() {
         return state.customers;
@@ -614,6 +621,10 @@ public final class Accounting implements AutoCloseable {
 
     public DifficultyPins difficultyPins() {
         return state.difficultyPins;
+    }
+
+    public CredentialBook credentials() {
+        return state.credentials;
     }
 
     public BanDecisions banDecisions() {

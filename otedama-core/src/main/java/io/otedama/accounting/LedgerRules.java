@@ -34,6 +34,7 @@ import io.otedama.spi.BootRecord;
  *       rewards in the wallet whose blocks the ledger lacks, and the periods that restores have lost. When income that was
  *       paid out before a restore is divided again, those who were paid cover the difference before those who were not.
  *       Upstream work keeps its hour while it waits for the first template of the pool's own node.
+ *   <li>Version 12 starts with BOOT format 10. The state keeps a cluster's API credentials, and who has placed a hold.
  * </ul>
  */
 final class LedgerRules {
@@ -47,7 +48,8 @@ final class LedgerRules {
     static final int ACCOUNTS = 9;
     static final int REGIONS = 10;
     static final int FUNDS = 11;
-    static final int NEWEST = FUNDS;
+    static final int ACCESS = 12;
+    static final int NEWEST = ACCESS;
 
     private int version = OLDEST;
 
@@ -62,7 +64,9 @@ final class LedgerRules {
                     + " on, the journal uses the accounting rules of a newer version of Otedama. Run that"
                     + " version or a later one");
         }
-        if (boot.tracksFunds()) {
+        if (boot.tracksAccess()) {
+            upgradeTo(ACCESS);
+        } else if (boot.tracksFunds()) {
             upgradeTo(FUNDS);
         } else if (boot.supportsRegions()) {
             upgradeTo(REGIONS);
@@ -116,6 +120,10 @@ final class LedgerRules {
 
     boolean tracksFunds() {
         return version >= FUNDS;
+    }
+
+    boolean tracksAccess() {
+        return version >= ACCESS;
     }
 
     boolean supportsRegions() {

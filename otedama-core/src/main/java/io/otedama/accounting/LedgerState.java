@@ -27,6 +27,7 @@ final class LedgerState {
     final PayoutScripts scripts = new PayoutScripts();
     final DifficultyPins difficultyPins = new DifficultyPins();
     final BanDecisions banDecisions = new BanDecisions();
+    final CredentialBook credentials = new CredentialBook();
     final LedgerOrigin origin = new LedgerOrigin();
     final BackupStatus backupStatus = new BackupStatus();
     final RestoreHistory restores = new RestoreHistory();
@@ -125,6 +126,9 @@ final class LedgerState {
             difficultyPins.write(out);
             banDecisions.write(out);
         }
+        if (format >= LedgerRules.ACCESS) {
+            credentials.write(out);
+        }
         if (!earnings.isEmpty()) {
             earnings.write(out);
         }
@@ -175,6 +179,9 @@ final class LedgerState {
             overpayments.readReductions(in);
             difficultyPins.read(in);
             banDecisions.read(in);
+        }
+        if (format >= LedgerRules.ACCESS) {
+            credentials.read(in);
         }
         if (format >= LedgerRules.REVERSALS && in.hasMore()) {
             earnings.read(in);

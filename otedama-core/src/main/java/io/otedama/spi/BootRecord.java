@@ -40,6 +40,7 @@ public final class BootRecord extends RecordView {
     public static final int FORMAT_REGIONS = 8;
 
     private static final byte FORMAT_FUNDS = 9;
+    private static final byte FORMAT_ACCESS = 10;
 
     /**
      * Format 3.
@@ -59,7 +60,7 @@ public final class BootRecord extends RecordView {
 
     /** Returns the newest format that this version writes and reads. */
     public static int newestFormat() {
-        return FORMAT_FUNDS;
+        return FORMAT_ACCESS;
     }
 
     public BootRecord encode(ByteBuffer bytes, long epochMillis, long bootNumber, Hash256 genesis, String poolName) {
@@ -139,6 +140,12 @@ public final class BootRecord extends RecordView {
     @Internal
     public boolean tracksFunds() {
         return format() >= FORMAT_FUNDS;
+    }
+
+    /** Returns whether {@link CredentialRecord}s may follow, and accounts record who has placed their hold. */
+    @Internal
+    public boolean tracksAccess() {
+        return format() >= FORMAT_ACCESS;
     }
 
     public long bootNumber() {

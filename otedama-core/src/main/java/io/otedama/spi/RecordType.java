@@ -37,7 +37,8 @@ public enum RecordType {
     REGION_NOTE(31),
     FUNDS(32),
     DIFFICULTY_PIN(33),
-    BAN_DECISION(34);
+    BAN_DECISION(34),
+    CREDENTIAL(35);
 
     private static final RecordType[] BY_CODE = new RecordType[values()[values().length - 1].code + 1];
 

@@ -12,6 +12,7 @@ import io.otedama.spi.BlockRecord;
 import io.otedama.spi.BootRecord;
 import io.otedama.spi.ConfigRecord;
 import io.otedama.spi.CorrectionRecord;
+import io.otedama.spi.CredentialRecord;
 import io.otedama.spi.DifficultyPinRecord;
 import io.otedama.spi.EarningsRecord;
 import io.otedama.spi.FundsRecord;
@@ -32,6 +33,7 @@ import io.otedama.spi.RegionNoteRecord;
 import io.otedama.spi.ReversalRecord;
 import io.otedama.spi.SettlementRecord;
 import io.otedama.spi.ShareRecord;
+import io.otedama.spi.SharedCredentials;
 import io.otedama.spi.SnapshotRecord;
 import io.otedama.spi.SplitRecord;
 import io.otedama.spi.TargetRecord;
@@ -98,6 +100,7 @@ public final class RecordFields {
             case FUNDS -> funds(fields, view(new FundsRecord(), record));
             case DIFFICULTY_PIN -> pin(fields, view(new DifficultyPinRecord(), record));
             case BAN_DECISION -> ban(fields, view(new BanDecisionRecord(), record));
+            case CREDENTIAL -> credential(fields, CredentialRecord.of(record).entry());
             case JOIN -> join(fields, view(new JoinRecord(), record));
             case SNAPSHOT -> snapshot(fields, view(new SnapshotRecord(), record));
             case PAYMENT_NOTE -> note(fields, view(new PaymentNoteRecord(), record));
@@ -430,6 +433,12 @@ public final class RecordFields {
     private static void pin(Map<String, Object> fields, DifficultyPinRecord pin) {
         fields.put("worker", pin.worker());
         pin.difficulty().ifPresent(difficulty -> fields.put("difficulty", difficulty.toString()));
+    }
+
+    /** Omits the content, which has the hash of a key's secret. */
+    private static void credential(Map<String, Object> fields, SharedCredentials.Entry entry) {
+        fields.put("id", entry.id());
+        fields.put("revoked", entry.isRevoked());
     }
 
     private static void ban(Map<String, Object> fields, BanDecisionRecord decision) {

@@ -1,0 +1,50 @@
+package io.otedama.spi;
+
+import io.otedama.annotation.Internal;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * The API keys and tokens that the nodes of a cluster share through the journal. The gateway defines their content, which
+ * has hashes and public keys but no secrets. Thread-safe.
+ */
+@Internal
+public interface SharedCredentials {
+    /**
+     * @param content empty if the credential is revoked, which is final
+     * @param untilMillis when the credential expires, after which the entry may be dropped
+     */
+    @Internal
+    record Entry(String id, String content, long untilMillis) {
+        public static Entry revoked(String id, long untilMillis) {
+            return new Entry(id, "", untilMillis);
+        }
+
+        public boolean isRevoked() {
+            return content.isEmpty();
+        }
+    }
+
+    /** What this host does with its credentials. */
+    @Internal
+    enum Role {
+        /** Keeps them to itself: it is in no cluster, or a node's version cannot read them. */
+        ALONE,
+        /** Reads the journal's credentials. */
+        FOLLOWER,
+        /** Reads and writes the journal's credentials. */
+        LEADER
+    }
+
+    Role role();
+
+    /** Returns the entries by ID, without I/O. The result is immutable, and is the same object until they change. */
+    Map<String, Entry> entries();
+
+    /**
+     * Stores entries in order, and returns once they are durable. Only for a {@link Role#LEADER}.
+     *
+     * @throws io.otedama.error.PoolException if the journal does not confirm them; the first ones may be stored
+     */
+    void write(List<Entry> entries);
+}
