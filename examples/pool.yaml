@@ -37,6 +37,8 @@ address: bcrt1qw508d6qejxtdg4y5r3zarvary0c5xw7kygt080
 # sv2: 127.0.0.1:3336
 # The Stratum V2 authority key, created if missing. Default: sv2-authority.key in data; without data, a new key at each start.
 # authorityKey: /var/lib/otedama/sv2-authority.key
+# Whether Stratum V2 miners may declare their own jobs. Such a block pays the pool's address in full, even under tides.
+# jobDeclaration: true
 
 # Certificate and key for stratum+ssl, in PEM format. The key must be PKCS#8 and readable by its owner only. Every port then
 # detects TLS automatically, and both files are reloaded when they change. Default: no TLS.

@@ -257,6 +257,14 @@ public final class OtedamaBuilder implements PoolLauncher {
         return set("authorityKey", file);
     }
 
+    /**
+     * Sets whether Stratum V2 miners may declare their own jobs, as they may by default. A declared block pays its whole
+     * reward to the pool's address, even under a scheme that pays in the coinbase.
+     */
+    public OtedamaBuilder jobDeclaration(boolean allowed) {
+        return set("jobDeclaration", allowed);
+    }
+
     /** Adds a Stratum port on {@code HOST:PORT} with its own difficulty or TLS policy. Key: {@code ports}. */
     public OtedamaBuilder port(String hostAndPort, Consumer<PortOptions> options) {
         return addEntry(PortSettings.ENTRIES, hostAndPort, new PortOptions(), options);

@@ -228,6 +228,7 @@ public final class SettingsReader {
         String listen = root.text("sv2");
         Path key = root.path("authorityKey");
         int acknowledgedShares = sv2Acknowledge();
+        boolean jobDeclaration = root.flag("jobDeclaration") || !root.has("jobDeclaration");
         if (listen == null) {
             root.rejectWithout("sv2", SV2_REMEDY, "authorityKey");
             return null;
@@ -235,7 +236,7 @@ public final class SettingsReader {
         // Reuse the parsed address, so that an error in it is reported only once.
         InetSocketAddress address = listen.equals(root.text("listen")) ? v1 : root.parsed("sv2", ListenAddress::parse);
         Path file = key == null && data != null ? data.resolve(Sv2Port.KEY_FILE) : key;
-        return address == null ? null : new Sv2Port(address, file, acknowledgedShares);
+        return address == null ? null : new Sv2Port(address, file, acknowledgedShares, jobDeclaration);
     }
 
     private int sv2Acknowledge() {

@@ -19,8 +19,10 @@ import org.slf4j.LoggerFactory;
  * @param listen the address to listen on; it equals the Stratum V1 address if both protocols share a port
  * @param keyFile created if it does not exist; null to generate a new key at each start
  * @param acknowledgedShares accepted shares per acknowledgement; 1 acknowledges each share immediately
+ * @param jobDeclaration whether miners may declare their own jobs
  */
-public record Sv2Port(InetSocketAddress listen, @Nullable Path keyFile, int acknowledgedShares) {
+public record Sv2Port(
+        InetSocketAddress listen, @Nullable Path keyFile, int acknowledgedShares, boolean jobDeclaration) {
     /** The largest batch allowed. A larger one would keep a miner waiting for its first rejects. */
     static final int MAX_ACKNOWLEDGED_SHARES = 10_000;
 
@@ -29,7 +31,7 @@ public record Sv2Port(InetSocketAddress listen, @Nullable Path keyFile, int ackn
     private static final Logger LOG = LoggerFactory.getLogger(Sv2Port.class);
 
     public Sv2Port withListen(InetSocketAddress address) {
-        return new Sv2Port(address, keyFile, acknowledgedShares);
+        return new Sv2Port(address, keyFile, acknowledgedShares, jobDeclaration);
     }
 
     /**
@@ -55,8 +57,9 @@ public record Sv2Port(InetSocketAddress listen, @Nullable Path keyFile, int ackn
     public Sv2Config open(InetSocketAddress v1) {
         Sv2Settings defaults = Sv2Settings.defaults();
         Duration wait = acknowledgedShares == 1 ? Duration.ZERO : defaults.acknowledgeWait();
-        Sv2Config config =
-                Sv2Config.of(authority()).withSettings(defaults.withAcknowledgements(acknowledgedShares, wait));
+        Sv2Config config = Sv2Config.of(authority())
+                .withSettings(
+                        defaults.withAcknowledgements(acknowledgedShares, wait).withJobDeclaration(jobDeclaration));
         // With equal addresses, both protocols share one port.
         return listen.equals(v1) ? config : config.withListen(listen);
     }

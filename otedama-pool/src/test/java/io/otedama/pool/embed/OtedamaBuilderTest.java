@@ -96,6 +96,7 @@ class OtedamaBuilderTest {
             new Key("listen", "0.0.0.0:4444", b -> b.stratum(4444)),
             new Key("sv2", "0.0.0.0:4446", b -> b.sv2(4446)),
             new Key("authorityKey", "sv2.key", b -> b.authorityKey(Path.of("sv2.key"))),
+            new Key("jobDeclaration", "false", b -> b.jobDeclaration(false)),
             new Key(
                     "ports",
                     "[{listen: '127.0.0.1:4445', difficulty: 5000, tls: required}]",

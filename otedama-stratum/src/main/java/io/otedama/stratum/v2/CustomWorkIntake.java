@@ -39,7 +39,7 @@ final class CustomWorkIntake {
     CustomWorkIntake(V2Loop loop, V2Outbound out, ChannelTable channels, ChannelJobs channelJobs) {
         this.tokens = loop.shared.tokens();
         this.declared = loop.shared.declarations().jobs();
-        this.customJobs = loop.context().ingress().customJobs();
+        this.customJobs = loop.customJobs();
         this.log = loop.context().log();
         this.out = out;
         this.channels = channels;

@@ -19,6 +19,7 @@ import java.time.Duration;
  * @param acknowledgeWait how long the acknowledgement of an accepted share may be delayed for batching
  * @param maxHandshakesPerSecond the rate of Noise handshakes; further ones are queued
  * @param maxWaitingHandshakes the maximum number of queued handshakes; further connections are closed
+ * @param jobDeclaration whether miners may declare their own jobs, if the payout scheme allows that
  */
 public record Sv2Settings(
         boolean plaintextAnywhere,
@@ -28,7 +29,8 @@ public record Sv2Settings(
         int acknowledgedShares,
         Duration acknowledgeWait,
         int maxHandshakesPerSecond,
-        int maxWaitingHandshakes) {
+        int maxWaitingHandshakes,
+        boolean jobDeclaration) {
     /**
      * The maximum payload of a message to a mining server, enough for a custom job with 64 KiB of outputs and a long
      * merkle branch.
@@ -52,6 +54,28 @@ public record Sv2Settings(
         boolean validWait = !acknowledgeWait.isNegative() && acknowledgeWait.compareTo(Duration.ofHours(1)) <= 0;
         checks.require(validWait, "acknowledgeWait", "is " + acknowledgeWait, "Use at least 0 and at most an hour");
         checks.throwIfAny();
+    }
+
+    /** Creates settings that allow job declaration. */
+    public Sv2Settings(
+            boolean plaintextAnywhere,
+            int maxChannels,
+            int maxChannelsPerAddress,
+            int maxChannelsInAll,
+            int acknowledgedShares,
+            Duration acknowledgeWait,
+            int maxHandshakesPerSecond,
+            int maxWaitingHandshakes) {
+        this(
+                plaintextAnywhere,
+                maxChannels,
+                maxChannelsPerAddress,
+                maxChannelsInAll,
+                acknowledgedShares,
+                acknowledgeWait,
+                maxHandshakesPerSecond,
+                maxWaitingHandshakes,
+                true);
     }
 
     /**
@@ -90,6 +114,20 @@ public record Sv2Settings(
         return withThroughput(acknowledgedShares, acknowledgeWait, perSecond, waiting);
     }
 
+    /** Returns a copy that does or does not let miners declare their own jobs. */
+    public Sv2Settings withJobDeclaration(boolean value) {
+        return new Sv2Settings(
+                plaintextAnywhere,
+                maxChannels,
+                maxChannelsPerAddress,
+                maxChannelsInAll,
+                acknowledgedShares,
+                acknowledgeWait,
+                maxHandshakesPerSecond,
+                maxWaitingHandshakes,
+                value);
+    }
+
     private Sv2Settings withAccess(
             boolean plaintextAnywhere, int maxChannels, int maxChannelsPerAddress, int maxChannelsInAll) {
         return new Sv2Settings(
@@ -100,7 +138,8 @@ public record Sv2Settings(
                 acknowledgedShares,
                 acknowledgeWait,
                 maxHandshakesPerSecond,
-                maxWaitingHandshakes);
+                maxWaitingHandshakes,
+                jobDeclaration);
     }
 
     private Sv2Settings withThroughput(
@@ -113,6 +152,7 @@ public record Sv2Settings(
                 acknowledgedShares,
                 acknowledgeWait,
                 maxHandshakesPerSecond,
-                maxWaitingHandshakes);
+                maxWaitingHandshakes,
+                jobDeclaration);
     }
 }

@@ -294,7 +294,7 @@ final class V2Connection extends LoopConnection<LoopJob> implements FrameSink {
      */
     private final class SetupDialog implements Dialog {
         private final boolean versionRolling = loop.context().ingress().allowsVersionRolling();
-        private final @Nullable CustomJobs customJobs = loop.context().ingress().customJobs();
+        private final @Nullable CustomJobs customJobs = loop.customJobs();
 
         @Override
         public boolean mayBeIdle() {

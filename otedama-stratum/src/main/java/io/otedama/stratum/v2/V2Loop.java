@@ -3,6 +3,7 @@ package io.otedama.stratum.v2;
 import io.netty.channel.EventLoop;
 import io.otedama.chain.Hash256;
 import io.otedama.chain.Sha256d;
+import io.otedama.job.CustomJobs;
 import io.otedama.session.ShareSubmission;
 import io.otedama.spi.JobVariant;
 import io.otedama.spi.MiningJob;
@@ -14,6 +15,7 @@ import io.otedama.stratum.v2.frame.FrameBuffers;
 import io.otedama.stratum.v2.frame.FrameWriter;
 import java.util.List;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /** The Stratum V2 state of one event loop, including the buffers that its connections share. */
 final class V2Loop extends MinerLoop<LoopJob> {
@@ -36,6 +38,12 @@ final class V2Loop extends MinerLoop<LoopJob> {
     private V2Loop(EventLoop eventLoop, ServerContext context, Shared shared) {
         super(eventLoop, context);
         this.shared = shared;
+    }
+
+    /** Returns null if the settings or the pool do not allow job declaration. */
+    @Nullable
+    CustomJobs customJobs() {
+        return shared.settings().jobDeclaration() ? context().ingress().customJobs() : null;
     }
 
     /** Returns a factory for the loops of one server. */
