@@ -42,7 +42,7 @@ public record MergedCoin(
     }
 
     private static PaymentPolicy withHigherFeeCap(PaymentPolicy policy) {
-        return ExplicitValues.none(policy.withMaxFee(Math.max(policy.maxFee(), MAX_FEE)));
+        return ExplicitValues.none(policy.withFeeLimitsOf(Math.max(policy.maxFee(), MAX_FEE)));
     }
 
     /**

@@ -1,5 +1,6 @@
 package io.otedama.payment;
 
+import io.otedama.annotation.Internal;
 import io.otedama.chain.Address;
 import io.otedama.chain.ChainRules.Fees;
 import io.otedama.chain.Network;
@@ -44,6 +45,7 @@ import java.util.function.Consumer;
  *     limit
  * @param coldStorage the pool's coins that are kept outside its wallet, in base units. The funds check counts them
  *     without verifying them
+ * @param maxBumpFee the most that automatic fee bumps may add to a payment's first fee, in base units
  */
 public record PaymentPolicy(
         long threshold,
@@ -58,7 +60,8 @@ public record PaymentPolicy(
         int maxOutputs,
         Approval approval,
         long maxFeeRate,
-        long coldStorage) {
+        long coldStorage,
+        long maxBumpFee) {
     /** Whether a due run starts without the operator. */
     public enum Approval {
         /** A run starts as soon as it is due. */
@@ -75,6 +78,10 @@ public record PaymentPolicy(
 
     private static final String MAX_FEE = "maxFee";
     private static final String DUST = "dust";
+    private static final String MAX_BUMP_FEE = "maxBumpFee";
+
+    /** By default, automatic bumps may add a hundredth of the chain's maximum fee. */
+    private static final int BUMP_DIVISOR = 100;
 
     private static final FamilyTraits BITCOIN = FamilyTraits.of(Network.BITCOIN);
 
@@ -99,6 +106,39 @@ public record PaymentPolicy(
         if (dust == Fees.USUAL.dust()) {
             ExplicitValues.unset(this, DUST);
         }
+    }
+
+    /** Creates a policy that leaves the limit of automatic fee bumps to the settings file or the chain. */
+    public PaymentPolicy(
+            long threshold,
+            Map<String, Long> thresholds,
+            Duration interval,
+            Duration checkInterval,
+            FeeRate feeRate,
+            FeePayer feePayer,
+            long maxFee,
+            int confirmations,
+            long dust,
+            int maxOutputs,
+            Approval approval,
+            long maxFeeRate,
+            long coldStorage) {
+        this(
+                threshold,
+                thresholds,
+                interval,
+                checkInterval,
+                feeRate,
+                feePayer,
+                maxFee,
+                confirmations,
+                dust,
+                maxOutputs,
+                approval,
+                maxFeeRate,
+                coldStorage,
+                Fees.USUAL.maxFee() / BUMP_DIVISOR);
+        ExplicitValues.unset(this, MAX_BUMP_FEE);
     }
 
     /** Creates a policy without cold storage. */
@@ -171,7 +211,7 @@ public record PaymentPolicy(
     public static PaymentPolicy defaults(Network chain) {
         Fees fees = chain.rules().fees();
         FamilyTraits family = FamilyTraits.of(chain);
-        return ExplicitValues.none(DEFAULT.withMaxFee(fees.maxFee())
+        return ExplicitValues.none(DEFAULT.withFeeLimitsOf(fees.maxFee())
                 .withDust(fees.dust())
                 .withThreshold(family.paymentThreshold())
                 .withConfirmations(family.paymentConfirmations()));
@@ -250,6 +290,17 @@ public record PaymentPolicy(
         return with(draft -> draft.maxFeeRate = unitsPerKilobyte, "maxFeeRate");
     }
 
+    /** Sets the most that automatic fee bumps may add to a payment's first fee, in base units. */
+    public PaymentPolicy withMaxBumpFee(long units) {
+        return with(draft -> draft.maxBumpFee = units, MAX_BUMP_FEE);
+    }
+
+    /** Sets a coin's default maximum fee, and the limit of automatic bumps that follows from it. */
+    @Internal
+    public PaymentPolicy withFeeLimitsOf(long defaultMaxFee) {
+        return withMaxFee(defaultMaxFee).withMaxBumpFee(defaultMaxFee / BUMP_DIVISOR);
+    }
+
     /** Declares that this many base units of the pool's coins are kept outside its wallet. */
     public PaymentPolicy withColdStorage(long units) {
         return with(draft -> draft.coldStorage = units, "coldStorage");
@@ -295,6 +346,7 @@ public record PaymentPolicy(
                 "is " + checkInterval,
                 "Use at least " + MIN_CHECK_INTERVAL.toMillis() + " ms");
         checks.require(maxFee > 0, "maxFee", "is " + maxFee, "Use at least 1 base unit");
+        checks.require(maxBumpFee >= 0, MAX_BUMP_FEE, "is " + maxBumpFee, "Use 0 or more base units");
         long lowestRate = feeRate.isEstimated() ? 1 : feeRate.unitsPerKilobyte();
         checks.require(
                 maxFeeRate == 0 || maxFeeRate >= lowestRate,
@@ -348,7 +400,8 @@ public record PaymentPolicy(
                 draft.maxOutputs,
                 draft.approval,
                 draft.maxFeeRate,
-                draft.coldStorage);
+                draft.coldStorage,
+                draft.maxBumpFee);
         return ExplicitValues.derived(this, copy, List.of(components));
     }
 
@@ -367,5 +420,6 @@ public record PaymentPolicy(
         private Approval approval = approval();
         private long maxFeeRate = maxFeeRate();
         private long coldStorage = coldStorage();
+        private long maxBumpFee = maxBumpFee();
     }
 }

@@ -1,7 +1,9 @@
 package io.otedama.payment;
 
+import io.otedama.chain.CoinUnit;
 import io.otedama.chain.Hash256;
 import io.otedama.error.JournalException;
+import io.otedama.error.PaymentTooDearException;
 import io.otedama.error.PoolException;
 import io.otedama.ledger.PaymentBook.Payment;
 import io.otedama.ledger.PaymentBook.Transaction;
@@ -31,7 +33,8 @@ import java.util.Set;
  * adopts those that the operator made with the wallet's {@code bumpfee}.
  *
  * <p>A payment is bumped automatically when the node rejects it, and 6, 12, 24 and 48 hours after its creation, up to
- * {@link #MAX_VERSIONS}. Each version is journaled before the pool broadcasts it. Confined to the payment thread.
+ * {@link #MAX_VERSIONS} and {@link PaymentPolicy#maxBumpFee}.
+ * Each version is journaled before the pool broadcasts it. Confined to the payment thread.
  */
 final class PaymentVersions {
     /** The number of versions after which automatic bumping stops. */
@@ -137,13 +140,43 @@ final class PaymentVersions {
         attempts.keySet().retainAll(openPayments.stream().map(Payment::id).toList());
         attempts.put(payment.id(), new Attempt(now, "the last fee bump failed and will be retried"));
         try {
-            bumpFee(payment, openPayments);
+            bumpWithinLimit(payment, openPayments);
             return Optional.empty();
         } catch (PoolException e) {
             String reason = "its fee cannot be bumped: " + e.getMessage();
             attempts.put(payment.id(), new Attempt(now, reason));
             return Optional.of(reason);
         }
+    }
+
+    /** A replacement must outbid the transactions that spend the payment, so any payee can set its price. */
+    private void bumpWithinLimit(Payment payment, List<Payment> openPayments) {
+        TransactionPlan plan = plan(payment);
+        long firstFee = payment.transactions().get(0).fee();
+        long allowance = context.policy().maxBumpFee();
+        if (allowance >= plan.maxFee() - firstFee) {
+            replace(payment, plan, openPayments);
+            return;
+        }
+        long limit = Math.max(1, firstFee + allowance);
+        try {
+            replace(payment, context.policy().withMaxFee(limit).plan(plan.outputs(), FeePayer.WALLET), openPayments);
+        } catch (PaymentTooDearException e) {
+            Long fee = previewFeeBump(payment).newFee(); // Throws if another limit would stop the operator too.
+            if (fee != null && fee <= limit) {
+                throw e;
+            }
+            throw new PoolException(
+                    "payments.maxBumpFee allows a fee of up to " + inCoins(limit) + ", and a replacement would pay "
+                            + (fee == null ? "more" : inCoins(fee)) + ". Wait, or accept that with `payout raise "
+                            + payment.id() + "`",
+                    e);
+        }
+    }
+
+    private String inCoins(long units) {
+        return CoinUnit.of(ledger.network())
+                .format(units, ledger.network().rules().ticker());
     }
 
     /**
@@ -154,8 +187,11 @@ final class PaymentVersions {
      * @throws PoolException if that is not possible; the earlier versions remain valid
      */
     void bumpFee(Payment payment, List<Payment> openPayments) {
+        replace(payment, plan(payment), openPayments);
+    }
+
+    private void replace(Payment payment, TransactionPlan plan, List<Payment> openPayments) {
         Transaction last = payment.newest();
-        TransactionPlan plan = plan(payment);
         checkOutputs(last.txid(), plan.outputs());
         WriteAhead.awaitJournal(ledger.journal());
         PreparedTransaction replacement =
@@ -167,6 +203,9 @@ final class PaymentVersions {
             if (reservation.size() < added.size() || !isValidReplacement(replacement, payment, plan)) {
                 throw new PoolException("the wallet prepared " + replacement
                         + ", which is not a valid replacement of payment " + payment.id() + "; nothing was sent");
+            }
+            if (replacement.fee() > plan.maxFee()) {
+                throw new PaymentTooDearException(replacement.fee(), plan.maxFee(), this::inCoins);
             }
             BroadcastCheck.Permit permit = broadcastCheck.openForPending();
             if (reservation.publish(ledger.intent(payment.id(), replacement, payment.outputs()))
@@ -219,7 +258,6 @@ final class PaymentVersions {
         return PaymentMaker.recordBytes(replacement) <= RecordView.MAX_BYTES
                 && replacement.outputs().equals(plan.outputs())
                 && PaymentTransactions.conflictsWithAllVersions(replacement.inputs(), payment)
-                && !PaymentTransactions.hasVersion(payment, replacement.txid())
-                && replacement.fee() <= plan.maxFee();
+                && !PaymentTransactions.hasVersion(payment, replacement.txid());
     }
 }

@@ -407,8 +407,10 @@ final class PayoutRounds {
                         ? healthWhileWorking(name, detail)
                         : cause.explain(ComponentHealth.degraded(name, current.reason()));
             case AWAITING_APPROVAL ->
-                ComponentHealth.up(name, current.reason())
-                        .withRemedy("Approve the run with POST admin/payout/approve.");
+                stuckDetail.isEmpty()
+                        ? ComponentHealth.up(name, current.reason())
+                                .withRemedy("Approve the run with POST admin/payout/approve.")
+                        : stuckObstacle.explain(ComponentHealth.degraded(name, join(stuckDetail, current.reason())));
             case IDLE -> healthWhileWorking(name, detail);
         };
     }

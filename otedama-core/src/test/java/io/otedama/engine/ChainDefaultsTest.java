@@ -36,7 +36,7 @@ class ChainDefaultsTest {
         setup.resolveFor(DOGECOIN);
 
         assertThat(setup.primaryCoin(DOGECOIN).payments())
-                .isEqualTo(POLICY.withMaxFee(DOGECOIN.rules().fees().maxFee()))
+                .isEqualTo(POLICY.withFeeLimitsOf(DOGECOIN.rules().fees().maxFee()))
                 .isNotEqualTo(POLICY);
     }
 
@@ -46,7 +46,7 @@ class ChainDefaultsTest {
                 .paidFrom(new FakeWallet(), POLICY);
 
         assertThat(setup.mergedCoin(coin).payments())
-                .isEqualTo(
-                        POLICY.withMaxFee(MergedCoin.defaultPayments(DOGECOIN).maxFee()));
+                .isEqualTo(POLICY.withFeeLimitsOf(
+                        MergedCoin.defaultPayments(DOGECOIN).maxFee()));
     }
 }

@@ -117,6 +117,44 @@ class PaymentVersionsTest {
         assertThat(rig.wallet.find(replacement)).isEmpty();
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aBumpAboveItsLimitWaitsForTheOperator(boolean isEvicted) throws Exception {
+        rig.credit(1, 50_000);
+        rig.dueRound();
+        rig.wallet.minFee = rig.policy.maxBumpFee() + 1;
+        if (isEvicted) {
+            rig.wallet.restart();
+        }
+        rig.clock.advance(PaymentVersions.FIRST_BUMP_AGE);
+        rig.round();
+
+        assertThat(openPayments().get(0).transactions()).hasSize(1);
+        assertThat(rig.run.health().code()).isEqualTo("PAYMENT_UNCONFIRMED");
+        assertThat(rig.run.health().detail()).contains("payments.maxBumpFee", "payout raise 1");
+
+        rig.runCommand(run -> run.raise(1));
+        assertThat(openPayments().get(0).transactions()).hasSize(2);
+        settle(1);
+    }
+
+    @Test
+    void theLimitCoversAllBumpsOfAPaymentAndIsReportedWhileARunAwaitsApproval() throws Exception {
+        rig.credit(1, 50_000);
+        rig.dueRound();
+        rig.policy = rig.policy.withApproval(PaymentPolicy.Approval.HELD);
+        rig.reboot();
+        rig.credit(2, 50_000);
+        rig.wallet.minFee = rig.policy.maxBumpFee();
+        for (int due = 0; due < 2; due++) {
+            rig.clock.advance(PaymentVersions.FIRST_BUMP_AGE);
+            assertThat(rig.round().state()).isEqualTo(State.AWAITING_APPROVAL);
+            assertThat(openPayments().get(0).transactions()).hasSize(2);
+        }
+
+        assertThat(rig.run.health().code()).isEqualTo("PAYMENT_UNCONFIRMED");
+    }
+
     private void outlastPermit() {
         rig.clock.advance(BroadcastCheck.PERMIT_VALIDITY.plusSeconds(1));
     }

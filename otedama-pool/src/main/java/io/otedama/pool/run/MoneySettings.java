@@ -91,6 +91,7 @@ final class MoneySettings {
         values.put(prefix + "interval", policy.interval().toSeconds() + " s");
         values.put(prefix + "fee", policy.feePayer() == FeePayer.WALLET ? "pool" : "miners");
         values.put(prefix + "maxFee", String.valueOf(policy.maxFee()));
+        values.put(prefix + "maxBumpFee", String.valueOf(policy.maxBumpFee()));
         FeeRate rate = policy.feeRate();
         values.put(prefix + "feeRate", rate.isEstimated() ? "" : String.valueOf(rate.unitsPerKilobyte()));
         if (rate.isEstimated()) {

@@ -116,6 +116,7 @@ class SettingsObjectsTest {
                 .withFeeRate(GENERIC.feeRate())
                 .withFeePayer(GENERIC.feePayer())
                 .withMaxFee(GENERIC.maxFee())
+                .withMaxBumpFee(GENERIC.maxBumpFee())
                 .withMaxFeeRate(0);
 
         assertThat(policy(bitcoin(EVERY_PAYMENT_KEY).payments(explicit))).isEqualTo(GENERIC);

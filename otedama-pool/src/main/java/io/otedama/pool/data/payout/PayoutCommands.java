@@ -123,7 +123,8 @@ public final class PayoutCommands extends CommandGroup {
                 "The replacement spends the same inputs, so only one version can confirm. Exit code 1 if the"
                         + " payment is already in a block, the fee would exceed the configured maximum, or the node"
                         + " does not accept replacements (Litecoin Core needs mempoolreplacement=1). A running pool"
-                        + " bumps a fee by itself when a node rejects it as too low, and after 6, 12, 24 and 48 hours."
+                        + " bumps a fee by itself when a node rejects it as too low, and after 6, 12, 24 and 48 hours,"
+                        + " by at most payments.maxBumpFee."
             })
     static final class Raise extends PayoutActionCommand {
         @Parameters(paramLabel = "PAYMENT", description = "The payment number shown by 'payout status'.")
