@@ -16,13 +16,20 @@ import org.apache.hc.core5.http.ContentTooLongException;
 /** The cause of a failed request and its remedy, each without a final full stop. Neither contains a credential. */
 record Diagnosis(String cause, String remedy) {
     private static final int MAX_QUOTED_CHARS = 300;
-    private static final String CHECK_ENDPOINT = "Check that backup.endpoint is the host and port of an S3 API";
+    private static final String CHECK_ENDPOINT = "Check that backup.endpoint is the URL of an S3 API";
     private static final String CHECK_SERVER =
             "Check that the server is running, the network path to it, and backup.endpoint";
 
     /** S3 has no code for a full bucket. Backblaze B2 reports its caps only in the message of an AccessDenied. */
     private static final Pattern FULL =
             Pattern.compile("(?i)quota ?exceeded|cap exceeded|StorageFull|InsufficientStorage");
+
+    /** Each provider has its own code for a rejected path-style request. */
+    private static final Pattern PATH_STYLE =
+            Pattern.compile("(?i)virtual[ -]?host|path[ -]?style|SecondLevelDomain|InvalidPathAccess");
+
+    private static final String USE_WILDCARD =
+            "backup.endpoint as https://*.HOST, with a literal * in place of the bucket";
 
     static final Diagnosis UNSORTED = new Diagnosis(
             "the server's listing is not in ascending order, or has keys from outside the requested prefix",
@@ -50,6 +57,10 @@ record Diagnosis(String cause, String remedy) {
         if (status == 507 || FULL.matcher(code + " " + response.errorMessage()).find()) {
             return new Diagnosis("the storage is full or a quota is used up", "Free some space or raise the quota");
         }
+        if (isPathStyle(config)
+                && PATH_STYLE.matcher(code + " " + response.errorMessage()).find()) {
+            return new Diagnosis("the server needs the bucket in the host name", "Write " + USE_WILDCARD);
+        }
         if (status / 100 == 3 || code.equals("AuthorizationHeaderMalformed") || code.startsWith("InvalidRegion")) {
             return wrongRegion(response, config);
         }
@@ -72,8 +83,20 @@ record Diagnosis(String cause, String remedy) {
                 new Diagnosis(
                         "the object is in an archive storage class",
                         "Restore it, and exclude the backup from the bucket's lifecycle transitions");
-            default -> explainStatus(response);
+            default -> {
+                Diagnosis general = explainStatus(response);
+                yield isPathStyle(config) && !response.isTransient()
+                        ? new Diagnosis(
+                                general.cause,
+                                general.remedy + ". If the provider needs the bucket in the host name, write "
+                                        + USE_WILDCARD)
+                        : general;
+            }
         };
+    }
+
+    private static boolean isPathStyle(S3Config config) {
+        return config.endpoint() != null && !config.endpoint().toString().contains("*");
     }
 
     private static Diagnosis explainStatus(S3Response response) {

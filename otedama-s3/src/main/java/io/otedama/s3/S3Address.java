@@ -21,8 +21,9 @@ record S3Address(String bucketUrl, String prefix, String location) {
     private static final Pattern URL = Pattern.compile("(?i:s3)://([A-Za-z0-9][\\w.-]{2,254})((?:/[\\w./-]{0,512})?)");
 
     /** Unlike {@link URI#getHost()}, this accepts the underscores in the names of containers. */
-    private static final Pattern ENDPOINT =
-            Pattern.compile("(https?)://([\\w.-]+|\\[[0-9a-f:.]+])(?::([1-9]\\d{0,4}))?/?");
+    private static final Pattern ENDPOINT = Pattern.compile(
+            "(?i)(?<scheme>https?)://(?<wildcard>\\*\\.(?=[\\w.-]*[a-z]))?(?<host>[\\w.-]+|\\[[0-9a-f:.]+])"
+                    + "(?::(?<port>[1-9]\\d{0,4}))?(?<path>(?:/[\\w-][\\w.-]{0,63}){0,8})/?");
 
     private static final Pattern AMAZON_HOST = Pattern.compile("s3([.-][\\w.-]+)?\\.amazonaws\\.(com|com\\.cn|eu)");
 
@@ -42,12 +43,27 @@ record S3Address(String bucketUrl, String prefix, String location) {
             checks.add("to", "names a directory bucket, whose listings are not sorted", "Use a general purpose bucket");
         }
         if (endpoint != null) {
-            Matcher server = matcher(endpoint);
-            checks.require(
-                    server.matches() && (server.group(3) == null || Integer.parseInt(server.group(3)) <= MAX_PORT),
+            checkEndpoint(matcher(endpoint), to.matches() ? to.group(1) : null, checks);
+        }
+    }
+
+    private static void checkEndpoint(Matcher server, @Nullable String bucket, ConfigChecks checks) {
+        if (!server.matches() || (server.group("port") != null && Integer.parseInt(server.group("port")) > MAX_PORT)) {
+            checks.add(
                     "endpoint",
                     "is not the URL of a server",
-                    "Use https://HOST or https://HOST:PORT, without credentials, a bucket or a path");
+                    "Use https://HOST[:PORT][/PATH], without credentials or the bucket. To have the bucket in the host"
+                            + " name, use https://*.HOST");
+        } else if (bucket != null && (server.group("path") + "/").contains("/" + bucket + "/")) {
+            // Consoles show such URLs. The bucket would be appended again, and become part of each key.
+            checks.add("endpoint", "has the bucket in its path", "Name the bucket only in backup.to");
+        } else if (bucket != null
+                && server.group("wildcard") != null
+                && !HOST_LABEL.matcher(bucket).matches()) {
+            checks.add(
+                    "to",
+                    "names a bucket that cannot be part of a host name",
+                    "Use a name of lower-case letters, digits and '-', or remove *. from backup.endpoint");
         }
     }
 
@@ -62,15 +78,16 @@ record S3Address(String bucketUrl, String prefix, String location) {
             return new S3Address(amazonUrl(bucket, region), prefix, place);
         }
         Matcher server = matched(matcher(endpoint));
-        String scheme = server.group(1);
-        String port = server.group(3);
+        String scheme = server.group("scheme").toLowerCase(Locale.ROOT);
+        String port = server.group("port");
         // The Host header is signed, and proxies drop a default port from it.
         boolean isDefaultPort = port == null || port.equals(scheme.equals("https") ? "443" : "80");
-        String authority = server.group(2) + (isDefaultPort ? "" : ":" + port);
+        String authority = server.group("host").toLowerCase(Locale.ROOT) + (isDefaultPort ? "" : ":" + port);
+        String root = authority + server.group("path");
         return new S3Address(
-                scheme + "://" + authority + "/" + bucket,
+                scheme + "://" + (server.group("wildcard") == null ? root + "/" + bucket : bucket + "." + root),
                 prefix,
-                AMAZON_HOST.matcher(authority).matches() ? place : place + " at " + authority);
+                AMAZON_HOST.matcher(root).matches() ? place : place + " at " + root);
     }
 
     private static String amazonUrl(String bucket, String region) {
@@ -86,7 +103,7 @@ record S3Address(String bucketUrl, String prefix, String location) {
     }
 
     private static Matcher matcher(URI endpoint) {
-        return ENDPOINT.matcher(endpoint.toString().toLowerCase(Locale.ROOT));
+        return ENDPOINT.matcher(endpoint.toString());
     }
 
     private static Matcher matched(Matcher matcher) {

@@ -11,7 +11,8 @@ import org.jspecify.annotations.Nullable;
  * into the wrong setting.
  *
  * @param url {@code s3://BUCKET} or {@code s3://BUCKET/PREFIX}
- * @param endpoint the server's scheme, host and optional port, or null for Amazon S3
+ * @param endpoint the server's scheme, host, and optional port and path, or null for Amazon S3. If the host begins with
+ *     {@code *.}, the bucket takes the place of the asterisk
  * @param region the region that requests are signed for. Amazon S3 requires it; with an endpoint, the default is {@code
  *     us-east-1}
  */

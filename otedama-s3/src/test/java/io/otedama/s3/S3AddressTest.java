@@ -38,6 +38,7 @@ class S3AddressTest {
             http://localhost:80,       http://localhost/Pool,          s3://Pool/Main at localhost
             http://s_3.localhost:9000, http://s_3.localhost:9000/Pool, s3://Pool/Main at s_3.localhost:9000
             http://[::1]:443,          http://[::1]:443/Pool,          s3://Pool/Main at [::1]:443
+            https://localhost/V1/s3/,  https://localhost/V1/s3/Pool,   s3://Pool/Main at localhost/V1/s3
             https://s3.amazonaws.com,  https://s3.amazonaws.com/Pool,  s3://Pool/Main
             """)
     void endpointIsNormalisedAndPathStyle(URI endpoint, String bucketUrl, String location) {
@@ -66,10 +67,30 @@ class S3AddressTest {
     @ParameterizedTest
     @ValueSource(
             strings = {
-                "localhost", "localhost:9000", "ftp://localhost", "https://key:hunter2@localhost",
-                "https://localhost/pool", "https://localhost?hunter2", "https://localhost:0", "https://localhost:65536"
+                "localhost",
+                "localhost:9000",
+                "ftp://localhost",
+                "https://key:hunter2@localhost",
+                "https://localhost/pool",
+                "https://localhost/s3/pool/main",
+                "https://localhost/a/../b",
+                "https://*.127.0.0.1",
+                "https://a.*.localhost",
+                "https://localhost?hunter2",
+                "https://localhost:0",
+                "https://localhost:65536"
             })
     void invalidEndpointIsRejected(URI endpoint) {
         assertThat(rejectedKeys("s3://pool", endpoint)).containsExactly("backup.endpoint");
+    }
+
+    @ParameterizedTest
+    @CsvSource(textBlock = """
+            https://*.localhost:9000, https://pool.localhost:9000, s3://pool at localhost:9000
+            https://pool.localhost,   https://pool.localhost/pool, s3://pool at pool.localhost
+            """)
+    void onlyWildcardPutsBucketIntoHostName(URI endpoint, String bucketUrl, String location) {
+        assertThat(rejectedKeys("s3://pool", endpoint)).isEmpty();
+        assertThat(S3Address.of("s3://pool", endpoint, "auto")).isEqualTo(new S3Address(bucketUrl, "", location));
     }
 }

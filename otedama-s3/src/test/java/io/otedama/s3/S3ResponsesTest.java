@@ -117,6 +117,8 @@ class S3ResponsesTest {
             501, NotImplemented,                 no such feature,      1, no such feature,              documentation
             400, RequestTimeout,                 '',                   3, could not complete,           status
             500, InternalError,                  '',                   3, could not complete,           free space
+            403, SecondLevelDomainForbidden,     '',                   1, in the host name,             https://*.HOST
+            403, AccessDenied,                   Use virtual hosting,  1, in the host name,             https://*.HOST
             503, SlowDown,                       '',                   3, request rate,                 backup.interval
             """)
     void errorNamesCauseAndRemedy(int status, String code, String message, int attempts, String cause, String remedy) {

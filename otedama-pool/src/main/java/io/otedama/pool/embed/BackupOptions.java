@@ -19,7 +19,7 @@ public final class BackupOptions extends SectionOptions {
         return this;
     }
 
-    /** Sets the URL of an S3-compatible server. The default is Amazon S3. */
+    /** Sets the URL of an S3-compatible server, as {@code https://*.HOST} for virtual-hosted style. The default is Amazon S3. */
     public BackupOptions endpoint(String url) {
         put("endpoint", url);
         return this;

@@ -195,7 +195,10 @@ public record BackupSettings(
             try {
                 return new URI(text);
             } catch (URISyntaxException e) {
-                throw new ConfigurationException("endpoint", "is not a URL", "Write https://HOST or https://HOST:PORT");
+                throw new ConfigurationException(
+                        "endpoint",
+                        "is not a URL",
+                        "Write https://HOST[:PORT][/PATH], or https://*.HOST to have the bucket in the host name");
             }
         }
     }
