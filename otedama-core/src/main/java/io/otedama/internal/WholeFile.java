@@ -3,7 +3,9 @@ package io.otedama.internal;
 import java.io.File;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.channels.ClosedChannelException;
 import java.nio.channels.FileChannel;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -11,6 +13,8 @@ import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Set;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.regex.Pattern;
 
 /**
  * Writes files atomically: to a temporary name, then fsync, then rename. A file under its final name is always
@@ -19,6 +23,9 @@ import java.util.Set;
 public final class WholeFile {
     /** The suffix of a temporary file that is still being written. */
     public static final String PART = ".part";
+
+    private static final Pattern UNSUPPORTED =
+            Pattern.compile("Invalid argument|(Operation n|N)ot supported|Function not implemented");
 
     private WholeFile() {}
 
@@ -43,7 +50,12 @@ public final class WholeFile {
 
     /** Like {@link #write(Path, byte[])}, for content that is too large for one array. */
     public static void write(Path file, Content content, FileAttribute<?>... attributes) throws IOException {
-        Path tempFile = file.resolveSibling(file.getFileName() + PART);
+        write(file, PART, content, attributes);
+    }
+
+    private static void write(Path file, String tempSuffix, Content content, FileAttribute<?>... attributes)
+            throws IOException {
+        Path tempFile = file.resolveSibling(file.getFileName() + tempSuffix);
         Files.deleteIfExists(tempFile); // It may be left over from a process that was killed while writing.
         try {
             try (FileChannel out = FileChannel.open(
@@ -77,7 +89,16 @@ public final class WholeFile {
      * loss.
      */
     public static void writeSecret(Path file, byte[] content) throws IOException {
-        write(file, contentOf(content), ownerOnly(file));
+        writeSecret(file, PART, content);
+    }
+
+    /** Like {@link #writeSecret(Path, byte[])}, for writers that may overlap. A kill leaves the temporary file behind for good. */
+    public static void writeSecretConcurrently(Path file, byte[] content) throws IOException {
+        writeSecret(file, "." + Long.toHexString(ThreadLocalRandom.current().nextLong()) + PART, content);
+    }
+
+    private static void writeSecret(Path file, String tempSuffix, byte[] content) throws IOException {
+        write(file, tempSuffix, contentOf(content), ownerOnly(file));
         fsyncDirectory(file.toAbsolutePath().resolveSibling(""));
     }
 
@@ -108,12 +129,37 @@ public final class WholeFile {
                 : new FileAttribute<?>[0];
     }
 
-    /** Fsyncs a directory, so that new file names in it survive a power loss. */
+    /** Fsyncs a directory, so that new file names in it survive a power loss, unless its file system has no such operation. */
     public static void fsyncDirectory(Path directory) throws IOException {
         if (File.separatorChar == '\\') {
             return; // Windows cannot open directories, and NTFS journals file names itself.
         }
-        try (FileChannel channel = FileChannel.open(directory, StandardOpenOption.READ)) {
+        try {
+            fsync(directory);
+        } catch (FileSystemException | ClosedChannelException e) {
+            throw e; // The first names its path, and the second is an interrupt.
+        } catch (IOException e) {
+            if (!isUnsupported(String.valueOf(e.getMessage()))) {
+                throw new IOException("cannot fsync " + directory + ": " + e.getMessage(), e);
+            }
+        }
+    }
+
+    /** Java reports an errno only as text, which may be translated. On Linux, the null device yields that of EINVAL. */
+    private static boolean isUnsupported(String error) {
+        if (UNSUPPORTED.matcher(error).lookingAt()) {
+            return true;
+        }
+        try {
+            fsync(Path.of("/dev/null"));
+            return false;
+        } catch (IOException e) {
+            return error.equals(e.getMessage());
+        }
+    }
+
+    private static void fsync(Path path) throws IOException {
+        try (FileChannel channel = FileChannel.open(path, StandardOpenOption.READ)) {
             channel.force(true);
         }
     }

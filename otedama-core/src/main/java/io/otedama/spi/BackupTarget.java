@@ -10,9 +10,9 @@ import java.util.List;
  *
  * <p>A listing must show every write that has completed, and no part of one that has not. Conditional writes are not
  * needed. No method creates the directory or bucket, whose absence is an {@link IOException}, never an empty listing or a
- * {@link NoSuchFileException}. Each method gives up within a few minutes,
- * and its exception's message names the cause and what to check. Thread-safe; methods block, and end when their thread is
- * interrupted or the target is closed.
+ * {@link NoSuchFileException}. An exception's message names the cause and what to check. Thread-safe; methods block, and
+ * should end when their thread is interrupted or the target is closed. The pool interrupts a call after 30 seconds, or after
+ * about three minutes if it may transfer a large object, and may repeat it before it has returned.
  *
  * <p>Pass an implementation to {@code Otedama.builder().backup(target)}, and test it with {@code BackupTargetContract}.
  */

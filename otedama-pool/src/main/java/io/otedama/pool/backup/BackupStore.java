@@ -3,29 +3,34 @@ package io.otedama.pool.backup;
 import io.otedama.error.PoolException;
 import io.otedama.ledger.StateReader;
 import io.otedama.spi.BackupTarget;
+import io.otedama.spi.PoolClock;
 import io.otedama.storage.backup.DirectoryTarget;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.FileSystemException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The objects of a continuous backup in a target. Listings leave out whatever else is there, such as a file manager's index.
- * Thread-safe; methods block.
+ * Thread-safe; methods block, within the limits of {@link GuardedTarget}.
  */
 public final class BackupStore implements AutoCloseable {
     private static final Pattern CLAIM = Pattern.compile(Claim.FOLDER + Claim.PATTERN);
     private static final Pattern LOG = Pattern.compile(LogName.PATTERN);
     private static final Pattern BASE = Pattern.compile(Base.PATTERN);
     private static final Pattern CHUNK = Pattern.compile(Base.CHUNK_PATTERN);
+    private static final Duration PROBE_WAIT = Duration.ofSeconds(20);
 
-    private final BackupTarget target;
+    private final GuardedTarget target;
     private final ObjectSeal seal;
 
     /**
@@ -33,8 +38,24 @@ public final class BackupStore implements AutoCloseable {
      * @param key null for a backup that is not encrypted
      */
     public BackupStore(BackupTarget target, byte @Nullable [] key) {
+        this(new GuardedTarget(target), new ObjectSeal(key));
+    }
+
+    private BackupStore(GuardedTarget target, ObjectSeal seal) {
         this.target = target;
-        this.seal = new ObjectSeal(key);
+        this.seal = seal;
+    }
+
+    /** Opens a store with short deadlines, for a command that only tests the target. */
+    public static BackupStore forProbe(BackupTarget target, byte @Nullable [] key) {
+        return new BackupStore(new GuardedTarget(target, PROBE_WAIT, PoolClock.system()), new ObjectSeal(key));
+    }
+
+    /** Returns whether the directory of a backup exists, and fails if its mount hangs. */
+    public static boolean isDirectory(Path directory) throws IOException {
+        try (BackupStore store = forProbe(new DirectoryTarget(directory), null)) {
+            return store.target.isDirectory();
+        }
     }
 
     public String location() {
@@ -45,8 +66,14 @@ public final class BackupStore implements AutoCloseable {
         return target;
     }
 
-    /** Returns a failure's message. That of a file system's exception is only a path without its type. */
+    /** Returns a failure's message. That of a file system's exception may be only a path without its type. */
     public static String explain(Throwable failure) {
+        if (failure instanceof AccessDeniedException denied) {
+            return "permission denied for " + denied.getFile() + ". Give the pool's user access to it";
+        }
+        if (failure instanceof FileSystemException known && known.getReason() != null) {
+            return String.valueOf(known.getMessage());
+        }
         boolean explainsItself = failure instanceof PoolException
                 || (failure instanceof IOException && !(failure instanceof FileSystemException));
         return explainsItself ? String.valueOf(failure.getMessage()) : failure.toString();
@@ -61,7 +88,7 @@ public final class BackupStore implements AutoCloseable {
 
     /** Returns whether the target is a directory on the same disk as the data directory. */
     public boolean sharesDeviceWith(Path data) throws IOException {
-        return target instanceof DirectoryTarget directory && directory.sharesDeviceWith(data);
+        return target.sharesDeviceWith(data);
     }
 
     Optional<Claim> highestClaim() throws IOException {
@@ -161,15 +188,20 @@ public final class BackupStore implements AutoCloseable {
     }
 
     private Optional<String> first(String folder, Pattern names) throws IOException {
-        List<String> first = target.list(folder, 1);
+        List<String> first = target.list(folder, 1, name -> mayLeadTo(names, name));
         return (first.stream().allMatch(names.asMatchPredicate()) ? first : all(folder, names))
                 .stream().findFirst();
     }
 
     private List<String> all(String folder, Pattern names) throws IOException {
-        return target.list(folder, Integer.MAX_VALUE).stream()
+        return target.list(folder, Integer.MAX_VALUE, name -> mayLeadTo(names, name)).stream()
                 .filter(names.asMatchPredicate())
                 .toList();
+    }
+
+    private static boolean mayLeadTo(Pattern names, String objectOrFolder) {
+        Matcher matcher = names.matcher(objectOrFolder);
+        return matcher.matches() || (objectOrFolder.endsWith("/") && matcher.hitEnd());
     }
 
     @Override

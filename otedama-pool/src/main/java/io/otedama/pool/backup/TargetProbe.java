@@ -5,8 +5,10 @@ import io.otedama.internal.ByteArrays;
 import io.otedama.spi.BackupTarget;
 import io.otedama.spi.StorePosition;
 import io.otedama.storage.journal.JournalReader;
+import java.io.Closeable;
 import java.io.IOException;
 import java.security.SecureRandom;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -27,18 +29,21 @@ public final class TargetProbe {
         BackupTarget target = store.target();
         byte[] content = ByteArrays.random(new SecureRandom(), 8);
         String folder = FOLDER + Hex.encode(content) + "/";
-        try {
+        List<String> stored = new ArrayList<>();
+        Closeable cleanUp = () -> {
+            for (String name : stored) {
+                target.delete(name);
+            }
+        };
+        try (cleanUp) { // Unlike a finally block, this keeps the first failure.
             for (int number = 0; number < OBJECTS; number++) {
                 String name = folder + Claim.inverted(number);
                 target.put(name, content);
+                stored.add(name);
                 if (!target.list(folder, 1).equals(List.of(name)) || !Arrays.equals(target.get(name), content)) {
                     throw new IOException("its listings do not show the newest write first and at once, so it could not"
                             + " keep a second copy of the pool from paying");
                 }
-            }
-        } finally {
-            for (int number = 0; number < OBJECTS; number++) {
-                target.delete(folder + Claim.inverted(number));
             }
         }
     }

@@ -65,7 +65,7 @@ record BackupCheck(PoolSettings settings, Problems problems, Problems hints) {
         if (data == null || !backup.hasTarget()) {
             return;
         }
-        try (BackupStore store = new BackupStore(backup.openTarget(), backup.keyBytes())) {
+        try (BackupStore store = BackupStore.forProbe(backup.openTarget(), backup.keyBytes())) {
             checkTarget(store, data, lines);
         }
     }

@@ -3,11 +3,12 @@ package io.otedama.pool.init;
 import io.otedama.chain.Hex;
 import io.otedama.error.ConfigurationException;
 import io.otedama.internal.ByteArrays;
+import io.otedama.pool.backup.BackupStore;
 import io.otedama.pool.init.Dialogue.Question;
 import io.otedama.pool.input.TypedPath;
 import io.otedama.pool.settings.BackupSettings;
 import io.otedama.storage.backup.KeySource;
-import java.nio.file.Files;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.List;
@@ -60,8 +61,13 @@ final class BackupQuestion {
                     "Answer " + LATER + ", and follow docs/guides/backup.md");
         }
         Path directory = InitCommand.asOption(OPTION, () -> TypedPath.parse(answer));
-        if (!Files.isDirectory(directory)) {
-            throw new ConfigurationException(OPTION, directory + " is not a directory", "Mount or create it first");
+        try {
+            if (!BackupStore.isDirectory(directory)) {
+                throw new ConfigurationException(OPTION, directory + " is not a directory", "Mount or create it first");
+            }
+        } catch (IOException e) {
+            throw new ConfigurationException(
+                    OPTION, BackupStore.explain(e), "To set the backup up afterwards, answer " + LATER);
         }
         String key = Hex.encode(ByteArrays.random(new SecureRandom(), KeySource.KEY_BYTES));
         return List.of(

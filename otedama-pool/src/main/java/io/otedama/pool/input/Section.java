@@ -1,6 +1,7 @@
 package io.otedama.pool.input;
 
 import io.otedama.chain.Difficulty;
+import io.otedama.internal.DetachedCall;
 import io.otedama.security.AddressRange;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -45,6 +46,7 @@ public final class Section {
     private static final int MAX_SECTIONS = 1_000;
 
     private static final long EXAMPLE_UNITS = 1_000_000;
+    private static final Duration PATH_WAIT = Duration.ofSeconds(3);
 
     private final String path;
     private final Map<?, ?> values;
@@ -186,9 +188,13 @@ public final class Section {
             return null;
         }
         Path path = problems.attempt(k -> key(name), () -> TypedPath.parse(text));
-        // If the path exists, a $ in it is really part of its name.
-        boolean exists = path != null && Files.exists(path);
-        return exists || path == null || !environment.rejectsPath(key(name), text, problems) ? path : null;
+        if (path == null || !environment.rejectsPath(key(name), text, new Problems(key -> key))) {
+            return path;
+        }
+        // If the path exists, a $ in it is really part of its name. A mount that hangs must not prevent a start.
+        boolean mayExist =
+                DetachedCall.start("otedama-path", () -> Files.exists(path)).awaitOr(PATH_WAIT, true);
+        return mayExist || !environment.rejectsPath(key(name), text, problems) ? path : null;
     }
 
     /** Reads a list of strings; a single string need not be written as a list. */

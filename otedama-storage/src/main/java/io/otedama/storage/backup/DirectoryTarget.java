@@ -1,21 +1,26 @@
 package io.otedama.storage.backup;
 
 import io.otedama.annotation.Internal;
-import io.otedama.internal.Directories;
 import io.otedama.internal.WholeFile;
 import io.otedama.spi.BackupTarget;
 import java.io.IOException;
-import java.nio.file.DirectoryNotEmptyException;
+import java.io.UncheckedIOException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
+import java.nio.file.NotDirectoryException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** A backup target in a directory on another disk. Each object is a file that only its owner can read. */
 @Internal
 public final class DirectoryTarget implements BackupTarget {
+    private static final Pattern NAME_PART = Pattern.compile("[A-Za-z0-9-]+");
+
     private final Path root;
 
     public DirectoryTarget(Path root) {
@@ -37,7 +42,8 @@ public final class DirectoryTarget implements BackupTarget {
             }
             file = file.resolve(part);
         }
-        WholeFile.writeSecret(file, content);
+        // An upload that has missed its deadline may continue beside its retry.
+        WholeFile.writeSecretConcurrently(file, content);
     }
 
     /** Creates one level only, so that a root that has just disappeared is not created again. */
@@ -68,27 +74,46 @@ public final class DirectoryTarget implements BackupTarget {
 
     @Override
     public List<String> list(String folder, int limit) throws IOException {
+        return list(folder, limit, name -> true);
+    }
+
+    /**
+     * Lists without touching foreign entries, such as the index folders of a NAS, which may be unreadable.
+     *
+     * @param mayBeOwn tests the name of an object or of a folder, with its slash
+     */
+    public List<String> list(String folder, int limit, Predicate<String> mayBeOwn) throws IOException {
         List<String> names = new ArrayList<>();
-        collect(folder, limit, names);
+        collect(folder, limit, mayBeOwn, names);
         requireRoot();
         return names;
     }
 
-    private void collect(String folder, int limit, List<String> names) throws IOException {
-        List<String> entries = Directories.list(root.resolve(folder), "*").stream()
-                .map(entry -> folder + entry.getFileName())
-                .filter(name -> !name.endsWith(WholeFile.PART))
-                .sorted()
-                .toList();
-        for (String name : entries) {
+    private void collect(String folder, int limit, Predicate<String> mayBeOwn, List<String> names) throws IOException {
+        for (String name : entries(folder)) {
             if (names.size() == limit) {
                 return;
             }
-            if (Files.isDirectory(root.resolve(name))) {
-                collect(name + "/", limit, names);
-            } else {
+            if (mayBeOwn.test(name) && !Files.isDirectory(root.resolve(name))) {
                 names.add(name);
+            } else if (mayBeOwn.test(name + "/")) {
+                collect(name + "/", limit, mayBeOwn, names);
             }
+        }
+    }
+
+    /** Only a folder that is known to be absent counts as empty; one that fails could hide the end of the log. */
+    private List<String> entries(String folder) throws IOException {
+        try (Stream<Path> entries = Files.list(root.resolve(folder))) {
+            return entries.map(entry -> String.valueOf(entry.getFileName()))
+                    .filter(NAME_PART.asMatchPredicate())
+                    .map(name -> folder + name)
+                    .sorted()
+                    .toList();
+        } catch (NoSuchFileException | NotDirectoryException e) {
+            return List.of();
+        } catch (UncheckedIOException e) {
+            throw e.getCause();
         }
     }
 
@@ -100,8 +125,8 @@ public final class DirectoryTarget implements BackupTarget {
         if (Path.of(name).getNameCount() > 2) { // Each start has a folder of its own.
             try {
                 Files.deleteIfExists(file.resolveSibling(""));
-            } catch (DirectoryNotEmptyException e) {
-                // It goes with its last object.
+            } catch (IOException e) {
+                // It goes with its last object. Network shares differ in how they report that it is not empty.
             }
         }
     }
@@ -112,8 +137,12 @@ public final class DirectoryTarget implements BackupTarget {
         return Disks.OF_HOST.areShared(root, data);
     }
 
+    public boolean exists() {
+        return Files.isDirectory(root);
+    }
+
     private void requireRoot() throws IOException {
-        if (!Files.isDirectory(root)) {
+        if (!exists()) {
             throw new IOException(root + " is not a directory that this user can access; mount or create it");
         }
     }
