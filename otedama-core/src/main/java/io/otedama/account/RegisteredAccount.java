@@ -12,10 +12,22 @@ import java.util.Optional;
  * @param isAddress whether the account's name is an address of a mined chain
  * @param addressChanges by upper-case ticker. An entry may outlive its delay
  * @param watcherHash the hash of the watcher link's secret; empty if there is no link
+ * @param isSignUpHold whether a sign-up service has placed its hold, and so may lift it. A hold whose origin the journal lacks
+ *     counts as the operator's
  */
 @Internal
 public record RegisteredAccount(
-        Account settings, boolean isAddress, Map<String, AddressChange> addressChanges, String watcherHash) {
+        Account settings,
+        boolean isAddress,
+        Map<String, AddressChange> addressChanges,
+        String watcherHash,
+        boolean isSignUpHold) {
+
+    /** Creates an account whose hold, if it has one, is the operator's. */
+    public RegisteredAccount(
+            Account settings, boolean isAddress, Map<String, AddressChange> addressChanges, String watcherHash) {
+        this(settings, isAddress, addressChanges, watcherHash, false);
+    }
 
     /** Copies the map. */
     public RegisteredAccount {

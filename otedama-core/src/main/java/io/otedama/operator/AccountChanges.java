@@ -30,6 +30,7 @@ final class AccountChanges {
     private final Set<String> knownNames = new HashSet<>();
     private final long nowMillis;
     private final boolean isRestored;
+    private final boolean tracksHolds;
 
     /** @param names those of all accounts that will be planned */
     AccountChanges(CoinLedger ledger, List<String> names) {
@@ -38,6 +39,7 @@ final class AccountChanges {
         this.validation = new AccountValidation(scope);
         this.nowMillis = ledger.clock().epochMillis();
         this.isRestored = scope.isSuspendedAfterRestore();
+        this.tracksHolds = ledger.gate().ask(Accounting::tracksAccess);
         for (List<String> batch : batches(
                 names.stream().filter(name -> customers.find(name) == null).toList())) {
             scope.coins().forEach(coin -> knownNames.addAll(coin.gate().ask(accounting -> knownTo(accounting, batch))));
@@ -65,20 +67,30 @@ final class AccountChanges {
         return stored.version() == 0 && !stored.isAddress() && knownNames.contains(stored.name());
     }
 
-    /** Returns the account as it would be stored. */
-    AccountOutcome plan(Account requested, boolean adopt) {
-        return plan(stored(requested.name()), requested, adopt);
+    /**
+     * Returns the account as it would be stored.
+     *
+     * @param operatorSetsHold see {@link PutAccountsAction}
+     */
+    AccountOutcome plan(Account requested, boolean adopt, boolean operatorSetsHold) {
+        return plan(stored(requested.name()), requested, adopt, operatorSetsHold);
     }
 
-    /** Like {@link #plan(Account, boolean)}, for a caller that has looked up the {@link #stored} account. */
-    AccountOutcome plan(RegisteredAccount stored, Account requested, boolean adopt) {
+    /** Like {@link #plan(Account, boolean, boolean)}, for a caller that has looked up the {@link #stored} account. */
+    AccountOutcome plan(RegisteredAccount stored, Account requested, boolean adopt, boolean operatorSetsHold) {
         boolean exists = stored.version() > 0;
         Account next = validation.validate(requested, stored.settings(), stored.isAddress());
-        if (exists && next.withVersion(stored.version()).equals(stored.settings())) {
+        boolean wasHeld = stored.settings().held();
+        boolean isSignUpHold = next.held() && !operatorSetsHold && (wasHeld ? stored.isSignUpHold() : tracksHolds);
+        boolean hasSameSettings = exists && next.withVersion(stored.version()).equals(stored.settings());
+        if (hasSameSettings && isSignUpHold == stored.isSignUpHold()) {
             return new AccountOutcome(stored, false, List.of());
         }
-        if (next.version() != stored.version()) {
+        if (!hasSameSettings && next.version() != stored.version()) {
             throw new StaleVersionException(stored.name(), next.version(), stored.version());
+        }
+        if (wasHeld && !next.held() && !stored.isSignUpHold() && !operatorSetsHold) {
+            throw new OperatorHoldException(stored.name());
         }
         boolean adopts = needsAdoption(stored);
         if (adopts && !adopt) {
@@ -92,7 +104,11 @@ final class AccountChanges {
                 hasHistory ? AddressDelays.after(stored, next, nowMillis, scope.addressDelay(), isRestored) : Map.of();
         return new AccountOutcome(
                 new RegisteredAccount(
-                        next.withVersion(stored.version() + 1), stored.isAddress(), changes, stored.watcherHash()),
+                        next.withVersion(stored.version() + 1),
+                        stored.isAddress(),
+                        changes,
+                        stored.watcherHash(),
+                        isSignUpHold),
                 true,
                 hasHistory ? AddressDelays.changedCoins(stored.settings(), next) : List.of());
     }

@@ -38,6 +38,7 @@ public record EditAccountAction(String account, @Nullable Long version, AccountE
             throw new PoolException("there is no account '" + account + "'. Check the name, or create the account");
         }
         Account edited = edit.applyTo(stored.settings());
-        return new PutAccountsAction(List.of(version == null ? edited : edited.withVersion(version)), false);
+        return new PutAccountsAction(
+                List.of(version == null ? edited : edited.withVersion(version)), false, edit.held() != null);
     }
 }

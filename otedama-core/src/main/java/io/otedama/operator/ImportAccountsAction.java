@@ -25,8 +25,9 @@ import org.jspecify.annotations.Nullable;
  * and the account's field.
  *
  * @param maxListed how many changes the report lists
+ * @param byOperator false for a sign-up service, which cannot lift the operator's holds
  */
-public record ImportAccountsAction(List<Row> rows, int maxListed)
+public record ImportAccountsAction(List<Row> rows, int maxListed, boolean byOperator)
         implements OperatorAction<ImportAccountsAction.Report> {
     /**
      * The change of one account.
@@ -46,6 +47,11 @@ public record ImportAccountsAction(List<Row> rows, int maxListed)
 
     /** @param before null for a new account */
     public record Change(long line, @Nullable Account before, AccountOutcome after) {}
+
+    /** Creates the operator's action. */
+    public ImportAccountsAction(List<Row> rows, int maxListed) {
+        this(rows, maxListed, true);
+    }
 
     /** Copies the list. */
     public ImportAccountsAction {
@@ -110,7 +116,7 @@ public record ImportAccountsAction(List<Row> rows, int maxListed)
         return changes;
     }
 
-    private static AccountOutcome plan(AccountChanges rules, RegisteredAccount stored, Row row) {
+    private AccountOutcome plan(AccountChanges rules, RegisteredAccount stored, Row row) {
         if (rules.needsAdoption(stored) && !row.adopt() && !AccountTable.isOwn(stored.name())) {
             throw new ConfigurationException(
                     "name",
@@ -122,7 +128,8 @@ public record ImportAccountsAction(List<Row> rows, int maxListed)
             edited = edit.applyTo(edited);
         }
         try {
-            return rules.plan(stored, edited, row.adopt());
+            boolean setsHold = row.edits().stream().anyMatch(edit -> edit.held() != null);
+            return rules.plan(stored, edited, row.adopt(), byOperator && setsHold);
         } catch (StaleVersionException e) {
             throw stale(row, e.currentVersion());
         }

@@ -15,14 +15,21 @@ import java.util.Set;
  * coin's ledger. Its report lists the accounts as they are stored afterwards.
  *
  * @param adopt whether a new account may take over a name that the ledger already knows, and so its balance
+ * @param operatorSetsHold whether {@code held} is the operator's decision. Only that lifts the operator's hold, and it takes
+ *     over a sign-up service's
  */
-public record PutAccountsAction(List<Account> accounts, boolean adopt)
+public record PutAccountsAction(List<Account> accounts, boolean adopt, boolean operatorSetsHold)
         implements OperatorAction<PutAccountsAction.Report> {
     /** The maximum number of accounts in one action, which occupies the ledger until all are written. */
     public static final int MAX_ACCOUNTS = 10_000;
 
     /** @param accounts in the order of the request */
     public record Report(List<AccountOutcome> accounts) {}
+
+    /** Creates the operator's action. */
+    public PutAccountsAction(List<Account> accounts, boolean adopt) {
+        this(accounts, adopt, true);
+    }
 
     /** Copies the list and limits its size. */
     public PutAccountsAction {
@@ -66,7 +73,7 @@ public record PutAccountsAction(List<Account> accounts, boolean adopt)
 
     private AccountOutcome planOrLocateErrors(AccountChanges plan, Account account, int index) {
         try {
-            return plan.plan(account, adopt);
+            return plan.plan(account, adopt, operatorSetsHold);
         } catch (ConfigurationException invalid) {
             if (accounts.size() == 1) {
                 throw invalid;

@@ -41,7 +41,11 @@ public record WatcherAction(String account, String secretHash) implements Operat
             return stored;
         }
         return new RegisteredAccount(
-                stored.settings().withVersion(stored.version() + 1), false, stored.addressChanges(), secretHash);
+                stored.settings().withVersion(stored.version() + 1),
+                false,
+                stored.addressChanges(),
+                secretHash,
+                stored.isSignUpHold());
     }
 
     @Override

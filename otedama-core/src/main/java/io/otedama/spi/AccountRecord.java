@@ -26,7 +26,7 @@ import java.util.TreeMap;
  * bytes   field
  * 8       version
  * 4       fee in basis points, or -1 for the pool's
- * 4       flags: 1 held, 2 closed, 4 the name is an address
+ * 4       flags: 1 held, 2 closed, 4 the name is an address, 8 the hold is a sign-up service's (from BOOT format 10)
  * text    name
  * text    schedule
  * text    hash of the watcher secret
@@ -42,6 +42,7 @@ public final class AccountRecord extends RecordView {
     private static final int HELD = 1;
     private static final int CLOSED = 2;
     private static final int ADDRESS = 4;
+    private static final int SIGN_UP_HOLD = 8;
 
     public AccountRecord() {}
 
@@ -101,7 +102,8 @@ public final class AccountRecord extends RecordView {
                 .putInt(Objects.requireNonNullElse(settings.feeBasisPoints(), UNSET))
                 .putInt((settings.held() ? HELD : 0)
                         | (settings.closed() ? CLOSED : 0)
-                        | (account.isAddress() ? ADDRESS : 0))
+                        | (account.isAddress() ? ADDRESS : 0)
+                        | (account.isSignUpHold() ? SIGN_UP_HOLD : 0))
                 .putText(settings.name())
                 .putText(settings.schedule().name())
                 .putText(account.watcherHash());
@@ -151,7 +153,8 @@ public final class AccountRecord extends RecordView {
                 schedule,
                 (flags & HELD) != 0,
                 (flags & CLOSED) != 0);
-        return new RegisteredAccount(settings, (flags & ADDRESS) != 0, changes, watcherHash);
+        return new RegisteredAccount(
+                settings, (flags & ADDRESS) != 0, changes, watcherHash, (flags & SIGN_UP_HOLD) != 0);
     }
 
     private static void writeParts(RecordBody.Writer out, List<Payout.Part> parts) {

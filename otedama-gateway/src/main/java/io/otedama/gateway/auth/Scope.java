@@ -18,7 +18,7 @@ public enum Scope {
     ADMIN_READ("admin:read"),
     /** Making changes through the admin routes. */
     ADMIN_WRITE("admin:write"),
-    /** Reading and changing customer accounts and their watcher links, but nothing in the ledger. */
+    /** Reading and changing customer accounts and their watcher links, except for lifting the operator's holds. */
     ACCOUNTS_WRITE("accounts:write");
 
     private final String wireName;

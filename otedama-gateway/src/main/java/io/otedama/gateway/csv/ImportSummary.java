@@ -57,6 +57,9 @@ public record ImportSummary(int created, int changed, int unchanged, int address
                 .filter(cell -> !cell.getValue().equals(previous.get(cell.getKey())))
                 .map(cell -> new Setting(cell.getKey(), isNew ? null : previous.get(cell.getKey()), cell.getValue()))
                 .toList();
+        if (!isNew && settings.isEmpty() && before.held()) {
+            settings = List.of(new Setting(AccountField.HELD.heading(), "by a sign-up key", "by the operator"));
+        }
         Map<String, Long> delays = new TreeMap<>();
         for (String ticker : change.after().changedPayTo()) {
             AddressChange delay = account.addressChanges().get(ticker);

@@ -9,6 +9,7 @@ import io.otedama.gateway.auth.Watchers;
 import io.otedama.gateway.view.HistoryViews.BusyException;
 import io.otedama.gateway.view.PictureCache.NotStartedException;
 import io.otedama.operator.FieldConflictException;
+import io.otedama.operator.OperatorHoldException;
 import io.otedama.security.RepeatLog;
 import io.vertx.core.Context;
 import io.vertx.core.Vertx;
@@ -233,6 +234,9 @@ final class ApiDispatcher {
         if (e instanceof StoreException) {
             log.warn("store", "The query store failed for " + route.path() + ": " + e.getMessage());
             return new ProblemException(ProblemType.UNAVAILABLE, "The pool's query store is unavailable", 5);
+        }
+        if (e instanceof OperatorHoldException) {
+            return new ProblemException(ProblemType.FORBIDDEN, String.valueOf(e.getMessage()));
         }
         if (e instanceof FieldConflictException conflict) {
             return ProblemException.conflict(conflict.field(), String.valueOf(e.getMessage()));

@@ -97,8 +97,10 @@ public final class AccountRoutes {
         }
         List<Account> accounts = List.of(changed.withVersion(version));
         try {
-            PutAccountsAction action = new PutAccountsAction(accounts, request.bodyFlag("adopt"));
-            if (!request.caller().has(Scope.ADMIN_WRITE)
+            boolean isOperator = request.caller().has(Scope.ADMIN_WRITE);
+            PutAccountsAction action = new PutAccountsAction(
+                    accounts, request.bodyFlag("adopt"), isOperator && request.hasBodyField("held"));
+            if (!isOperator
                     && changesMinersAddress(
                             request,
                             translated(() -> ledger(pool).preview(action))
@@ -137,6 +139,7 @@ public final class AccountRoutes {
             try {
                 ImportAccountsAction action = file.action();
                 if (!request.caller().has(Scope.ADMIN_WRITE)) {
+                    action = new ImportAccountsAction(action.rows(), action.maxListed(), false);
                     requireNoMinersAddress(request, action);
                 }
                 ImportAccountsAction.Report report = isDryRun ? ledger.preview(action) : ledger.apply(action);
@@ -153,7 +156,7 @@ public final class AccountRoutes {
 
     private void requireNoMinersAddress(ApiRequest request, ImportAccountsAction action) {
         ImportAccountsAction listingAll =
-                new ImportAccountsAction(action.rows(), action.rows().size());
+                new ImportAccountsAction(action.rows(), action.rows().size(), false);
         for (ImportAccountsAction.Change change :
                 ledger(pool).preview(listingAll).changes()) {
             if (changesMinersAddress(request, change.after())) {
