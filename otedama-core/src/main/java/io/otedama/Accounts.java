@@ -13,6 +13,7 @@ import io.otedama.operator.PutAccountsAction;
 import io.otedama.operator.ResumeTransfersAction;
 import io.otedama.operator.SettlementAction;
 import io.otedama.operator.WatcherAction;
+import io.otedama.spi.SharedCredentials;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -154,6 +155,12 @@ public final class Accounts {
     @Internal
     public AccountDirectory customers() {
         return accounts.customers();
+    }
+
+    /** Returns the API credentials that the journal stores. */
+    @Internal
+    public SharedCredentials credentials() {
+        return accounts.credentials();
     }
 
     /** Returns an account as the journal stores it. */

@@ -27,7 +27,7 @@ public final class CredentialBook {
     /** No entry expires earlier, so most records need no pass over all of them. */
     private long nextExpiryMillis = Long.MAX_VALUE;
 
-    CredentialBook() {}
+    public CredentialBook() {}
 
     public synchronized void apply(CredentialRecord record) {
         if (nextExpiryMillis <= record.epochMillis()) {

@@ -156,6 +156,7 @@ final class EngineAssembly {
         accounting.start(health);
         CoinAccounting primary = accounting.primary();
         WorkerPins pins = new WorkerPins(workers, primary.gate(), settings.clock);
+        PoolCredentials credentials = new PoolCredentials(settings.journal, primary.gate(), settings.clock);
         OperatorBans bans = new OperatorBans(guard, saveBans, settings.journal, primary.gate(), settings.clock);
         Coinbases coinbases = Coinbases.of(settings, primary, node, poolScript, workers.accounts());
 
@@ -195,6 +196,7 @@ final class EngineAssembly {
         PoolAccounts accounts = new PoolAccounts(
                 accounting.coins(),
                 accounting.customers(),
+                credentials,
                 settings.config.accounts(),
                 settings.clock,
                 settings.activity);

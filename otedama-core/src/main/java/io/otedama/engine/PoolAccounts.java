@@ -9,6 +9,7 @@ import io.otedama.internal.Threads;
 import io.otedama.operator.OperatorAction;
 import io.otedama.operator.OperatorLedger;
 import io.otedama.spi.PoolClock;
+import io.otedama.spi.SharedCredentials;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
@@ -23,6 +24,7 @@ public final class PoolAccounts implements AutoCloseable {
     private final ExecutorService executor = Threads.pool("otedama-accounts", 1, MAX_WAITING);
     private final List<RunningCoin> coins;
     private final Customers customers;
+    private final SharedCredentials credentials;
     private final AccountPolicy policy;
     private final PoolClock clock;
     private final ActivityLog activity;
@@ -30,16 +32,26 @@ public final class PoolAccounts implements AutoCloseable {
     private volatile boolean isClosed;
 
     PoolAccounts(
-            List<RunningCoin> coins, Customers customers, AccountPolicy policy, PoolClock clock, ActivityLog activity) {
+            List<RunningCoin> coins,
+            Customers customers,
+            SharedCredentials credentials,
+            AccountPolicy policy,
+            PoolClock clock,
+            ActivityLog activity) {
         this.activity = activity;
         this.coins = coins;
         this.customers = customers;
+        this.credentials = credentials;
         this.policy = policy;
         this.clock = clock;
     }
 
     public Customers customers() {
         return customers;
+    }
+
+    public SharedCredentials credentials() {
+        return credentials;
     }
 
     public AccountPolicy policy() {

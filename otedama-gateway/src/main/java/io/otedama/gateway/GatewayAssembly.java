@@ -118,6 +118,7 @@ final class GatewayAssembly implements AutoCloseable {
 
         this.authenticator =
                 new Authenticator(config.dataDirectory(), clock, parts.card().name());
+        authenticator.shareThrough(pool::sharedCredentials);
         this.pools = new RequestPools(config.limits().maxWaitingRequests());
 
         this.snapshots = new PictureCache(pool, clock);
@@ -286,6 +287,7 @@ final class GatewayAssembly implements AutoCloseable {
 
     private void syncCredentials() {
         pool.elsewhere().map(PoolSource.About::credentials).ifPresent(authenticator::importCredentials);
+        authenticator.sync();
     }
 
     /** Publishes new alarms as events, at most once each. */

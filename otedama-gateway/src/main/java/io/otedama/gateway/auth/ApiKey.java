@@ -33,6 +33,10 @@ public record ApiKey(
         return expiresAt == null || epochMillis < expiresAt;
     }
 
+    long untilMillis() {
+        return expiresAt == null ? Long.MAX_VALUE : expiresAt;
+    }
+
     ApiKey withLastUsedAt(long epochMillis) {
         return new ApiKey(id, name, scopes, subject, createdAt, expiresAt, epochMillis, maker);
     }

@@ -115,7 +115,7 @@ public final class ApiKeys {
             throw InvalidCredentialException.outdated("The API key has expired");
         }
         store.markUsed(id);
-        return new Caller(id, key.subject(), key.scopes(), key.expiresAt() == null ? Long.MAX_VALUE : key.expiresAt());
+        return new Caller(id, key.subject(), key.scopes(), key.untilMillis());
     }
 
     /** Returns the unverified ID in a key, or an empty string if the text is not a key. */

@@ -5,12 +5,14 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.otedama.activity.Actor;
 import io.otedama.error.PoolException;
 import io.otedama.spi.PoolClock;
+import io.otedama.spi.SharedCredentials;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -23,6 +25,10 @@ public final class Authenticator {
     private static final ObjectMapper JSON = new ObjectMapper();
 
     private final PoolClock clock;
+
+    /** Whether the file had an admin key, so that what a first start prints does not depend on a cluster's timing. */
+    private boolean hadAdmin;
+
     private volatile Credentials credentials;
     private String lastImported = "";
 
@@ -40,12 +46,15 @@ public final class Authenticator {
      */
     public Authenticator(@Nullable Path directory, PoolClock clock, String poolName) {
         Path file = keyFile(directory);
+        CredentialStore store = new CredentialStore(file, clock);
         if (directory != null && file != null && Files.notExists(file)) {
+            boolean isReset = Files.exists(directory.resolve(Tokens.KEY_FILE));
             // Deleting the key file must also invalidate the tokens that those keys created.
             Tokens.invalidateAll(directory);
+            store.createFile(isReset);
         }
         this.clock = clock;
-        CredentialStore store = new CredentialStore(file, clock);
+        this.hadAdmin = store.hasAdmin();
         this.credentials = new Credentials(
                 store,
                 new ApiKeys(store, clock, ApiKeys.MAX_KEYS),
@@ -100,6 +109,18 @@ public final class Authenticator {
         return directory == null ? null : directory.resolve("gateway-keys.json");
     }
 
+    /** Makes the credentials follow a cluster's failover. Call before the first request. */
+    public void shareThrough(Supplier<Optional<SharedCredentials>> journal) {
+        credentials.store.shareThrough(
+                new ClusterCredentials(journal, credentials.tokens.published().key()));
+        credentials.store.completeTakeover();
+    }
+
+    /** Exchanges changes with the cluster's journal, if there is one. Blocks on I/O. */
+    public void sync() {
+        credentials.store.sync();
+    }
+
     public ApiKeys keys() {
         return credentials.keys;
     }
@@ -109,10 +130,11 @@ public final class Authenticator {
     }
 
     /** Creates an admin key if there is none, and passes it to the callback, which is the only time it is revealed. */
-    public void ensureAdmin(Consumer<String> oneTimeKey) {
-        if (!credentials.store.hasAdmin()) {
+    public synchronized void ensureAdmin(Consumer<String> oneTimeKey) {
+        if (!hadAdmin || !credentials.store.hasAdmin()) {
             Set<Scope> all = Set.of(Scope.READ, Scope.ADMIN_READ, Scope.ADMIN_WRITE);
             ApiKeys.CreatedKey created = credentials.keys.create("first admin key", all, null, null, null);
+            hadAdmin = true;
             LOG.info("Created the first admin key {}", created.id());
             oneTimeKey.accept(created.key());
         }
@@ -123,6 +145,7 @@ public final class Authenticator {
      * @throws InvalidCredentialException if it is invalid
      */
     public Caller verify(String credential) {
+        credentials.store.completeTakeover();
         return credential.startsWith(ApiKeys.PREFIX)
                 ? credentials.keys.verify(credential)
                 : credentials.tokens.verify(credential);

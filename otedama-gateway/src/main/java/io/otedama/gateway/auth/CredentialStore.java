@@ -1,6 +1,8 @@
 package io.otedama.gateway.auth;
 
 import com.fasterxml.jackson.annotation.JsonAutoDetect.Visibility;
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonInclude.Include;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import com.fasterxml.jackson.annotation.PropertyAccessor;
@@ -8,6 +10,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.otedama.error.PoolException;
 import io.otedama.spi.PoolClock;
+import io.otedama.spi.SharedCredentials.Role;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Collection;
@@ -32,8 +35,7 @@ import org.slf4j.LoggerFactory;
  */
 final class CredentialStore {
     private static final Logger LOG = LoggerFactory.getLogger(CredentialStore.class);
-    private static final ObjectMapper JSON =
-            new ObjectMapper().setVisibility(PropertyAccessor.IS_GETTER, Visibility.NONE);
+    static final ObjectMapper JSON = new ObjectMapper().setVisibility(PropertyAccessor.IS_GETTER, Visibility.NONE);
     private static final long SAVE_INTERVAL_MILLIS = 60_000;
 
     private final PoolClock clock;
@@ -41,6 +43,13 @@ final class CredentialStore {
     private final Map<String, Entry> entries = new ConcurrentHashMap<>();
     private volatile boolean dirty;
     private long savedMillis;
+    private volatile ClusterCredentials cluster = new ClusterCredentials(Optional::empty, "");
+
+    /** Set while the file lacks more than last-used times. */
+    private boolean isBehindJournal;
+
+    /** When the deletion of the previous file was noticed; null once that needs nothing more of a cluster's journal. */
+    private @Nullable Long resetAt;
 
     /** Set when the file was deleted while in use. All credentials are then invalid, and the file is not written again. */
     private boolean deleted;
@@ -60,17 +69,36 @@ final class CredentialStore {
      * A stored credential.
      *
      * @param hash the hash of a key's secret; null for a token, which is verified by its signature
+     * @param signer the public key of the cluster node that signed a token, as a JWK; null until the token is shared
+     * @param shared whether a cluster's journal has it
      */
-    @SuppressWarnings("ArrayRecordComponent") // Entries are never compared with equals.
+    @SuppressWarnings("ArrayRecordComponent") // Comparing hashes by identity costs one more save at most.
     record Entry(
             @JsonUnwrapped ApiKey key,
-            @JsonProperty("sha256") byte @Nullable [] hash) {
+            @JsonProperty("sha256") byte @Nullable [] hash,
+            @JsonInclude(Include.NON_NULL) @Nullable String signer,
+            @JsonInclude(Include.NON_DEFAULT) boolean shared) {
+        Entry(ApiKey key, byte @Nullable [] hash) {
+            this(key, hash, null, false);
+        }
+
+        Entry withKey(ApiKey changed) {
+            return new Entry(changed, hash, signer, shared);
+        }
+
+        Entry withShared(boolean isShared) {
+            return new Entry(key, hash, signer, isShared);
+        }
+
         boolean isToken() {
             return hash == null;
         }
     }
 
-    private record Content(int format, Collection<Entry> keys) {}
+    private record Content(
+            int format,
+            Collection<Entry> keys,
+            @JsonInclude(Include.NON_NULL) @Nullable Long resetAt) {}
 
     /** Returns a read-only copy of the credentials that a pool on another host has published. */
     static CredentialStore of(byte[] published, PoolClock clock) {
@@ -81,13 +109,56 @@ final class CredentialStore {
 
     private void read(byte[] bytes) {
         try {
-            for (Entry entry : JSON.readValue(bytes, Content.class).keys) {
+            Content content = JSON.readValue(bytes, Content.class);
+            resetAt = content.resetAt;
+            for (Entry entry : content.keys) {
                 entries.put(entry.key.id(), entry);
             }
         } catch (IOException | RuntimeException e) {
             throw new PoolException(
                     "The API key file gateway-keys.json is damaged. Restore it, or delete it to get a new admin key",
                     e);
+        }
+    }
+
+    /** @param isReset whether the operator has deleted an earlier file, to invalidate all credentials */
+    synchronized void createFile(boolean isReset) {
+        resetAt = isReset ? clock.epochMillis() : null;
+        save();
+    }
+
+    void shareThrough(ClusterCredentials credentials) {
+        cluster = credentials;
+    }
+
+    /** Call before verifying a credential. Writes nothing, and takes the lock only on a new leader. */
+    void completeTakeover() {
+        if (cluster.isTakeoverPending()) {
+            merge();
+        }
+    }
+
+    private synchronized void merge() {
+        isBehindJournal |=
+                cluster.mergeInto(entries, deleted ? Long.valueOf(Long.MAX_VALUE) : resetAt, clock.epochMillis());
+    }
+
+    /**
+     * Exchanges changes with the cluster's journal, if there is one. Blocks on I/O.
+     *
+     * @throws PoolException if the journal or the file cannot be written
+     */
+    synchronized void sync() {
+        boolean isRunning = cluster.is(Role.LEADER) || cluster.is(Role.ALONE);
+        merge();
+        cluster.publish(entries, clock.epochMillis());
+        merge();
+        if (isRunning && resetAt != null) {
+            resetAt = null;
+            isBehindJournal = true;
+        }
+        if (isBehindJournal && !isDeleted()) {
+            save();
         }
     }
 
@@ -98,6 +169,12 @@ final class CredentialStore {
      * @throws PoolException if the limit is reached or the change cannot be saved; nothing is added then
      */
     synchronized void add(Entry entry, int limit) {
+        // A host's first admin key must not depend on the cluster. The next sync of a leader shares it.
+        boolean isRequested = entry.key.maker() != null;
+        if (isRequested) {
+            sync();
+            cluster.requireWritable(entries.values());
+        }
         long now = clock.epochMillis();
         // Expired keys are kept while there is room, so that their users get an "expired" error.
         boolean full = count(entry.isToken()) >= limit;
@@ -105,6 +182,9 @@ final class CredentialStore {
         if (count(entry.isToken()) >= limit) {
             throw new PoolException("the limit of " + limit + (entry.isToken() ? " tokens" : " keys")
                     + " is reached: delete some, or let them expire sooner");
+        }
+        if (isRequested) {
+            cluster.put(entry);
         }
         entries.put(entry.key.id(), entry);
         try {
@@ -123,6 +203,9 @@ final class CredentialStore {
 
     /** Lists a valid token that was issued by a version that did not list tokens. */
     synchronized boolean adopt(ApiKey token) {
+        if (cluster.isRevoked(token.id())) {
+            return false;
+        }
         if (!deleted && entries.putIfAbsent(token.id(), new Entry(token, null)) == null) {
             dirty = true;
         }
@@ -173,6 +256,7 @@ final class CredentialStore {
      *     nothing is deleted then
      */
     synchronized Set<String> delete(String id, String requesterId) {
+        sync();
         Entry target = entries.get(id);
         if (target == null) {
             return Set.of();
@@ -187,10 +271,20 @@ final class CredentialStore {
                     "Without " + id
                             + " and the keys created with it, no admin key would remain. Create another admin key if there is none, and send this request with the key that should stay");
         }
+        if (target.shared) {
+            cluster.requireWritable(entries.values());
+        }
+        Entry promoted = successor == null || successor.isToken()
+                ? null
+                : successor.withKey(successor.key.withMaker(target.key.maker()));
+        if (promoted != null) {
+            cluster.put(promoted);
+        }
+        cluster.revoke(id, target.key.untilMillis());
         Map<String, Entry> backup = new HashMap<>(entries);
         entries.keySet().removeAll(toDelete);
-        if (successor != null && !successor.isToken()) {
-            entries.put(requesterId, new Entry(successor.key.withMaker(target.key.maker()), successor.hash));
+        if (promoted != null) {
+            entries.put(requesterId, promoted);
         }
         try {
             save();
@@ -201,12 +295,23 @@ final class CredentialStore {
         return toDelete;
     }
 
+    /** Revokes a token that this host does not list, in case another cluster node does. */
+    synchronized void revokeElsewhere(String id, long untilMillis) {
+        sync();
+        cluster.requireWritable(entries.values());
+        cluster.revoke(id, untilMillis);
+    }
+
     private Set<String> withDescendants(String id) {
-        Set<String> found = new HashSet<>(Set.of(id));
+        return withDescendants(Set.of(id), entries.values());
+    }
+
+    static Set<String> withDescendants(Set<String> ids, Collection<Entry> all) {
+        Set<String> found = new HashSet<>(ids);
         Set<String> frontier = found;
         while (!frontier.isEmpty()) {
             Set<String> creators = frontier;
-            frontier = entries.values().stream()
+            frontier = all.stream()
                     .map(Entry::key)
                     .filter(key -> key.maker() != null && creators.contains(key.maker()) && !found.contains(key.id()))
                     .map(ApiKey::id)
@@ -219,7 +324,7 @@ final class CredentialStore {
     /** Updates a credential's last-used time. Never blocks on disk I/O. */
     void markUsed(String id) {
         long now = clock.epochMillis();
-        if (entries.computeIfPresent(id, (i, e) -> new Entry(e.key.withLastUsedAt(now), e.hash)) != null) {
+        if (entries.computeIfPresent(id, (i, e) -> e.withKey(e.key.withLastUsedAt(now))) != null) {
             dirty = true;
         }
     }
@@ -233,7 +338,8 @@ final class CredentialStore {
 
     /** Saves any unsaved changes. */
     synchronized void close() {
-        if (!isDeleted() && dirty) {
+        merge();
+        if (!isDeleted() && (dirty || isBehindJournal)) {
             save();
         }
     }
@@ -255,6 +361,7 @@ final class CredentialStore {
         }
         file.write(content());
         dirty = false;
+        isBehindJournal = false;
         savedMillis = clock.epochMillis();
     }
 
@@ -263,7 +370,7 @@ final class CredentialStore {
      */
     synchronized byte[] content() {
         try {
-            return JSON.writeValueAsBytes(new Content(1, entries.values()));
+            return JSON.writeValueAsBytes(new Content(1, entries.values(), resetAt));
         } catch (JsonProcessingException e) {
             throw new PoolException("Failed to serialize the API keys", e);
         }

@@ -32,8 +32,8 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Issues and verifies this pool's access tokens (JWT). Verification always uses ES256 and the pool's own key, whatever a
- * token's header claims. Thread-safe; issuing and revoking block on disk I/O.
+ * Issues and verifies this pool's access tokens (JWT). Verification always uses ES256 and the key of the host that issued the token,
+ * whatever its header claims. Thread-safe; issuing and revoking block on disk I/O.
  */
 @SuppressWarnings("JavaUtilDate") // The JWT library represents times as Date.
 public final class Tokens {
@@ -210,9 +210,13 @@ public final class Tokens {
         if (existing.filter(entry -> !entry.isToken()).isPresent()) {
             return Set.of();
         }
+        long untilMillis = clock.epochMillis() + MAX_LIFETIME.plus(CLOCK_SKEW).toMillis();
+        if (existing.isEmpty()) {
+            store.revokeElsewhere(id, untilMillis);
+        }
         // A token that predates the token list would be adopted again on its next use.
         if (existing.map(entry -> entry.key().maker()).isEmpty()) {
-            revoked.add(id, clock.epochMillis() + MAX_LIFETIME.plus(CLOCK_SKEW).toMillis());
+            revoked.add(id, untilMillis);
         }
         return store.delete(id, "");
     }
@@ -230,7 +234,7 @@ public final class Tokens {
             SignedJWT token = SignedJWT.parse(text);
             boolean pinned = JWSAlgorithm.ES256.equals(token.getHeader().getAlgorithm())
                     && (token.getHeader().getCriticalParams() == null);
-            if (!pinned || !token.verify(verifier)) {
+            if (!pinned || !token.verify(verifierOf(idOf(text)))) {
                 throw new InvalidCredentialException("the token is not signed by this pool");
             }
             return caller(token.getJWTClaimsSet());
@@ -238,6 +242,11 @@ public final class Tokens {
             // The cause is omitted because it may quote the token.
             throw new InvalidCredentialException("the token cannot be read");
         }
+    }
+
+    private JWSVerifier verifierOf(String id) throws ParseException, JOSEException {
+        Optional<String> publicKey = store.find(id).map(CredentialStore.Entry::signer);
+        return publicKey.isPresent() ? new ECDSAVerifier(ECKey.parse(publicKey.get())) : verifier;
     }
 
     /** Returns the unverified ID in a token, or an empty string if the text is not a token. */

@@ -21,6 +21,7 @@ import io.otedama.spi.AccountIssue;
 import io.otedama.spi.BackupPool;
 import io.otedama.spi.PoolControl;
 import io.otedama.spi.PoolQuery;
+import io.otedama.spi.SharedCredentials;
 import io.otedama.spi.TrialStatus;
 import java.util.List;
 import java.util.Map;
@@ -158,6 +159,12 @@ public interface PoolSource {
                 .orElseGet(() -> engine().isPresent() || state() == PoolState.NEW
                         ? AbsentAccounts.UNKNOWN
                         : AbsentAccounts.EMPTY);
+    }
+
+    /** Returns the API credentials in this host's journal; empty before its pool has started. Does not block. */
+    @Internal
+    default Optional<SharedCredentials> sharedCredentials() {
+        return accounts().map(Accounts::credentials);
     }
 
     /** Returns the coins of a pool in this JVM, its own first; empty before it has started. */

@@ -144,6 +144,8 @@ public final class ClusterNode implements AutoCloseable {
                 var unused = stop.requested().thenRun(interrupter);
                 leaderJournal = replica.awaitLeadership();
             }
+            // The gateway saves them when it closes, and the next one uses them while the pool starts.
+            followerServices.readCredentials();
         } catch (InterruptedException e) {
             return null;
         } catch (MemberRemovedException e) {
@@ -159,7 +161,7 @@ public final class ClusterNode implements AutoCloseable {
 
     /** The health of this node while it runs no pool. Thread-safe. */
     public PoolHealth health() {
-        return new FollowerStatus(replica, problemTimes).health();
+        return new FollowerStatus(replica, problemTimes, null).health();
     }
 
     /** Whether this node is still the leader. */

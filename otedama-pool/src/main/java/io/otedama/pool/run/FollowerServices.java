@@ -10,6 +10,8 @@ import io.otedama.pool.settings.DataDirectory;
 import io.otedama.pool.settings.PoolSettings;
 import io.otedama.pool.settings.RequiredLibraries;
 import io.otedama.pool.store.CoinStore;
+import io.otedama.security.RepeatLog;
+import io.otedama.snapshot.FollowedCredentials;
 import io.otedama.snapshot.FollowedSnapshots;
 import io.otedama.spi.ShareJournal;
 import io.otedama.storage.replica.Replica;
@@ -17,6 +19,7 @@ import io.otedama.storage.snapshot.FileLedgerStore;
 import io.otedama.watch.ProblemTimes;
 import java.nio.file.Path;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -37,6 +40,12 @@ final class FollowerServices implements AutoCloseable {
     private final Replica replica;
     private final @Nullable FollowerStore store;
     private final GatewayRun http;
+    private final @Nullable FollowedCredentials credentials;
+
+    /** A thread of its own, because a snapshot can take minutes. */
+    private final ScheduledExecutorService credentialReader = Threads.scheduler("otedama-follower-keys");
+
+    private final RepeatLog repeats = new RepeatLog(LOG);
     private final FollowerStatus status;
     private final @Nullable FollowerNotifier notifier;
     private final CountDownLatch closed = new CountDownLatch(1);
@@ -59,7 +68,10 @@ final class FollowerServices implements AutoCloseable {
                 ? new FollowerStore(journal, CoinStore.ofPool(data, null).open())
                 : null;
         http = new GatewayRun(settings);
-        status = new FollowerStatus(replica, new ProblemTimes());
+        credentials = settings.http() == null
+                ? null
+                : new FollowedCredentials(journal, FileLedgerStore.open(DataDirectory.SNAPSHOTS.in(data)));
+        status = new FollowerStatus(replica, new ProblemTimes(), credentials);
         notifier = settings.notifyTargets().isEmpty()
                 ? null
                 : new FollowerNotifier(
@@ -80,9 +92,25 @@ final class FollowerServices implements AutoCloseable {
         if (notifier != null) {
             notifier.start();
         }
+        if (credentials != null) {
+            var unused = credentialReader.scheduleWithFixedDelay(
+                    this::readCredentials, 0, POLL_INTERVAL_S, TimeUnit.SECONDS);
+        }
         http.open(status, output);
         http.announce(output);
         Threads.of("otedama-follower", this::stayReady).start();
+    }
+
+    /** Brings the API credentials up to the end of this host's journal. Thread-safe. */
+    void readCredentials() {
+        try {
+            if (credentials != null) {
+                credentials.catchUp();
+            }
+        } catch (PoolException | IllegalStateException e) {
+            repeats.warn(
+                    "credentials", "Cannot read the cluster's API keys from the journal; retrying: " + e.getMessage());
+        }
     }
 
     /**
@@ -142,6 +170,7 @@ final class FollowerServices implements AutoCloseable {
     @Override
     public void close() {
         closed.countDown();
+        credentialReader.shutdown();
         SafeClose.close(notifier);
         try {
             http.close();

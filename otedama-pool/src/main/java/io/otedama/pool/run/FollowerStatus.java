@@ -6,10 +6,13 @@ import io.otedama.PoolState;
 import io.otedama.event.PoolListener;
 import io.otedama.gateway.view.PoolSource;
 import io.otedama.spi.ComponentHealth;
+import io.otedama.spi.SharedCredentials;
 import io.otedama.storage.replica.Membership.Role;
 import io.otedama.storage.replica.Replica;
 import io.otedama.watch.ProblemTimes;
 import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Supplies the status that a cluster node reports over HTTP, to the dashboard and to load balancers, while it is not
@@ -18,11 +21,14 @@ import java.util.List;
 final class FollowerStatus implements PoolSource {
     private final Replica replica;
     private final ProblemTimes problemTimes;
+    private final @Nullable SharedCredentials credentials;
 
     /**
      * @param problemTimes remembers when each health issue was first seen
+     * @param credentials null if no gateway serves this status
      */
-    FollowerStatus(Replica replica, ProblemTimes problemTimes) {
+    FollowerStatus(Replica replica, ProblemTimes problemTimes, @Nullable SharedCredentials credentials) {
+        this.credentials = credentials;
         this.replica = replica;
         this.problemTimes = problemTimes;
     }
@@ -58,6 +64,11 @@ final class FollowerStatus implements PoolSource {
         throw new IllegalStateException(
                 (isFollowing() ? "another cluster node is the leader: " : "the cluster has no leader: ")
                         + replica.health().detail());
+    }
+
+    @Override
+    public Optional<SharedCredentials> sharedCredentials() {
+        return Optional.ofNullable(credentials);
     }
 
     @Override

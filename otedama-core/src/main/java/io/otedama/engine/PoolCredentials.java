@@ -1,0 +1,51 @@
+package io.otedama.engine;
+
+import io.otedama.accounting.Accounting;
+import io.otedama.accounting.CredentialBook;
+import io.otedama.internal.FutureResults;
+import io.otedama.pipeline.BooksGate;
+import io.otedama.spi.CredentialRecord;
+import io.otedama.spi.PoolClock;
+import io.otedama.spi.ShareJournal;
+import io.otedama.spi.SharedCredentials;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+
+/** The API credentials in a running pool's journal. Thread-safe. */
+final class PoolCredentials implements SharedCredentials {
+    private final BooksGate gate;
+    private final PoolClock clock;
+    private final CredentialBook book;
+    private final Role role;
+
+    PoolCredentials(ShareJournal journal, BooksGate gate, PoolClock clock) {
+        this.gate = gate;
+        this.clock = clock;
+        this.book = gate.ask(Accounting::credentials);
+        // A pool that has left its cluster may found another, which must know of the revocations in between.
+        boolean isShared = !book.entries().isEmpty() || (journal.isReplicated() && gate.ask(Accounting::tracksAccess));
+        this.role = isShared ? Role.LEADER : Role.ALONE;
+    }
+
+    @Override
+    public Role role() {
+        return role;
+    }
+
+    @Override
+    public Map<String, Entry> entries() {
+        return book.entries();
+    }
+
+    @Override
+    public void write(List<Entry> entries) {
+        List<CompletableFuture<Long>> published = entries.stream()
+                .map(entry -> gate.publish(CredentialRecord.of(clock.epochMillis(), entry)))
+                .toList();
+        for (CompletableFuture<Long> record : published) {
+            FutureResults.await(
+                    record, "the journal did not confirm the change of credentials. Repeat it on the cluster's leader");
+        }
+    }
+}
