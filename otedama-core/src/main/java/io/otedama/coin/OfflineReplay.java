@@ -109,6 +109,15 @@ public final class OfflineReplay {
                 : Optional.empty();
     }
 
+    /** Returns the digest of the ledger that {@link #runTo} gives. */
+    public Optional<Hash256> digestAt(long sequence) {
+        return runTo(sequence, accounting -> false).map(accounting -> {
+            try (accounting) {
+                return LedgerSnapshot.digest(accounting.state());
+            }
+        });
+    }
+
     /** Returns whether the journal still holds every record of this ledger. */
     private boolean isComplete() {
         return StoredSnapshots.hasWholeHistory(journal, store);

@@ -14,6 +14,7 @@ public record BackUpAction() implements OperatorAction<Long> {
 
     @Override
     public Long apply(CoinLedger ledger) {
+        ledger.gate().journal().backup().requestFullCheck(); // The operator is about to pay by hand.
         return preview(ledger);
     }
 

@@ -43,6 +43,9 @@ public interface JournalBackup {
         return CompletableFuture.completedFuture(null);
     }
 
+    /** Has the next upload count only if the target still has everything that a restore needs, as one with a payment does. */
+    default void requestFullCheck() {}
+
     /** Returns how long the upload that is under way has taken so far; zero if there is none. */
     default Duration uploadAge() {
         return Duration.ZERO;

@@ -6,13 +6,15 @@ import io.otedama.internal.SafeClose;
 import io.otedama.pool.backup.ContinuousBackup.Writer;
 import io.otedama.pool.settings.BackupSettings;
 import io.otedama.spi.JournalBackup;
+import io.otedama.spi.LedgerStore;
+import io.otedama.spi.PoolClock;
 import io.otedama.spi.ShareJournal;
 import io.otedama.storage.journal.BackedUpMark;
 import io.otedama.storage.journal.NioDisk;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
 
 /** A journal together with its continuous backup. Closing it closes both. */
 public final class BackedUpJournal extends ForwardingJournal {
@@ -25,21 +27,30 @@ public final class BackedUpJournal extends ForwardingJournal {
 
     /** Returns the journal with the backup that the settings ask for. It does not contact the target yet. */
     public static ShareJournal of(ShareJournal journal, BackupSettings settings, Path data, Writer writer) {
+        return of(journal, settings, data, writer, null);
+    }
+
+    /** @param customSnapshots the application's own store of snapshots; null if they are in the data directory */
+    public static ShareJournal of(
+            ShareJournal journal,
+            BackupSettings settings,
+            Path data,
+            Writer writer,
+            @Nullable LedgerStore customSnapshots) {
+        LedgerStore snapshots = customSnapshots == null ? null : new CustomSnapshots(customSnapshots, journal);
         return settings.hasTarget()
                 ? of(
                         journal,
                         new BackupStore(settings.openTarget(), settings.keyBytes()),
-                        settings.interval(),
                         data,
-                        writer)
+                        new ContinuousBackup.Options(settings.interval(), writer, snapshots, true, PoolClock.system()))
                 : new BackedUpJournal(
                         journal, new NoTarget(settings.location(), CustomJournal.directoryOf(journal, data)));
     }
 
-    static ShareJournal of(ShareJournal journal, BackupStore store, Duration interval, Path data, Writer writer) {
+    static ShareJournal of(ShareJournal journal, BackupStore store, Path data, ContinuousBackup.Options options) {
         return new BackedUpJournal(
-                journal,
-                SafeClose.onFailure(store, () -> new ContinuousBackup(store, journal, data, interval, writer)));
+                journal, SafeClose.onFailure(store, () -> new ContinuousBackup(store, journal, data, options)));
     }
 
     private static final class NoTarget implements JournalBackup {

@@ -5,41 +5,52 @@ import io.otedama.spi.ComponentHealth;
 import io.otedama.spi.PoolClock;
 import io.otedama.spi.StorePosition;
 import java.time.Duration;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * How far a continuous backup is, and what keeps it back. A record counts as backed up when the log has it and a complete base
  * precedes it. Thread-safe; futures are completed outside the lock, and after the position has advanced.
  */
 final class BackupProgress {
+    private static final Logger LOG = LoggerFactory.getLogger(BackupProgress.class);
     private static final String NAME = "backup";
     private static final Duration TOLERATED_LAG = Duration.ofMinutes(1);
 
     /** The least time that an upload may take, on top of a long interval. */
     private static final Duration UPLOAD_ALLOWANCE = Duration.ofSeconds(30);
 
-    private final PoolClock clock = PoolClock.system();
+    private final PoolClock clock;
     private final String location;
     private final Duration toleratedLag;
+    private final ProofStatus proofs;
     private volatile StorePosition backedUp;
-    private StorePosition logged = StorePosition.NONE;
+    private StorePosition logged;
+    private @Nullable Base latestBase;
     private boolean hasBase;
-    private boolean wasComplete;
+    private boolean wasDamaged;
     private CompletableFuture<Void> base = new CompletableFuture<>();
 
     /** Everything that was durable at this time is in the log. */
-    private long loggedAsOfNs = clock.nanoTime();
+    private long loggedAsOfNs;
 
-    private long backedUpAsOfNs = loggedAsOfNs;
+    private long backedUpAsOfNs;
     private String incompleteness = "";
     private @Nullable String logFailure;
     private @Nullable String baseFailure;
 
     /** @param known what an earlier run has backed up to this location */
-    BackupProgress(String location, Duration interval, StorePosition known) {
+    BackupProgress(String location, Duration interval, StorePosition known, PoolClock clock) {
+        this.clock = clock;
+        this.proofs = new ProofStatus(clock);
         this.location = location;
         this.backedUp = known;
+        this.logged = known;
+        this.loggedAsOfNs = clock.nanoTime();
+        this.backedUpAsOfNs = loggedAsOfNs;
         Duration slowest = interval.plus(UPLOAD_ALLOWANCE);
         this.toleratedLag = slowest.compareTo(TOLERATED_LAG) > 0 ? slowest : TOLERATED_LAG;
     }
@@ -48,22 +59,16 @@ final class BackupProgress {
         return backedUp;
     }
 
+    ProofStatus proofs() {
+        return proofs;
+    }
+
     /**
-     * Called with the end of the log when it is claimed. That end does not count until this writer has continued it: its own
-     * writer may have been superseded before confirming it, by one whose upload from an earlier object is still on its way.
+     * Called when the log has everything that was durable at a time. Only this writer's own uploads count: the end that it
+     * found may be that of a writer who was superseded before confirming it.
      */
-    synchronized void onClaimed(StorePosition end) {
-        logged = end.sequence() < backedUp.sequence() ? end : backedUp;
-    }
-
-    /** Called with the end of the log after each confirmed upload. */
-    synchronized void onLogged(StorePosition position) {
-        logged = position;
-        advance();
-    }
-
-    /** Called when the log has everything that was durable at a time. */
-    synchronized void onCaughtUp(long asOfNs) {
+    synchronized void onLogged(StorePosition end, long asOfNs) {
+        logged = end;
         loggedAsOfNs = asOfNs;
         logFailure = null;
         advance();
@@ -80,11 +85,11 @@ final class BackupProgress {
         logFailure = message;
     }
 
-    void onComplete() {
+    void onComplete(Base complete) {
         CompletableFuture<Void> waiting;
         synchronized (this) {
             hasBase = true;
-            wasComplete = true;
+            latestBase = complete;
             incompleteness = "";
             baseFailure = null;
             advance();
@@ -93,40 +98,52 @@ final class BackupProgress {
         waiting.complete(null);
     }
 
-    synchronized void onIncomplete(String problem) {
-        incompleteness = problem;
-        if (hasBase) {
-            hasBase = false;
-            base = new CompletableFuture<>();
-        }
+    synchronized void onFirstBaseMissing() {
+        incompleteness = "it has no copy of the data directory yet";
     }
 
-    /** Fails those who wait for a base. */
-    void onBaseFailure(PoolException failure) {
-        CompletableFuture<Void> waiting = null;
-        synchronized (this) {
-            baseFailure = failure.getMessage();
-            if (!hasBase) {
-                waiting = base;
+    /** @param checked the {@link #completeBase} when the check began. The damage does not matter if another has replaced it */
+    synchronized void onDamaged(@Nullable Base checked, DamagedObjectException damage) {
+        if (Objects.equals(checked, completeBase())) {
+            LOG.warn("The backup in {} is incomplete, and gets a new base: {}", location, damage.getMessage());
+            incompleteness = BackupStore.explain(damage);
+            wasDamaged = true;
+            if (hasBase) {
+                hasBase = false;
                 base = new CompletableFuture<>();
             }
         }
-        if (waiting != null) {
-            waiting.completeExceptionally(failure);
-        }
     }
 
-    synchronized void onMaintained() {
-        baseFailure = null;
+    synchronized void onBaseFailure(Throwable failure) {
+        baseFailure = BackupStore.explain(failure);
     }
 
-    /** Returns a future that completes when there is a complete base, or fails with the next attempt to write one. */
+    /** Returns a future that completes when there is a complete base. */
     synchronized CompletableFuture<Void> base() {
         return base;
     }
 
-    synchronized boolean hasBase() {
-        return hasBase;
+    /** @throws PoolException if there is no complete base */
+    synchronized void requireBase() {
+        if (!hasBase) {
+            throw new PoolException(describeIncomplete());
+        }
+    }
+
+    private String describeIncomplete() {
+        return location + " cannot be restored: " + incompleteness
+                + (baseFailure == null ? "; a new base is being uploaded" : "; " + baseFailure);
+    }
+
+    /** Returns the base from which a restore would begin; null if a restore is not known to be possible. */
+    synchronized @Nullable Base completeBase() {
+        return hasBase ? latestBase : null;
+    }
+
+    /** Returns the last base that was complete, even if it no longer is. */
+    synchronized @Nullable Base latestBase() {
+        return latestBase;
     }
 
     /** @param durable the journal's last durable record */
@@ -141,16 +158,17 @@ final class BackupProgress {
 
     synchronized ComponentHealth health(long durable) {
         Duration lag = lag(durable);
-        return describe(lag).with("backedUpSequence", backedUp.sequence()).with("lagSeconds", lag.toSeconds());
+        ComponentHealth health =
+                describe(lag).with("backedUpSequence", backedUp.sequence()).with("lagSeconds", lag.toSeconds());
+        return proofs.age()
+                .map(age -> health.with("proofAgeSeconds", age.toSeconds()))
+                .orElse(health);
     }
 
     private ComponentHealth describe(Duration lag) {
         boolean isLate = lag.compareTo(toleratedLag) >= 0;
-        if (logFailure == null && !incompleteness.isEmpty() && (isLate || wasComplete)) {
-            return ComponentHealth.degraded(
-                            NAME,
-                            location + " cannot be restored: " + incompleteness
-                                    + (baseFailure == null ? "; a new base is being uploaded" : "; " + baseFailure))
+        if (logFailure == null && !incompleteness.isEmpty() && (isLate || wasDamaged)) {
+            return ComponentHealth.degraded(NAME, describeIncomplete())
                     .because(
                             "BACKUP_INCOMPLETE",
                             "the continuous backup lacks objects that a restore needs, and payouts wait for it",
@@ -168,10 +186,19 @@ final class BackupProgress {
                             "Make the backup's target available; the pool catches up by itself. To pay meanwhile, set"
                                     + " another backup.to, or backup: none, and restart.");
         }
+        if (proofs.isProblem()) {
+            return ComponentHealth.degraded(NAME, location + ": " + proofs.describe())
+                    .because(
+                            "BACKUP_UNVERIFIED",
+                            "the pool could not restore its ledger from the continuous backup",
+                            "Make sure that the pool can download from the target, and fix any failure that the detail"
+                                    + " names. The pool replaces damaged objects and tests again by itself; if the damage"
+                                    + " recurs, set another backup.to.");
+        }
         String failure = logFailure == null ? baseFailure : logFailure;
         return ComponentHealth.up(
                 NAME,
-                "record " + backedUp.sequence() + " is backed up to " + location
+                "record " + backedUp.sequence() + " is backed up to " + location + "; " + proofs.describe()
                         + (failure == null ? "" : "; retrying: " + failure));
     }
 }

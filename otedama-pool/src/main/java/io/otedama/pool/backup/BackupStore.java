@@ -116,6 +116,14 @@ public final class BackupStore implements AutoCloseable {
         return all(LogName.FOLDER, LOG).stream().map(LogName::of).toList();
     }
 
+    /** Returns up to that many of the highest log objects, newest first. Foreign entries count towards the limit. */
+    List<LogName> newestLogNames(int limit) throws IOException {
+        return target.list(LogName.FOLDER, limit, name -> mayLeadTo(LOG, name)).stream()
+                .filter(LOG.asMatchPredicate())
+                .map(LogName::of)
+                .toList();
+    }
+
     LogObject log(LogName name) throws IOException {
         return decode(name.objectName(), in -> LogObject.read(name, in));
     }
@@ -168,7 +176,7 @@ public final class BackupStore implements AutoCloseable {
         try {
             return seal.open(name, target.get(name));
         } catch (NoSuchFileException e) {
-            throw new DamagedObjectException(name, "is missing");
+            throw DamagedObjectException.missing(name);
         }
     }
 

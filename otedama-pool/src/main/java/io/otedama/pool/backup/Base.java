@@ -21,6 +21,9 @@ record Base(long createdMillis, StorePosition last, LogLink anchor, List<Base.Fi
     static final String CHUNK_FOLDER = "chunks/";
     static final String CHUNK_PATTERN = CHUNK_FOLDER + "[0-9a-f]{64}";
 
+    /** The size of every chunk but a file's last. */
+    static final int CHUNK_BYTES = 4 << 20;
+
     /**
      * @param path relative to the data directory, with {@code /} between its parts
      * @param chunks the fingerprints of its pieces, in order

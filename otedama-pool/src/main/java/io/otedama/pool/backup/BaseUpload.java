@@ -23,8 +23,6 @@ import java.util.stream.StreamSupport;
 
 /** Uploads the chunks of one new base. Not thread-safe. */
 final class BaseUpload {
-    private static final int CHUNK_BYTES = 4 << 20;
-
     /** Holds the files while they are uploaded. Those that no longer change are hard links. */
     private static final String STAGING = "base.new";
 
@@ -35,17 +33,24 @@ final class BaseUpload {
     private final Path data;
     private final Map<String, Base.File> previousFiles;
     private final Set<String> storedChunks;
+    private final Set<String> trustedChunks;
 
-    /** @param previousFiles those of the previous base, whose archives need not be read again */
-    BaseUpload(BackupStore store, Path data, List<Base.File> previousFiles) throws IOException {
+    /**
+     * @param previousFiles those of the previous base, whose archives need not be read again
+     * @param trustedChunks those that were read back, to which this adds
+     */
+    BaseUpload(BackupStore store, Path data, List<Base.File> previousFiles, Set<String> trustedChunks)
+            throws IOException {
         this.store = store;
         this.data = data;
         this.previousFiles = previousFiles.stream().collect(Collectors.toMap(Base.File::path, Function.identity()));
         this.storedChunks = new HashSet<>(store.chunkNames());
+        this.trustedChunks = trustedChunks;
+        trustedChunks.retainAll(storedChunks);
     }
 
     /**
-     * Uploads the chunks that the target lacks, and reads each of them back.
+     * Uploads the chunks that are missing or damaged in the target, and reads each of them back.
      *
      * @return the base, which is not stored yet
      */
@@ -98,14 +103,16 @@ final class BaseUpload {
                 && path.endsWith(".archive")
                 && previous.bytes() == Files.size(file)
                 && previous.modifiedMillis() == modifiedMillis
-                && previous.chunks().stream().allMatch(chunk -> storedChunks.contains(Base.CHUNK_FOLDER + chunk))) {
+                && previous.chunks().stream().allMatch(chunk -> trustedChunks.contains(Base.CHUNK_FOLDER + chunk))) {
             return previous;
         }
 
         List<String> chunks = new ArrayList<>();
         long bytes = 0;
         try (InputStream in = Files.newInputStream(file)) {
-            for (byte[] chunk = in.readNBytes(CHUNK_BYTES); chunk.length > 0; chunk = in.readNBytes(CHUNK_BYTES)) {
+            for (byte[] chunk = in.readNBytes(Base.CHUNK_BYTES);
+                    chunk.length > 0;
+                    chunk = in.readNBytes(Base.CHUNK_BYTES)) {
                 chunks.add(upload(chunk));
                 bytes += chunk.length;
             }
@@ -116,16 +123,20 @@ final class BaseUpload {
     private String upload(byte[] chunk) throws IOException {
         String fingerprint = store.fingerprint(chunk);
         String name = Base.CHUNK_FOLDER + fingerprint;
-        if (!storedChunks.contains(name)) {
+        if (!trustedChunks.contains(name) && !(storedChunks.contains(name) && isIntact(name))) {
             store.put(name, chunk);
-            try {
-                var unused = store.get(name);
-            } catch (DamagedObjectException e) {
-                store.delete(name); // The next attempt would take it for stored.
-                throw e;
-            }
-            storedChunks.add(name);
+            var unused = store.get(name);
         }
+        trustedChunks.add(name);
         return fingerprint;
+    }
+
+    private boolean isIntact(String name) throws IOException {
+        try {
+            var unused = store.get(name);
+            return true;
+        } catch (DamagedObjectException e) {
+            return false;
+        }
     }
 }

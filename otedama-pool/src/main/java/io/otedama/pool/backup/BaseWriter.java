@@ -1,11 +1,9 @@
 package io.otedama.pool.backup;
 
-import io.otedama.internal.StoredTimes;
 import io.otedama.spi.JournalSource;
 import io.otedama.spi.PoolClock;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -15,14 +13,9 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Keeps a complete base in the target: writes one daily and whenever an object that a restore needs is missing, and deletes
- * what neither of the newest two needs. Confined to one thread.
- */
+/** Writes bases, and deletes what neither of the newest two needs. Confined to one thread. */
 final class BaseWriter {
     private static final Logger LOG = LoggerFactory.getLogger(BaseWriter.class);
-    private static final Duration BASE_INTERVAL = Duration.ofDays(1);
-    private static final Duration CHECK_INTERVAL = Duration.ofHours(1);
     private static final int KEPT_BASES = 2;
 
     /** The log that the bases belong to. */
@@ -30,17 +23,17 @@ final class BaseWriter {
         /** Uploads the journal's durable records, and returns the log's end once they are confirmed. */
         LogLink sync() throws IOException;
 
+        /** Returns the last object that is confirmed. */
+        LogLink end();
+
         /** See {@link LogWriter#repeatKeyFiles}. */
         void repeatKeyFiles();
 
         /** See {@link LogWriter#requireHighestClaim}. */
         Claim requireHighestClaim() throws IOException;
 
-        /** Called when a restore turns out to be impossible. */
-        void onIncomplete(String problem);
-
-        /** Called when a restore is possible again. */
-        void onComplete();
+        /** Returns whether uploads have stopped for good. */
+        boolean hasEnded();
     }
 
     private final BackupStore store;
@@ -48,9 +41,11 @@ final class BaseWriter {
     private final Path data;
     private final Log log;
     private final PoolClock clock;
-    private @Nullable Base newest;
-    private boolean isComplete;
-    private long checkedNs;
+
+    /** The chunks that were read back. It outlasts a failed attempt, so that the next one does not download them again. */
+    private final Set<String> trustedChunks = new HashSet<>();
+
+    private final Set<String> suspectChunks = new HashSet<>();
 
     BaseWriter(BackupStore store, JournalSource journal, Path data, PoolClock clock, Log log) {
         this.clock = clock;
@@ -60,76 +55,29 @@ final class BaseWriter {
         this.log = log;
     }
 
-    /** Does what is due. After a failure, the next call tries again. */
-    void maintain() throws IOException {
-        if (!isComplete || clock.nanoTime() - checkedNs >= CHECK_INTERVAL.toNanos()) {
-            check();
+    /** Has the next base read these objects before it reuses them. */
+    void distrust(Set<String> names) {
+        suspectChunks.addAll(names);
+        trustedChunks.removeAll(names);
+    }
+
+    /**
+     * Writes a complete base, which needs none of the log's earlier objects.
+     *
+     * @param previous the base whose chunks may be reused; null if there is none
+     */
+    Base write(@Nullable Base previous) throws IOException {
+        LogLink anchor = log.sync();
+        if (previous != null) {
+            previous.chunkNames().stream()
+                    .filter(name -> !suspectChunks.contains(name))
+                    .forEach(trustedChunks::add);
         }
-        if (!isComplete || isOld()) {
-            write();
-            deleteUnneeded();
-        }
-    }
-
-    private boolean isOld() {
-        long now = clock.epochMillis();
-        return newest == null
-                || now - newest.createdMillis() >= BASE_INTERVAL.toMillis()
-                || StoredTimes.isInFuture(newest.createdMillis(), now);
-    }
-
-    private void check() throws IOException {
-        LogLink end = log.sync();
-        var unused = log.requireHighestClaim();
-        Optional<String> name = store.baseNames().stream().findFirst();
-        try {
-            if (name.isEmpty()) {
-                onIncomplete("it has no copy of the data directory yet");
-                return;
-            }
-            Base base = store.base(name.get());
-            newest = base;
-            requireComplete(base, end);
-            onComplete(base);
-        } catch (DamagedObjectException e) {
-            LOG.warn("The backup in {} is incomplete, and gets a new base: {}", store.location(), e.getMessage());
-            onIncomplete(String.valueOf(e.getMessage()));
-        }
-    }
-
-    private void onIncomplete(String problem) {
-        isComplete = false;
-        log.onIncomplete(problem);
-    }
-
-    private void onComplete(Base base) {
-        newest = base;
-        isComplete = true;
-        checkedNs = clock.nanoTime();
-        log.onComplete();
-    }
-
-    /** Checks that the target lists every object that a restore from this base needs. */
-    private void requireComplete(Base base, LogLink end) throws IOException {
-        Set<String> missing = new HashSet<>(base.chunkNames());
-        store.chunkNames().forEach(missing::remove);
-        LogIndex index = new LogIndex(store);
-        index.firstMissing(index.lineage(base.anchor().name(), end.name()))
-                .ifPresent(name -> missing.add(name.objectName()));
-        if (!missing.isEmpty()) {
-            throw new DamagedObjectException(missing.iterator().next(), "is missing");
-        }
-        if (base.anchor().name().compareTo(end.name()) > 0
-                || base.last().sequence() > end.last().sequence()) {
-            throw new DamagedObjectException(base.objectName(), "is newer than the end of the log");
-        }
-    }
-
-    private void write() throws IOException {
-        Base base = new BaseUpload(store, data, newest == null ? List.of() : newest.files())
-                .run(clock.epochMillis(), log.sync(), journal);
+        Base base = new BaseUpload(store, data, previous == null ? List.of() : previous.files(), trustedChunks)
+                .run(clock.epochMillis(), anchor, journal);
         log.repeatKeyFiles(); // The base may have copied a credential that was created and revoked between two uploads.
-        requireComplete(base, log.sync()); // Until its last record is confirmed, a successor might continue without it.
+        // Until its last record is confirmed, a successor might continue without it.
+        Inventory.requireComplete(store, base, log.sync());
         store.put(base.objectName(), base.encode());
         var unusedBase = store.base(base.objectName());
         var unusedClaim = log.requireHighestClaim();
@@ -137,10 +85,12 @@ final class BaseWriter {
                 "Backed up the data directory as of record {} to {}",
                 base.last().sequence(),
                 store.location());
-        onComplete(base);
+        trustedChunks.clear();
+        suspectChunks.clear();
+        return base;
     }
 
-    private void deleteUnneeded() {
+    void deleteUnneeded() {
         try {
             List<Base> kept = deleteOldBases();
             Set<String> neededChunks = new HashSet<>();

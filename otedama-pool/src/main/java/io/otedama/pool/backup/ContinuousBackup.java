@@ -9,6 +9,7 @@ import io.otedama.pool.backup.LogWriter.SupersededException;
 import io.otedama.security.RepeatLog;
 import io.otedama.spi.ComponentHealth;
 import io.otedama.spi.JournalBackup;
+import io.otedama.spi.LedgerStore;
 import io.otedama.spi.PoolClock;
 import io.otedama.spi.ShareJournal;
 import io.otedama.spi.StorePosition;
@@ -18,9 +19,10 @@ import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -31,12 +33,11 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Copies a journal to a target for as long as its writer runs. One thread uploads the log, at an interval and whenever somebody
- * waits; another writes the bases. A target that fails or hangs delays only those who wait. Thread-safe.
+ * waits; another writes the bases and proves them. A target that fails or hangs delays only those who wait. Thread-safe.
  */
 public final class ContinuousBackup implements JournalBackup {
     private static final Logger LOG = LoggerFactory.getLogger(ContinuousBackup.class);
     private static final String NAME = "backup";
-    private static final Duration MAINTENANCE_INTERVAL = Duration.ofMinutes(1);
     private static final Duration LAST_UPLOAD_WAIT = Duration.ofSeconds(3);
     private static final long CLOSE_WAIT_MS = 1_000;
 
@@ -56,17 +57,32 @@ public final class ContinuousBackup implements JournalBackup {
         }
     }
 
+    /**
+     * @param customSnapshots the application's own store of snapshots; null if they are in the data directory
+     * @param watchesForWriter whether a restored copy keeps a {@link WriterWatch} before it claims the target
+     */
+    record Options(
+            Duration interval,
+            Writer writer,
+            @Nullable LedgerStore customSnapshots,
+            boolean watchesForWriter,
+            PoolClock clock) {}
+
     private final BackupStore store;
     private final ShareJournal journal;
+    private final Path data;
     private final NioDisk journalDirectory;
     private final Duration interval;
     private final Writer writer;
     private final LogWriter log;
-    private final BaseWriter bases;
+    private final PoolClock clock;
+    private final WriterWatch watch;
+    private final Inventory inventory;
+    private final BackupUpkeep upkeep;
     private final BackupProgress progress;
     private final RepeatLog failures = new RepeatLog(LOG);
     private final Thread thread = Threads.named("otedama-backup").newThread(this::runLoop);
-    private final ScheduledExecutorService maintenance = Threads.scheduler("otedama-backup-base");
+    private final ExecutorService upkeepThread = Threads.scheduler("otedama-backup-base");
     private final Semaphore wakeUps = new Semaphore(0);
     private final CompletableFuture<Void> claimed = new CompletableFuture<>();
 
@@ -75,9 +91,15 @@ public final class ContinuousBackup implements JournalBackup {
 
     private volatile CompletableFuture<@Nullable LogLink> currentUpload = CompletableFuture.completedFuture(null);
     private volatile long uploadStartNs;
-    private final AtomicBoolean isMaintenanceQueued = new AtomicBoolean();
+    private final AtomicBoolean isFullCheckRequested = new AtomicBoolean();
+
+    /** Completes when the run of the upkeep that is queued has finished; null if none is queued. Guarded by this. */
+    private @Nullable CompletableFuture<Void> queuedUpkeep;
+
+    private final CompletableFuture<Void> ended = new CompletableFuture<>();
     private final AtomicBoolean isStopping = new AtomicBoolean();
     private volatile boolean isKnown;
+    private volatile boolean sharesDevice;
     private volatile @Nullable ErrorHandler errors;
 
     /** Why nothing is uploaded any more; null until then. */
@@ -86,18 +108,31 @@ public final class ContinuousBackup implements JournalBackup {
     private StorePosition marked = StorePosition.NONE;
 
     /** @param store closed by {@link #stop} */
-    ContinuousBackup(BackupStore store, ShareJournal journal, Path data, Duration interval, Writer writer) {
+    ContinuousBackup(BackupStore store, ShareJournal journal, Path data, Options options) {
         this.store = store;
         this.journal = journal;
+        this.data = data;
         this.journalDirectory = new NioDisk(CustomJournal.directoryOf(journal, data));
-        this.interval = interval;
-        this.writer = writer;
+        this.interval = options.interval;
+        this.writer = options.writer;
+        this.clock = options.clock;
         this.log = new LogWriter(store, journal, data);
-        this.bases = new BaseWriter(store, journal, data, PoolClock.system(), new LogOfBases());
         BackedUpMark mark = BackedUpMark.read(journalDirectory);
         boolean isValid =
                 mark.location().equals(store.location()) && JournalPositions.contains(journal, mark.position());
-        this.progress = new BackupProgress(store.location(), interval, isValid ? mark.position() : StorePosition.NONE);
+        this.progress =
+                new BackupProgress(store.location(), interval, isValid ? mark.position() : StorePosition.NONE, clock);
+        boolean hasWrittenHere =
+                mark.location().equals(store.location()) && mark.position().sequence() > 0;
+        this.watch = new WriterWatch(store, interval, options.watchesForWriter && !hasWrittenHere);
+        this.inventory = new Inventory(store, progress, clock);
+        LogOfBases logOfBases = new LogOfBases();
+        this.upkeep = new BackupUpkeep(
+                new BaseWriter(store, journal, data, clock, logOfBases),
+                logOfBases,
+                writer == Writer.COMMAND ? null : new BackupProof(store, journal, data, options.customSnapshots, clock),
+                progress,
+                clock);
     }
 
     @Override
@@ -118,17 +153,16 @@ public final class ContinuousBackup implements JournalBackup {
                 ? first.thenCompose(done -> backUp())
                 : CompletableFuture.anyOf(claimed, first);
         Throwable failure = awaitQuietly(awaited, writer.startWait);
+        if (writer == Writer.POOL && !watch.duration().isZero()) {
+            failure = awaitQuietly(awaited, watch.duration().plus(writer.startWait));
+        }
         synchronized (this) {
             if (ending != null) {
                 throw ending;
             }
             errors = errorHandler;
         }
-        if (writer != Writer.COMMAND) {
-            long intervalMs = MAINTENANCE_INTERVAL.toMillis();
-            var unused =
-                    maintenance.scheduleWithFixedDelay(this::maintain, intervalMs, intervalMs, TimeUnit.MILLISECONDS);
-        } else if (failure != null) {
+        if (writer == Writer.COMMAND && failure != null) {
             throw new PoolException("nothing was recorded: " + failure.getMessage(), failure);
         }
         return claimed;
@@ -153,7 +187,7 @@ public final class ContinuousBackup implements JournalBackup {
         try (log) {
             while (ending == null) {
                 wakeUps.drainPermits();
-                uploadStartNs = PoolClock.system().nanoTime();
+                uploadStartNs = clock.nanoTime();
                 currentUpload = nextUpload;
                 nextUpload = new CompletableFuture<>(); // Whoever got the old one has written before this upload reads.
                 uploadOnce(currentUpload);
@@ -176,14 +210,22 @@ public final class ContinuousBackup implements JournalBackup {
     private void uploadOnce(CompletableFuture<@Nullable LogLink> waiting) {
         try {
             if (!claimed.isDone()) {
-                claim();
+                sharesDevice = store.sharesDeviceWith(data);
+                log.claim(isKnown, watch);
+                claimed.complete(null);
             }
-            LogLink end = log.upload(confirmed -> progress.onLogged(confirmed.last()));
-            progress.onCaughtUp(uploadStartNs);
-            updateMark();
+            if (isFullCheckRequested.getAndSet(false)) {
+                inventory.requestFullCheck();
+            }
+            LogLink end = log.upload(inventory::onRecord);
+            if (end != null) {
+                inventory.check(end);
+                progress.onLogged(end.last(), uploadStartNs);
+                updateMark();
+            }
             waiting.complete(end);
-            if (end != null && !progress.hasBase()) {
-                queueMaintenance();
+            if (end != null && upkeep.isDue()) {
+                var unused = queueUpkeep();
             }
         } catch (ConfigurationException | SupersededException e) {
             end(e);
@@ -196,23 +238,9 @@ public final class ContinuousBackup implements JournalBackup {
         }
     }
 
-    private void claim() throws IOException {
-        long baseSequence = store.newestBaseSequence();
-        LogLink end = log.claim(isKnown);
-        if (end != null) {
-            progress.onClaimed(end.last());
-            // The first maintenance verifies that the base is complete.
-            if (baseSequence > 0 && baseSequence <= end.last().sequence()) {
-                progress.onComplete();
-            }
-        }
-        claimed.complete(null);
-    }
-
     private PoolException describe(Throwable failure) {
-        return failure instanceof UploadFailure known
-                ? known.failure
-                : new PoolException(location() + ": " + BackupStore.explain(failure), failure);
+        String reason = BackupStore.explain(failure);
+        return new PoolException(reason.contains(location()) ? reason : location() + ": " + reason, failure);
     }
 
     private void warn(PoolException failure) {
@@ -222,27 +250,29 @@ public final class ContinuousBackup implements JournalBackup {
         }
     }
 
-    private void queueMaintenance() {
-        if (isMaintenanceQueued.compareAndSet(false, true)) {
-            Threads.offer(maintenance, this::maintain);
+    /** Returns a future that completes after a run of the upkeep that has not begun yet. */
+    synchronized CompletableFuture<Void> queueUpkeep() {
+        if (queuedUpkeep == null) {
+            CompletableFuture<Void> run = new CompletableFuture<>();
+            queuedUpkeep = run;
+            Threads.offer(upkeepThread, () -> runUpkeep(run));
         }
+        return queuedUpkeep;
     }
 
-    private void maintain() {
+    private void runUpkeep(CompletableFuture<Void> run) {
+        synchronized (this) {
+            queuedUpkeep = null;
+        }
         try {
-            if (claimed.isDone() && ending == null) {
-                bases.maintain();
-                progress.onMaintained();
+            if (ending == null) {
+                upkeep.run();
                 updateMark();
             }
         } catch (SupersededException e) {
             end(e);
-        } catch (IOException | RuntimeException | Error e) { // Any of them would cancel the schedule.
-            PoolException failure = describe(e);
-            warn(failure);
-            progress.onBaseFailure(failure);
         } finally {
-            isMaintenanceQueued.set(false);
+            run.complete(null);
         }
     }
 
@@ -277,10 +307,15 @@ public final class ContinuousBackup implements JournalBackup {
         wakeUps.release();
         nextUpload.completeExceptionally(reason);
         currentUpload.completeExceptionally(reason);
-        progress.onBaseFailure(reason);
+        ended.completeExceptionally(reason);
         if (handler != null) {
             handler.onError(NAME, reason, true);
         }
+    }
+
+    /** Returns whether the target was on the data directory's device when it was claimed. */
+    public boolean sharesDevice() {
+        return sharesDevice;
     }
 
     /** Returns whether this has ended because the data directory is out of date. */
@@ -295,14 +330,25 @@ public final class ContinuousBackup implements JournalBackup {
 
     @Override
     public CompletableFuture<?> backUp() {
-        return requestUpload().thenCompose(end -> progress.base()).thenRun(this::updateMark);
+        return requestUpload().thenCompose(end -> awaitBase()).thenRun(this::updateMark);
+    }
+
+    /** Without a complete base, this waits for the attempt that is due, and fails at once in the pause after one. */
+    private CompletableFuture<Void> awaitBase() {
+        CompletableFuture<Void> base = progress.base();
+        return base.isDone()
+                ? base
+                : CompletableFuture.anyOf(base, ended, queueUpkeep()).thenRun(progress::requireBase);
+    }
+
+    @Override
+    public void requestFullCheck() {
+        isFullCheckRequested.set(true);
     }
 
     @Override
     public Duration uploadAge() {
-        return currentUpload.isDone()
-                ? Duration.ZERO
-                : Duration.ofNanos(PoolClock.system().nanoTime() - uploadStartNs);
+        return currentUpload.isDone() ? Duration.ZERO : Duration.ofNanos(clock.nanoTime() - uploadStartNs);
     }
 
     private CompletableFuture<@Nullable LogLink> requestUpload() {
@@ -342,21 +388,9 @@ public final class ContinuousBackup implements JournalBackup {
         end(new PoolException("the pool has stopped"));
         store.close();
         thread.interrupt();
-        maintenance.shutdownNow();
+        upkeepThread.shutdownNow();
         Threads.join(thread, CLOSE_WAIT_MS);
-        Threads.shutdownAndWait(maintenance, CLOSE_WAIT_MS);
-    }
-
-    /** The failure of an upload that the base's thread has waited for. */
-    private static final class UploadFailure extends IOException {
-        private static final long serialVersionUID = 1L;
-
-        private final PoolException failure;
-
-        UploadFailure(PoolException failure) {
-            super(failure);
-            this.failure = failure;
-        }
+        Threads.shutdownAndWait(upkeepThread, CLOSE_WAIT_MS);
     }
 
     private final class LogOfBases implements BaseWriter.Log {
@@ -369,10 +403,16 @@ public final class ContinuousBackup implements JournalBackup {
                 }
                 return end;
             } catch (ExecutionException e) {
-                throw e.getCause() instanceof PoolException failure ? new UploadFailure(failure) : new IOException(e);
+                throw new IOException(
+                        Objects.requireNonNullElse(e.getCause(), e).getMessage(), e);
             } catch (InterruptedException e) {
                 throw new InterruptedIOException("the pool has stopped");
             }
+        }
+
+        @Override
+        public LogLink end() {
+            return log.end();
         }
 
         @Override
@@ -386,13 +426,8 @@ public final class ContinuousBackup implements JournalBackup {
         }
 
         @Override
-        public void onIncomplete(String problem) {
-            progress.onIncomplete(problem);
-        }
-
-        @Override
-        public void onComplete() {
-            progress.onComplete();
+        public boolean hasEnded() {
+            return ending != null;
         }
     }
 }

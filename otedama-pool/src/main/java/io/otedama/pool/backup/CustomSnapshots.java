@@ -14,6 +14,7 @@ import java.util.List;
  * An application's ledger store, tied to a journal. Unlike the files in the data directory, it can outlive its journal or
  * be given to another pool, which would then start with foreign balances. A snapshot therefore counts as damaged unless the
  * journal has its digest. That is no reason to reject the start, because a crash just after saving leaves such a snapshot too.
+ * Calls lock the store, because the engine and the backup both use it, and it is promised one call at a time.
  */
 public final class CustomSnapshots implements LedgerStore {
     private final LedgerStore store;
@@ -29,18 +30,25 @@ public final class CustomSnapshots implements LedgerStore {
 
     @Override
     public void save(LedgerSnapshot snapshot) {
-        store.save(snapshot);
+        synchronized (store) {
+            store.save(snapshot);
+        }
         lastSaved = snapshot.digest();
     }
 
     @Override
     public List<Long> sequences() {
-        return store.sequences();
+        synchronized (store) {
+            return store.sequences();
+        }
     }
 
     @Override
     public LedgerSnapshot load(long sequence) {
-        LedgerSnapshot snapshot = store.load(sequence);
+        LedgerSnapshot snapshot;
+        synchronized (store) {
+            snapshot = store.load(sequence);
+        }
         boolean hasExpired =
                 snapshot.retainFrom() < journal.firstSequence(); // The engine discards it without a warning.
         if (hasExpired || snapshot.digest().equals(lastSaved) || isJournaled(snapshot)) {
@@ -68,7 +76,9 @@ public final class CustomSnapshots implements LedgerStore {
 
     @Override
     public void delete(long sequence) {
-        store.delete(sequence);
+        synchronized (store) {
+            store.delete(sequence);
+        }
     }
 
     @Override

@@ -6,7 +6,18 @@ import java.io.IOException;
 public final class DamagedObjectException extends IOException {
     private static final long serialVersionUID = 1L;
 
+    private final String objectName;
+
     DamagedObjectException(String name, String problem) {
         super("object " + name + " " + problem);
+        this.objectName = name;
+    }
+
+    static DamagedObjectException missing(String name) {
+        return new DamagedObjectException(name, "is missing");
+    }
+
+    String objectName() {
+        return objectName;
     }
 }

@@ -11,17 +11,14 @@ import io.otedama.internal.Threads;
 import io.otedama.security.RepeatLog;
 import io.otedama.spi.JournalCursor;
 import io.otedama.spi.PoolClock;
+import io.otedama.spi.RecordView;
 import io.otedama.spi.ShareJournal;
 import io.otedama.spi.StorePosition;
 import io.otedama.storage.journal.RecordPack;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.net.InetAddress;
-import java.net.UnknownHostException;
 import java.nio.file.Path;
-import java.security.SecureRandom;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -41,6 +38,9 @@ final class LogWriter implements AutoCloseable {
     private static final Duration RIVAL_WAIT = Duration.ofSeconds(5);
 
     private static final long RIVAL_POLL_NS = 250_000_000;
+
+    private static final String NEW_BACKUP =
+            "If it was emptied, set backup.to to a new folder or prefix in it, and restart";
 
     /** Another writer has claimed the target, so this one must stop. */
     static final class SupersededException extends PoolException {
@@ -64,9 +64,10 @@ final class LogWriter implements AutoCloseable {
     private final RecordPack pack = new RecordPack();
     private final RepeatLog repeats = new RepeatLog(LOG);
     private volatile @Nullable Claim claim;
+    private @Nullable Claim attemptedClaim;
 
     /** The last object that counts; null while the log is empty. */
-    private @Nullable LogLink head;
+    private volatile @Nullable LogLink head;
 
     private @Nullable KeyFiles uploadedKeyFiles;
     private final AtomicBoolean areKeyFilesDue = new AtomicBoolean();
@@ -93,11 +94,11 @@ final class LogWriter implements AutoCloseable {
      * Takes the target over.
      *
      * @param isKnown whether the journal names the target
-     * @return the end of the log; null if it is empty
-     * @throws ConfigurationException if the journal lacks the backup's last record
+     * @param watch finds a writer that is still running
+     * @throws ConfigurationException if the journal lacks the backup's last record, or the watch finds a writer
      */
-    @Nullable
-    LogLink claim(boolean isKnown) throws IOException {
+    void claim(boolean isKnown, WriterWatch watch) throws IOException {
+        long startNs = System.nanoTime();
         Optional<Claim> highest = store.highestClaim();
         long baseSequence = store.newestBaseSequence();
         LogLink end = checkedEnd(); // A copy that is out of date must not disturb the writer.
@@ -107,23 +108,24 @@ final class LogWriter implements AutoCloseable {
         // A log object proves nothing: the upload that finds a disk missing has already written to its mount point.
         if (isKnown && highest.isEmpty() && baseSequence == 0) {
             throw new IOException("it is empty, although this ledger is backed up there. Check that the right disk or"
-                    + " bucket is attached. To begin a new backup in the same place, start once with backup: none");
+                    + " bucket is attached. " + NEW_BACKUP);
         }
         long epoch = Math.max(
                 highest.map(Claim::epoch).orElse(0L),
                 end == null ? 0 : end.name().claim().epoch());
-        Claim own = new Claim(epoch + 1, new SecureRandom().nextLong(Long.MAX_VALUE));
-        store.putClaim(
-                own,
-                hostName() + " at " + Instant.ofEpochMilli(PoolClock.system().epochMillis()));
+        if (end != null) {
+            watch.awaitSilence(end.name(), Duration.ofNanos(System.nanoTime() - startNs));
+        }
+        Claim own = Claim.after(epoch, attemptedClaim, PoolClock.system().epochMillis());
+        attemptedClaim = own;
         try {
+            store.putClaim(own, watch.describeThisWriter());
             head = checkedEnd(); // Any upload that the previous writer has confirmed is visible now.
         } catch (IOException | RuntimeException e) {
             withdraw(own);
             throw e;
         }
         claim = own;
-        return head;
     }
 
     /** Deletes a claim that will never have an upload. It would otherwise stop the writer, and leave no pool running. */
@@ -131,10 +133,10 @@ final class LogWriter implements AutoCloseable {
         try {
             store.delete(unused.objectName());
         } catch (IOException e) {
-            LOG.warn(
-                    "An unused claim stays in {}, and stops any pool that backs up there: {}",
-                    store.location(),
-                    BackupStore.explain(e));
+            repeats.warn(
+                    "claim",
+                    "An unused claim may stay in " + store.location()
+                            + ", and would stop another pool that backs up there: " + BackupStore.explain(e));
         }
     }
 
@@ -166,45 +168,38 @@ final class LogWriter implements AutoCloseable {
                         + " a backup.to of its own");
     }
 
-    private static String hostName() {
-        try {
-            return InetAddress.getLocalHost().getHostName();
-        } catch (UnknownHostException e) {
-            return "a host without a name";
-        }
-    }
-
     /**
-     * Uploads the durable records, and any change of the key files or the activity log.
+     * Uploads the durable records, and any change of the key files or the activity log. It stores an object even if nothing is
+     * new, which shows a {@link WriterWatch} that this writer is running.
      *
-     * @param onConfirmed receives each object once it counts
+     * @param onPacked receives each record before it is uploaded
      * @return the end of the log; null while the journal is empty
      * @throws SupersededException if another writer has claimed the target
      */
     @Nullable
-    LogLink upload(Consumer<LogLink> onConfirmed) throws IOException {
+    LogLink upload(Consumer<RecordView> onPacked) throws IOException {
         if (pending != null) {
             requireHighestClaim(); // Otherwise a retry would write to the mount point of a missing disk.
-            onConfirmed.accept(send(pending));
+            send(pending);
         }
         if (areKeyFilesDue.getAndSet(false)) {
             uploadedKeyFiles = null;
         }
         long end = journal.durableSequence();
+        if (end == 0) {
+            return null;
+        }
         KeyFiles keyFiles = keys.read();
         Piece activity = newActivity();
-        while (end > 0
-                && (head == null
-                        || head.last().sequence() < end
-                        || !keyFiles.equals(uploadedKeyFiles)
-                        || activity != null)) {
-            journal.force(); // A power loss must not leave the backup ahead of the disk.
-            Upload next = prepare(end, keyFiles, activity);
+        journal.force(); // A power loss must not leave the backup ahead of the disk.
+        Upload next;
+        do {
+            next = prepare(end, keyFiles, activity, onPacked);
             pending = next;
-            onConfirmed.accept(send(next));
+            send(next);
             activity = null; // One piece per call, or a busy log could keep this from returning.
-        }
-        return head;
+        } while (next.link.last().sequence() < end);
+        return next.link;
     }
 
     /**
@@ -224,29 +219,35 @@ final class LogWriter implements AutoCloseable {
         }
     }
 
+    /** Returns the last object that counts, once there has been an upload. Thread-safe. */
+    LogLink end() {
+        return Objects.requireNonNull(head);
+    }
+
     /** Has the next upload include the key files, even if they are unchanged. Thread-safe. */
     void repeatKeyFiles() {
         areKeyFilesDue.set(true);
     }
 
-    private LogLink send(Upload upload) throws IOException {
+    private void send(Upload upload) throws IOException {
         store.put(upload.object);
         requireHighestClaim();
         head = upload.link;
         uploadedKeyFiles = upload.keyFiles;
         activityEnd = upload.activity == null ? activityEnd : upload.activity.end();
         pending = null;
-        return upload.link;
     }
 
-    private Upload prepare(long end, KeyFiles keyFiles, @Nullable Piece activity) throws IOException {
+    private Upload prepare(long end, KeyFiles keyFiles, @Nullable Piece activity, Consumer<RecordView> onPacked)
+            throws IOException {
         Claim own = Objects.requireNonNull(claim);
         LogLink previous = head;
         long number = previous != null && previous.name().claim().equals(own)
                 ? previous.name().number() + 1
                 : 1;
         try {
-            StorePosition last = previous == null ? JournalPositions.of(journal, end) : packAfter(previous.last(), end);
+            StorePosition last =
+                    previous == null ? JournalPositions.of(journal, end) : packAfter(previous.last(), end, onPacked);
             LogObject object = new LogObject(
                     new LogName(own, number),
                     previous,
@@ -264,7 +265,7 @@ final class LogWriter implements AutoCloseable {
     }
 
     /** Packs the records after a position, as far as one object holds them, and returns the last one. */
-    private StorePosition packAfter(StorePosition previous, long end) {
+    private StorePosition packAfter(StorePosition previous, long end, Consumer<RecordView> onPacked) {
         if (previous.sequence() >= end) {
             return previous;
         }
@@ -275,6 +276,7 @@ final class LogWriter implements AutoCloseable {
                 throw new JournalException("the journal ends before its durable record " + end);
             }
             pack.add(records.record());
+            onPacked.accept(records.record());
         } while (records.record().sequence() < end && !pack.isFull());
         return StorePosition.of(records.record());
     }
@@ -295,7 +297,7 @@ final class LogWriter implements AutoCloseable {
         }
         if (highest == null || highest.compareTo(own) < 0) {
             throw new IOException("it no longer has this pool's claim. Check that the right disk or bucket is attached."
-                    + " If it was emptied, start once with backup: none to begin a new backup there");
+                    + " If it was rolled back, restart the pool. " + NEW_BACKUP);
         }
         if (!highest.equals(own)) {
             throw new SupersededException("another copy of this pool has taken over the backup in " + store.location()

@@ -2,8 +2,10 @@
  * Copies of a data directory: the continuous backup with its restore, and the files that any backup takes.
  *
  * <pre>
- *   ContinuousBackup -> LogWriter   claims the target, uploads new records, confirms each upload
- *                    -> BaseWriter  uploads the data directory daily, and deletes what no restore needs
+ *   ContinuousBackup -> LogWriter     claims the target, uploads new records, confirms each upload
+ *                    -> Inventory     lists what a restore needs, before an upload counts
+ *                    -> BackupUpkeep -> BaseWriter   uploads the data directory daily, and deletes what no restore needs
+ *                                    -> BackupProof  restores the ledger, and compares it with the pool's own
  *   BackupRestore    -> the newest base, then the log that follows it
  *                       all of them through BackupStore (names, ObjectSeal) -> BackupTarget
  * </pre>

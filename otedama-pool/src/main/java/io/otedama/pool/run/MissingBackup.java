@@ -1,8 +1,10 @@
 package io.otedama.pool.run;
 
 import io.otedama.chain.Network;
+import io.otedama.pool.backup.ContinuousBackup;
 import io.otedama.pool.settings.PoolSettings;
 import io.otedama.spi.ComponentHealth;
+import io.otedama.spi.JournalBackup;
 import org.jspecify.annotations.Nullable;
 
 /** The health of a mainnet pool that keeps balances on one disk, and whose operator has not chosen that. */
@@ -10,14 +12,29 @@ final class MissingBackup {
     private MissingBackup() {}
 
     /** Returns null if there is nothing to report. */
-    static @Nullable ComponentHealth health(PoolSettings settings, Network chain) {
-        return settings.lacksBackup() && !chain.test()
-                ? ComponentHealth.degraded("backup", "the miners' balances are not backed up continuously")
-                        .because(
-                                "BACKUP_NOT_CONFIGURED",
-                                "the ledger has no continuous backup",
-                                "Set backup.to to a directory on another disk or an S3 bucket, or accept the risk with"
-                                        + " backup: none.")
-                : null;
+    static @Nullable ComponentHealth health(PoolSettings settings, Network chain, JournalBackup backup) {
+        if (chain.test()) {
+            return null;
+        }
+        if (settings.lacksBackup()) {
+            return ComponentHealth.degraded("backup", "the miners' balances are not backed up continuously")
+                    .because(
+                            "BACKUP_NOT_CONFIGURED",
+                            "the ledger has no continuous backup",
+                            "Set backup.to to a directory on another disk or an S3 bucket, or accept the risk with"
+                                    + " backup: none.");
+        }
+        if (backup instanceof ContinuousBackup running
+                && running.sharesDevice()
+                && !settings.backup().acceptsSameDevice()) {
+            return ComponentHealth.degraded(
+                            "backup-device", backup.location() + " is on the same device as the data directory")
+                    .because(
+                            "BACKUP_ON_SAME_DEVICE",
+                            "one disk failure would destroy both the ledger and its backup",
+                            "Mount another disk, set backup.to to a new folder on it, and restart. To accept the risk,"
+                                    + " set backup.sameDevice: true.");
+        }
+        return null;
     }
 }

@@ -162,7 +162,12 @@ public record PoolAssembly(
 
     private static ShareJournal withBackup(ShareJournal journal, PoolSettings settings) {
         Writer writer = journal instanceof ReplicatedJournal ? Writer.LEADER : Writer.POOL;
-        return BackedUpJournal.of(journal, settings.backup(), Objects.requireNonNull(settings.data()), writer);
+        return BackedUpJournal.of(
+                journal,
+                settings.backup(),
+                Objects.requireNonNull(settings.data()),
+                writer,
+                settings.custom().stores().ledger());
     }
 
     /**

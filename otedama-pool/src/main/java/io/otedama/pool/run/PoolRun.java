@@ -2,6 +2,7 @@ package io.otedama.pool.run;
 
 import io.otedama.Pool;
 import io.otedama.PoolState;
+import io.otedama.chain.Network;
 import io.otedama.error.ConfigProblem;
 import io.otedama.error.ConfigurationException;
 import io.otedama.error.PoolException;
@@ -22,7 +23,6 @@ import io.otedama.pool.request.RequestInbox;
 import io.otedama.pool.settings.OpenPort;
 import io.otedama.pool.settings.PoolSettings;
 import io.otedama.pool.settings.Sv2Port;
-import io.otedama.spi.ComponentHealth;
 import io.otedama.spi.ShareJournal;
 import io.otedama.storage.jdbc.PostgresStore;
 import io.otedama.stratum.StratumServer;
@@ -136,9 +136,8 @@ public final class PoolRun implements AutoCloseable {
 
     private void startAuxiliaryServices() {
         pool().addHealth(assembly.http()::health);
-        ComponentHealth missingBackup =
-                MissingBackup.health(settings(), pool().coins().get(0).chain());
-        pool().addHealth(() -> missingBackup);
+        Network chain = pool().coins().get(0).chain();
+        pool().addHealth(() -> MissingBackup.health(settings(), chain, assembly.backup()));
         SizeCheck size = new SizeCheck(settings().size());
         size.mismatch().ifPresent(LOG::warn);
         pool().addHealth(() -> size.health(server().connections()));

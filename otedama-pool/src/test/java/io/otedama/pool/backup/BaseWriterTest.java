@@ -4,12 +4,12 @@ import static io.otedama.pool.backup.JournalWriter.KEY;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.otedama.spi.ComponentHealth;
 import io.otedama.testkit.VirtualClock;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -23,7 +23,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** The daily base, the hourly check and the deletion of old objects, in virtual time. */
 class BaseWriterTest {
     private final VirtualClock clock = new VirtualClock(1_790_000_000);
-    private final List<String> events = new ArrayList<>();
 
     @TempDir
     Path directory;
@@ -31,57 +30,33 @@ class BaseWriterTest {
     private Path target;
     private JournalWriter writer;
     private BackupStore store;
-    private LogWriter log;
-    private BaseWriter bases;
 
     @BeforeEach
     void writeFirstBase() throws IOException {
         target = Files.createDirectory(directory.resolve("target"));
-        writer = new JournalWriter(directory.resolve("data"), target, KEY).boot();
-        store = new BackupStore(writer.target, KEY);
-        log = new LogWriter(store, writer.journal, writer.data);
-        log.claim(false);
-        bases = new BaseWriter(store, writer.journal, writer.data, clock, new BaseWriter.Log() {
-            @Override
-            public LogLink sync() throws IOException {
-                return log.upload(link -> {});
-            }
+        start(false);
+        store = new BackupStore(new ObservedTarget(target), KEY);
+        runFor(Duration.ofMinutes(1));
+    }
 
-            @Override
-            public void repeatKeyFiles() {}
-
-            @Override
-            public Claim requireHighestClaim() throws IOException {
-                return log.requireHighestClaim();
-            }
-
-            @Override
-            public void onIncomplete(String problem) {
-                events.add(problem);
-            }
-
-            @Override
-            public void onComplete() {
-                events.add("complete");
-            }
-        });
-        runFor(Duration.ZERO);
-        events.clear();
+    private void start(boolean isKnown) {
+        writer = new JournalWriter(directory.resolve("data"), target, KEY, JournalWriter.onRequest(clock))
+                .start(isKnown);
+        writer.uploadAndMaintain();
     }
 
     @AfterEach
     void close() {
-        log.close();
+        store.close();
         writer.close();
     }
 
-    private void runFor(Duration time) throws IOException {
+    private void runFor(Duration time) {
         for (int i = 0; i < 3; i++) {
-            writer.append(150);
-            log.upload(link -> {});
+            writer.appendAndBackUp(150);
         }
         clock.advance(time);
-        bases.maintain();
+        writer.uploadAndMaintain();
     }
 
     private void assertRestoresEverything() throws IOException {
@@ -93,7 +68,8 @@ class BaseWriterTest {
 
     @Test
     void keepsOnlyWhatTheNewestTwoDailyBasesNeed() throws IOException {
-        log.claim(true);
+        writer.close();
+        start(true);
         for (int hours = 0; hours < 4 * 24; hours += 12) {
             runFor(Duration.ofHours(12));
         }
@@ -117,13 +93,11 @@ class BaseWriterTest {
     @ParameterizedTest
     @ValueSource(strings = {"base/", "chunks/", "log/"})
     void hourlyCheckReplacesBaseIfNeededObjectIsMissing(String folder) throws IOException {
-        runFor(Duration.ofMinutes(59));
+        runFor(Duration.ofMinutes(58));
         writer.target.delete(writer.target.list(folder, 1).get(0));
 
         runFor(Duration.ofMinutes(1));
 
-        assertThat(events).hasSize(2).last().isEqualTo("complete");
-        assertThat(events.get(0)).isNotEqualTo("complete");
         assertRestoresEverything();
     }
 
@@ -156,7 +130,7 @@ class BaseWriterTest {
             runFor(Duration.ofDays(1));
         }
 
-        assertThat(events).containsOnly("complete");
+        assertThat(writer.backup.health().status()).isEqualTo(ComponentHealth.Status.UP);
         assertRestoresEverything();
     }
 }

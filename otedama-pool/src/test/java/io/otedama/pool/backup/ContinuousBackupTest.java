@@ -132,15 +132,9 @@ class ContinuousBackupTest {
             }
         };
         original.target.after = request -> {
-            // An upload reads the key files before it stores its object, and the base is copied after that.
+            // This listing follows an upload, and precedes the copy of the files.
             if (request.startsWith("list chunks/") && isCreated.compareAndSet(false, true)) {
-                original.append(1);
-                original.target.after = next -> {
-                    if (next.startsWith("put log/")) {
-                        Files.writeString(keys, "with a stolen key");
-                        original.target.after = later -> {};
-                    }
-                };
+                Files.writeString(keys, "with a stolen key");
             }
         };
 

@@ -7,6 +7,7 @@ import io.otedama.pool.settings.DataDirectory;
 import io.otedama.spi.BootRecord;
 import io.otedama.spi.JournalBackup;
 import io.otedama.spi.JournalCursor;
+import io.otedama.spi.PoolClock;
 import io.otedama.spi.ShareJournal;
 import io.otedama.spi.StorePosition;
 import io.otedama.spi.TargetRecord;
@@ -40,10 +41,18 @@ final class JournalWriter implements AutoCloseable {
     final CompletableFuture<Throwable> fatalError = new CompletableFuture<>();
 
     JournalWriter(Path data, Path targetDirectory, byte[] key) {
+        this(data, targetDirectory, key, onRequest(PoolClock.system()));
+    }
+
+    static ContinuousBackup.Options onRequest(PoolClock clock) {
+        return new ContinuousBackup.Options(Duration.ofDays(1), Writer.POOL, null, false, clock);
+    }
+
+    JournalWriter(Path data, Path targetDirectory, byte[] key, ContinuousBackup.Options options) {
         this.data = data;
         target = new ObservedTarget(targetDirectory);
         file = FileJournal.open(DataDirectory.JOURNAL.in(data), SMALL);
-        journal = BackedUpJournal.of(file, new BackupStore(target, key), Duration.ofDays(1), data, Writer.POOL);
+        journal = BackedUpJournal.of(file, new BackupStore(target, key), data, options);
         backup = journal.backup();
     }
 
@@ -77,6 +86,12 @@ final class JournalWriter implements AutoCloseable {
         long last = append(records);
         backup.backUp().join();
         return last;
+    }
+
+    /** Does what the backup does at the end of an interval, and waits for it, whether or not it succeeds. */
+    void uploadAndMaintain() {
+        backup.backUp().handle((done, failure) -> true).join();
+        ((ContinuousBackup) backup).queueUpkeep().join();
     }
 
     /** Cuts this writer off, as the death of its host would. */

@@ -62,6 +62,7 @@ class MissingBackupTest {
                                 .listen("127.0.0.1:0")
                                 .noDashboard())
                         .start()) {
+            pool.pool().coins().get(0).treasury().operatorLedger().awaitBackup();
             assertThat(pool.health().live()).isTrue();
             return pool.health().troubles().stream().map(Trouble::code).toList();
         }
@@ -73,6 +74,18 @@ class MissingBackupTest {
         assertThat(issues(mainnet(), pool -> pool.payout("pplns").noBackup())).doesNotContain(CODE);
         assertThat(issues(mainnet(), pool -> pool.payout("pplns").backup(backup -> backup.to(target))))
                 .doesNotContain(CODE);
+    }
+
+    @Test
+    void mainnetPoolWithItsBackupOnTheDataDiskIsDegradedUnlessThatIsAccepted(@TempDir Path target) {
+        String code = "BACKUP_ON_SAME_DEVICE";
+        assertThat(issues(mainnet(), pool -> pool.payout("pplns").backup(backup -> backup.to(target))))
+                .contains(code);
+        assertThat(issues(
+                        mainnet(),
+                        pool -> pool.payout("pplns")
+                                .backup(backup -> backup.to(target).sameDevice(true))))
+                .doesNotContain(code);
     }
 
     @Test

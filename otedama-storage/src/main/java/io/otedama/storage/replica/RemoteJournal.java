@@ -1,7 +1,6 @@
 package io.otedama.storage.replica;
 
-import io.otedama.storage.journal.JournalDisk;
-import io.otedama.storage.journal.JournalFile;
+import io.otedama.storage.journal.ReadOnlyDisk;
 import io.otedama.storage.replica.JournalRequest.Kind;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -10,7 +9,7 @@ import java.nio.file.NoSuchFileException;
 import java.util.List;
 
 /** A read-only view of another cluster node's journal directory. */
-final class RemoteJournal implements JournalDisk {
+final class RemoteJournal extends ReadOnlyDisk {
     private final String nodeName;
     private final Transport transport;
 
@@ -42,47 +41,13 @@ final class RemoteJournal implements JournalDisk {
     }
 
     @Override
-    public JournalFile open(String name, boolean writable) throws IOException {
-        long size = request(Kind.SIZE, 0, name).getLong();
-        return new RemoteFile(this, name, size);
+    protected long sizeOf(String name) throws IOException {
+        return request(Kind.SIZE, 0, name).getLong();
     }
 
-    private record RemoteFile(RemoteJournal journal, String name, long size) implements JournalFile {
-        @Override
-        public int read(ByteBuffer target, long position) throws IOException {
-            int before = target.remaining();
-            long offset = position;
-            while (target.hasRemaining()) {
-                ByteBuffer bytes = journal.request(Kind.BYTES, offset, name);
-                if (!bytes.hasRemaining()) {
-                    break;
-                }
-                bytes.limit(Math.min(bytes.limit(), bytes.position() + target.remaining()));
-                offset += bytes.remaining();
-                target.put(bytes);
-            }
-            return before - target.remaining();
-        }
-
-        @Override
-        public void write(ByteBuffer bytes, long position) {
-            throw readOnly();
-        }
-
-        @Override
-        public void force() {
-            throw readOnly();
-        }
-
-        @Override
-        public void truncate(long length) {
-            throw readOnly();
-        }
-
-        @Override
-        public void close() {
-            // The remote node closes the file after each request.
-        }
+    @Override
+    protected ByteBuffer pieceAt(String name, long position) throws IOException {
+        return request(Kind.BYTES, position, name);
     }
 
     /** Returns true, because the remote node always has its journal open for writing. */
@@ -94,44 +59,5 @@ final class RemoteJournal implements JournalDisk {
     @Override
     public String describe(String name) {
         return "of cluster node " + nodeName + (name.isEmpty() ? "" : "/" + name);
-    }
-
-    private static UnsupportedOperationException readOnly() {
-        return new UnsupportedOperationException("another cluster node's journal is read-only");
-    }
-
-    @Override
-    public void makeDirectory() {
-        throw readOnly();
-    }
-
-    @Override
-    public JournalFile create(String name) {
-        throw readOnly();
-    }
-
-    @Override
-    public void rename(String from, String to) {
-        throw readOnly();
-    }
-
-    @Override
-    public void delete(String name) {
-        throw readOnly();
-    }
-
-    @Override
-    public void forceDirectory() {
-        throw readOnly();
-    }
-
-    @Override
-    public long freeBytes() {
-        throw readOnly();
-    }
-
-    @Override
-    public AutoCloseable lock() {
-        throw readOnly();
     }
 }

@@ -2,6 +2,7 @@ package io.otedama.storage.snapshot;
 
 import static io.otedama.internal.ConfigChecks.require;
 
+import io.otedama.annotation.Internal;
 import io.otedama.chain.Hash256;
 import io.otedama.error.LedgerStoreException;
 import io.otedama.internal.ByteArrays;
@@ -52,6 +53,12 @@ public final class FileLedgerStore implements LedgerStore {
     /** Creates a store for the directory, without reading it yet. */
     public static FileLedgerStore open(Path directory) {
         return new FileLedgerStore(new NioDisk(directory));
+    }
+
+    /** Like {@link #open(Path)}, for snapshots on any {@link JournalDisk}. */
+    @Internal
+    public static FileLedgerStore on(JournalDisk disk) {
+        return new FileLedgerStore(disk);
     }
 
     private static String name(long sequence) {

@@ -42,6 +42,8 @@ public final class ContinuousBackups implements Feature {
             throw new UncheckedIOException(e);
         }
         world.settings().section("backup").put("to", target.toString());
+        world.settings().section("backup").put("sameDevice", true);
+        world.settings().section("backup").put("interval", 1); // A restored pool waits that long in real time.
         if (world.choices().chance("encryptedBackup", 50)) {
             world.settings().section("backup").put("key", "ab".repeat(32));
         }

@@ -84,17 +84,19 @@ public final class PayoutPlanCommand extends LedgerDataCommand {
 
     /** Operators pay from the plan, so a restore must not be able to take back what it shows. */
     private void awaitBackup(JournalReader journal, long sequence) {
-        if (journal.backup().backedUpSequence() >= sequence) {
+        long backedUp = journal.backup().backedUpSequence();
+        if (backedUp == Long.MAX_VALUE) {
             return;
         }
         Network primary;
         try (LedgerStore snapshots = snapshots()) {
             primary = OfflineCoin.OWN.requireNetwork(journal, snapshots);
         }
-        if (!isInUse()
-                || new RequestSender(data())
+        boolean isConfirmed = isInUse()
+                && new RequestSender(data())
                         .send(primary, new BackUpAction(), Long.class)
-                        .isEmpty()) {
+                        .isPresent();
+        if (!isConfirmed && backedUp < sequence) {
             throw new PoolException(
                     "the balances are not backed up yet, and no pool is running here that could upload them."
                             + " Start the pool, then try again. In a cluster, run this on the leader's host");
