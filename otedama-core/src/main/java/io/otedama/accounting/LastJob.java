@@ -10,7 +10,7 @@ import java.util.Optional;
  * @param tip the block on which the job was built
  * @param tipHeight the height of that block
  */
-public record LastJob(long epochMillis, Hash256 tip, int tipHeight) {
+public record LastJob(long epochMillis, long number, Hash256 tip, int tipHeight) {
     /**
      * Finds the newest job up to a record.
      *

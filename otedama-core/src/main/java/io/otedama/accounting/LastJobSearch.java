@@ -109,7 +109,7 @@ public final class LastJobSearch {
     /** Returns the record's job if it has one with a template, and otherwise the previous job. */
     private @Nullable LastJob jobOr(@Nullable LastJob previous, RecordView record) {
         return job.wrap(record).type() == RecordType.JOB && job.hasTemplate()
-                ? new LastJob(job.epochMillis(), job.ownTip(), job.height() - 1)
+                ? new LastJob(job.epochMillis(), job.jobNumber(), job.ownTip(), job.height() - 1)
                 : previous;
     }
 }

@@ -20,10 +20,12 @@ import java.util.stream.IntStream;
  * The coinbase of a block in the chain whose script contains the boot number of a pool.
  *
  * @param epochMillis the time in the block's header
+ * @param job the lower half of the number of its job
  * @param outputs the outputs with a non-zero value, in order
  */
 @Internal
-public record ChainCoinbase(Hash256 block, int height, long epochMillis, long boot, List<PaymentOutput> outputs) {
+public record ChainCoinbase(
+        Hash256 block, int height, long epochMillis, long boot, int job, List<PaymentOutput> outputs) {
     /** How far below an earlier tip a search goes if a reorganisation has removed that tip. */
     private static final int REORG_DEPTH = 100;
 
@@ -64,17 +66,26 @@ public record ChainCoinbase(Hash256 block, int height, long epochMillis, long bo
         try {
             RawCoinbase coinbase = new RawCoinbase(raw, BlockHeader.BYTES);
             ByteBuffer script = coinbase.script();
-            long millis = TimeUnit.SECONDS.toMillis(
-                    Integer.toUnsignedLong(BlockHeader.parse(raw, 0).time()));
             // The bytes before the boot number vary with the node and with merged mining.
-            return IntStream.rangeClosed(0, script.limit() - Long.BYTES)
-                    .mapToObj(script::getLong)
-                    .filter(isBootNumber::test)
-                    .findFirst()
-                    .map(boot -> new ChainCoinbase(block, height, millis, boot, coinbase.outputs()));
+            return IntStream.rangeClosed(0, script.limit() - Long.BYTES - Integer.BYTES)
+                    .filter(at -> isBootNumber.test(script.getLong(at)))
+                    .mapToObj(at -> new ChainCoinbase(
+                            block,
+                            height,
+                            timeOf(raw),
+                            script.getLong(at),
+                            script.getInt(at + Long.BYTES),
+                            coinbase.outputs()))
+                    .findFirst();
         } catch (IllegalArgumentException | BufferUnderflowException e) {
             return Optional.empty();
         }
+    }
+
+    /** Returns the time in a serialised block's header, in epoch milliseconds. */
+    public static long timeOf(byte[] raw) {
+        return TimeUnit.SECONDS.toMillis(
+                Integer.toUnsignedLong(BlockHeader.parse(raw, 0).time()));
     }
 
     /** Returns the sum of the outputs, in base units. */

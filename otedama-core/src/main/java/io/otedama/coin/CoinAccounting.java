@@ -226,9 +226,6 @@ public final class CoinAccounting implements BlockStatusListener, AutoCloseable 
             }
             payouts.start();
         }
-        if (cutRunBlocks == null && hasUncheckedRuns()) { // Without a search of the chain, only the wallet is checked.
-            cutRunBlocks = new CutRunBlocks(context, null, lateBlocks, payouts);
-        }
         if (cutRunBlocks != null) {
             cutRunBlocks.start();
         }
@@ -422,19 +419,23 @@ public final class CoinAccounting implements BlockStatusListener, AutoCloseable 
         missingCoinbases = search;
     }
 
-    /** After a restore from the continuous backup, prepares the search for its lost blocks; {@link #startPayments} starts it. */
-    public void checkCutRuns(CoinNode node, byte[] poolScript) {
-        if (hasUncheckedRuns() && FamilyTraits.of(coin.chain()).supports(Feature.COINBASE_PAYOUTS)) {
-            CutRunBlocks search = new CutRunBlocks(context, poolScript, lateBlocks, payouts);
-            node.templates()
-                    .subscribe(update -> search.onTip(
-                            update.template().previousBlock(), update.template().height() - 1));
-            cutRunBlocks = search;
+    /** After a restore from the continuous backup, prepares the check for its lost blocks; {@link #startPayments} starts it. */
+    public void noteCutRuns(BackupGap gap) {
+        if (gate.ask(state -> !state.backupStatus().uncheckedRuns().isEmpty())) {
+            cutRunBlocks = new CutRunBlocks(context, gap, lateBlocks, payouts, this::lackedRewards);
         }
     }
 
-    private boolean hasUncheckedRuns() {
-        return gate.ask(state -> !state.backupStatus().uncheckedRuns().isEmpty());
+    /** Lets that check search the chain. Otherwise it has only the wallet. */
+    public void checkCutRuns(CoinNode node, byte[] poolScript) {
+        CutRunBlocks search = cutRunBlocks;
+        if (search != null && FamilyTraits.of(coin.chain()).supports(Feature.COINBASE_PAYOUTS)) {
+            search.searchChain(node, poolScript);
+        }
+    }
+
+    private List<WalletReceipt> lackedRewards() {
+        return fundsAudit == null ? List.of() : LackedRewards.list(auditedCoin(), fundsAudit, this::receipts);
     }
 
     /** Returns whether {@link #splits} has returned a source, so that coinbases pay miners directly. */

@@ -18,9 +18,11 @@ import io.otedama.payment.PayoutRun;
 import io.otedama.payment.WalletAccess;
 import io.otedama.payout.PayoutTerms;
 import io.otedama.pipeline.BooksGate;
+import io.otedama.spi.CoinNode;
 import io.otedama.spi.CoinbaseSplitSource;
 import io.otedama.spi.ComponentHealth;
 import io.otedama.spi.FundsRecord;
+import io.otedama.spi.WalletReceipt;
 import java.util.Arrays;
 import java.util.Deque;
 import java.util.List;
@@ -29,6 +31,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -36,8 +39,9 @@ import org.slf4j.LoggerFactory;
 
 /**
  * After a restore from the continuous backup, searches the chain for the blocks that the pool found after its last upload.
- * Each is recorded as a late block from the end of its run. The funds check recovers any reward that cannot be divided that
- * way; without a wallet, health names its block. Thread-safe; it runs on its own thread.
+ * If all are from the last seconds, each is recorded as a late block from the end of its run. Any other proves a {@link
+ * BackupGap}, and then none is divided. The funds check recovers such rewards; without a wallet, health names their blocks.
+ * Thread-safe; it runs on its own thread.
  */
 final class CutRunBlocks implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(CutRunBlocks.class);
@@ -45,9 +49,17 @@ final class CutRunBlocks implements AutoCloseable {
     private static final long RETRY_MS = 5_000;
     private static final long CLOSE_WAIT_MS = 3_000;
 
+    /** How far miners may roll a job's time, together with the difference between the clocks of pool and node. */
+    private static final long ROLLED_TIME_MS = TimeUnit.MINUTES.toMillis(10);
+
+    /** A new tip brings a coinbase-only job, and then a full one. */
+    private static final int JOBS_PER_TIP = 2;
+
     private final CoinContext context;
     private final BooksGate gate;
-    private final byte @Nullable [] poolScript;
+    private final BackupGap gap;
+    private final List<CutRun> runs;
+    private final Supplier<List<WalletReceipt>> lackedRewards;
     private final LateBlocks lateBlocks;
     private final @Nullable PayoutRun payouts;
     private final ScheduledExecutorService scheduler = Threads.scheduler("otedama-restored-blocks");
@@ -55,24 +67,36 @@ final class CutRunBlocks implements AutoCloseable {
     /** The blocks that the backup had. The check of the coinbases adds others meanwhile, and credits nobody for them. */
     private final Set<Hash256> restoredBlocks;
 
+    /** Null if the coin's blocks cannot be searched. Set before the start. */
+    private byte @Nullable [] poolScript;
+
     private volatile @Nullable Tip tip;
     private volatile @Nullable String failure;
     private volatile boolean closed;
 
-    /** @param poolScript null if the coin's blocks cannot be searched; only its wallet is checked then, and no tip is needed */
+    /** @param lackedRewards lists the wallet's recent rewards that the ledger lacks */
     CutRunBlocks(
-            CoinContext context, byte @Nullable [] poolScript, LateBlocks lateBlocks, @Nullable PayoutRun payouts) {
+            CoinContext context,
+            BackupGap gap,
+            LateBlocks lateBlocks,
+            @Nullable PayoutRun payouts,
+            Supplier<List<WalletReceipt>> lackedRewards) {
         this.context = context;
         this.gate = context.gate();
-        this.poolScript = poolScript;
+        this.gap = gap;
+        this.runs = gate.ask(ledger -> ledger.backupStatus().uncheckedRuns());
+        this.lackedRewards = lackedRewards;
         this.lateBlocks = lateBlocks;
         this.payouts = payouts;
         this.restoredBlocks = gate.ask(ledger ->
                 ledger.blocks().list().stream().map(BlockBook.Entry::hash).collect(Collectors.toSet()));
     }
 
-    void onTip(Hash256 hash, int height) {
-        tip = new Tip(hash, height);
+    void searchChain(CoinNode node, byte[] script) {
+        poolScript = script;
+        node.templates()
+                .subscribe(update -> tip = new Tip(
+                        update.template().previousBlock(), update.template().height() - 1));
     }
 
     void start() {
@@ -88,12 +112,8 @@ final class CutRunBlocks implements AutoCloseable {
             if (payouts != null) {
                 var unused = FutureResults.await(payouts.inspect(CutRunBlocks::checkEnd), "the wallet did not respond");
             }
-            List<CutRun> runs = gate.ask(ledger -> ledger.backupStatus().uncheckedRuns());
-            if (!runs.isEmpty()) {
-                if (currentTip != null) {
-                    recordAll(runs, currentTip);
-                }
-                gate.write(FundsRecord.cutRunsChecked(context.clock().epochMillis()));
+            if (!isOldCopy() || (payouts == null && hasScheme())) { // Without a wallet, nothing else names the blocks.
+                check(currentTip);
             }
             failure = null;
             scheduler.shutdown();
@@ -107,25 +127,96 @@ final class CutRunBlocks implements AutoCloseable {
         return true;
     }
 
-    private void recordAll(List<CutRun> runs, Tip currentTip) {
+    /** Until this check ends, only the note that makes the ledger an old copy clears its runs. */
+    private boolean isOldCopy() {
+        return gate.ask(ledger -> ledger.backupStatus().uncheckedRuns().isEmpty());
+    }
+
+    private boolean hasScheme() {
+        return gate.ask(ledger -> ledger.terms().isPresent());
+    }
+
+    private void check(@Nullable Tip currentTip) {
         CutRun oldest = runs.get(0);
-        LastJob lastJob = LastJob.upTo(gate.journal(), oldest.sequence()).orElse(null);
-        if (lastJob == null || lastJob.tip().equals(Hash256.ZERO)) {
-            return;
+        LastJob lastJob = currentTip == null ? null : lastJobOf(oldest).orElse(null);
+        if (currentTip == null || lastJob == null) {
+            checkWallet(oldest);
+        } else {
+            recordAll(search(currentTip, lastJob, oldest.boot()).stream()
+                    .filter(coinbase -> !restoredBlocks.contains(coinbase.block()))
+                    .filter(coinbase -> runOf(coinbase).isPresent() || paysPool(coinbase))
+                    .toList());
         }
-        for (ChainCoinbase coinbase : search(currentTip, lastJob, oldest.boot())) {
-            if (restoredBlocks.contains(coinbase.block())) {
-                continue;
-            }
-            Optional<CutRun> run =
-                    runs.stream().filter(cut -> cut.boot() == coinbase.boot()).findFirst();
-            if (run.isPresent() && isAllForPool(coinbase) && gate.ask(CutRunBlocks::dividesWithoutFinder)) {
+        if (!isOldCopy()) {
+            gate.write(FundsRecord.cutRunsChecked(context.clock().epochMillis()));
+        }
+    }
+
+    private Optional<LastJob> lastJobOf(CutRun run) {
+        return LastJob.upTo(gate.journal(), run.sequence())
+                .filter(job -> !job.tip().equals(Hash256.ZERO));
+    }
+
+    private Optional<CutRun> runOf(ChainCoinbase coinbase) {
+        return runs.stream().filter(run -> run.boot() == coinbase.boot()).findFirst();
+    }
+
+    private void checkWallet(CutRun run) {
+        if (gate.ask(ledger -> ledger.regions().hasServers())) {
+            return; // They find blocks while the main pool is down, and report them later.
+        }
+        long latestMillis = gap.endOf(run) + BackupGap.LAST_SECONDS_MS;
+        long startMillis = gate.ask(Accounting::bootNumber);
+        lackedRewards.get().stream()
+                .filter(reward -> reward.blockMillis() > latestMillis && reward.blockMillis() < startMillis)
+                .findFirst()
+                .ifPresent(reward -> onLaterBlock(reward.block()));
+    }
+
+    private void onLaterBlock(Hash256 block) {
+        if (!isOldCopy()) {
+            gap.open(runs.get(0), "the pool went on to find block " + block);
+        }
+    }
+
+    private void recordAll(List<ChainCoinbase> lost) {
+        lost.stream()
+                .filter(coinbase -> runOf(coinbase)
+                        .filter(run -> isFromLastSeconds(coinbase, run))
+                        .isEmpty())
+                .findFirst()
+                .ifPresent(coinbase -> onLaterBlock(coinbase.block()));
+        boolean divides = !(isOldCopy() && hasScheme()) && gate.ask(CutRunBlocks::dividesWithoutFinder);
+        for (ChainCoinbase coinbase : lost) {
+            Optional<CutRun> run = runOf(coinbase);
+            if (divides && run.isPresent() && isAllForPool(coinbase)) {
                 recordLate(coinbase, run.get());
             } else if (payouts == null && paysPool(coinbase)) {
                 uncredited.add(coinbase.block().toString());
                 LOG.warn("Nobody is credited the pool's part of block {}, which the backup lacks", coinbase.block());
             }
         }
+    }
+
+    /** A header's time is loose, so the height and the job's number count first: they depend on no clock. */
+    private boolean isFromLastSeconds(ChainCoinbase coinbase, CutRun run) {
+        LastJob lastJob = lastJobOf(run).orElse(null);
+        if (lastJob == null || coinbase.height() > lastJob.tipHeight() + 2) { // At most one new tip in between.
+            return false;
+        }
+        boolean isOfThisRun = lastJob.epochMillis() >= run.boot(); // Each run numbers its own jobs.
+        int lostJobs = isOfThisRun ? coinbase.job() - (int) lastJob.number() : Integer.MAX_VALUE;
+        long laterMillis = coinbase.epochMillis() - gap.endOf(run);
+        if (lostJobs <= 0) {
+            return laterMillis <= ROLLED_TIME_MS;
+        }
+        // After a burst of blocks, the chain's minimum time is ahead of the clock.
+        return Math.abs(laterMillis) <= BackupGap.LAST_SECONDS_MS
+                || (lostJobs <= JOBS_PER_TIP && Math.abs(coinbase.epochMillis() - timeOf(lastJob.tip())) <= 1_000);
+    }
+
+    private long timeOf(Hash256 block) {
+        return context.coin().view().block(block).map(ChainCoinbase::timeOf).orElse(0L);
     }
 
     /** Returns the coinbases from this boot on and before the current one, lowest first. */

@@ -62,6 +62,8 @@ public final class OfflineLedgerWriter implements AutoCloseable {
     public void start() {
         pipeline.start();
         backup.recordTarget(pipeline, PoolClock.system());
+        new BackupGap(gate.equals(pipeline) ? List.of(gate) : List.of(pipeline, gate), PoolClock.system())
+                .openIfStale();
     }
 
     public BooksGate gate() {

@@ -7,6 +7,7 @@ import io.otedama.block.BlockMeters;
 import io.otedama.block.BlockSubmission;
 import io.otedama.block.ProposedBlocks;
 import io.otedama.chain.Network;
+import io.otedama.coin.BackupHeartbeat;
 import io.otedama.coin.CoinAccounting;
 import io.otedama.coin.MergedBlocks;
 import io.otedama.coin.PoolBlocks;
@@ -449,6 +450,9 @@ final class EngineAssembly {
 
     private void startPayouts(PoolAccounting accounting) {
         accounting.forEachCoin(CoinAccounting::startPayments);
+        BackupHeartbeat heartbeat = new BackupHeartbeat(settings.journal, accounting.pipeline(), settings.clock);
+        shutdown.add(Phase.STOP_PAYOUTS, heartbeat);
+        heartbeat.start(errors);
         List<OperatorLedger> withWallet = accounting.coins().stream()
                 .filter(coin -> coin.payouts().isPresent())
                 .map(RunningCoin::operatorLedger)

@@ -6,6 +6,7 @@ import io.otedama.accounting.Customers;
 import io.otedama.accounting.MergedBooks;
 import io.otedama.block.BlockListener.TrackedBlock;
 import io.otedama.chain.Network;
+import io.otedama.coin.BackupGap;
 import io.otedama.coin.BackupSession;
 import io.otedama.coin.BlockFinders;
 import io.otedama.coin.CoinAccounting;
@@ -262,6 +263,7 @@ final class PoolAccounting {
         writeAll(introductions);
         forEachCoin(CoinAccounting::open);
         if (settings.mainPool == null) { // A regional server has no balances that a restore could lose.
+            checkBackupGap();
             coins.forEach(coin -> coin.restoreWatch().start(settings.journal, now));
         }
         pipeline.ask(PoolAccounting::owners).forEach((name, account) -> workers.belong(name, Owner.of(account)));
@@ -269,6 +271,14 @@ final class PoolAccounting {
             snapshots.start(startedFrom);
         }
         return boot;
+    }
+
+    private void checkBackupGap() {
+        List<BooksGate> gates = new ArrayList<>();
+        forEachCoin(coin -> gates.add(coin.gate()));
+        BackupGap gap = new BackupGap(gates, settings.clock);
+        forEachCoin(coin -> coin.noteCutRuns(gap));
+        gap.openIfStale();
     }
 
     /** Lets the journal flush the records together, because there may be one for each account. */

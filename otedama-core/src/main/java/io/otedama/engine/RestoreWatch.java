@@ -2,6 +2,7 @@ package io.otedama.engine;
 
 import io.otedama.OpenRestore;
 import io.otedama.accounting.RestoreHistory;
+import io.otedama.coin.BackupGap;
 import io.otedama.coin.CoinAccounting;
 import io.otedama.internal.FutureResults;
 import io.otedama.ledger.HistoryGap;
@@ -9,9 +10,7 @@ import io.otedama.operator.OperatorLedger;
 import io.otedama.operator.RestoreReports;
 import io.otedama.spi.ComponentHealth;
 import io.otedama.spi.FundsRecord;
-import io.otedama.spi.JournalCursor;
 import io.otedama.spi.JournalSource;
-import io.otedama.spi.RecordType;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -42,11 +41,13 @@ final class RestoreWatch {
     /** Call once the ledger is open, and before the first job of this run. */
     void start(JournalSource journal, long nowMillis) {
         long backupEnd = journal.restoredSequence();
+        // The mark stays in its directory for good, so neither an upgrade nor a new merged coin may take it for a new
+        // one.
         if (backupEnd >= Math.max(1, journal.firstSequence())
                 && coin.coin().terms() != null
                 && coin.gate().ask(state -> state.tracksFunds() && history.openedSequence() <= backupEnd)
-                && !hasMinedSince(journal, backupEnd)) {
-            coin.gate().write(FundsRecord.restoreOpened(nowMillis, timeOf(journal, backupEnd)));
+                && !BackupGap.hasMinedSince(journal, backupEnd)) {
+            coin.gate().write(FundsRecord.restoreOpened(nowMillis, BackupGap.timeOf(journal, backupEnd)));
         }
         if (history.openGap().isPresent()) {
             FutureResults.await(refresh(), "the ledger did not respond");
@@ -54,27 +55,6 @@ final class RestoreWatch {
                     "{}: {}. Then run `ledger close-restore`",
                     coin.coin().chain().rules().ticker(),
                     RestoreReports.describe(restore, coin.coin().chain())));
-        }
-    }
-
-    /**
-     * The mark of a restore stays in its directory for good, so neither an upgrade nor a new merged coin may take it for a new
-     * one. Only a job proves an earlier start, because commands write other records to a stopped pool.
-     */
-    private static boolean hasMinedSince(JournalSource journal, long sequence) {
-        try (JournalCursor cursor = journal.readWithoutShares(sequence + 1)) {
-            while (cursor.next()) {
-                if (cursor.record().type() == RecordType.JOB) {
-                    return true;
-                }
-            }
-            return false;
-        }
-    }
-
-    private static long timeOf(JournalSource journal, long sequence) {
-        try (JournalCursor cursor = journal.readFrom(sequence)) {
-            return cursor.next() ? cursor.record().epochMillis() : 0;
         }
     }
 

@@ -79,6 +79,11 @@ public final class FakeNode implements CoinNode, TemplateSource, BlockSubmitter,
                 .build();
     }
 
+    /** Sets the template that the node pushes when it starts. */
+    public void startAt(int height, Hash256 previous) {
+        firstTemplate = template(height, previous);
+    }
+
     public void push(BlockTemplate template, boolean reorg) {
         listeners.forEach(l -> l.onTemplate(new TemplateUpdate(template, reorg, "fake")));
     }
