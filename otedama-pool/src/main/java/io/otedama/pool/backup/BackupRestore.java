@@ -4,11 +4,11 @@ import io.otedama.OfflineLedger;
 import io.otedama.activity.ActivityFiles;
 import io.otedama.error.ConfigurationException;
 import io.otedama.error.JournalException;
-import io.otedama.internal.Directories;
 import io.otedama.internal.WholeFile;
 import io.otedama.pool.settings.DataDirectory;
 import io.otedama.spi.FundsRecord;
 import io.otedama.spi.JournalCursor;
+import io.otedama.spi.JournalSource;
 import io.otedama.spi.LedgerStore;
 import io.otedama.spi.RecordType;
 import io.otedama.spi.RecordView;
@@ -21,16 +21,12 @@ import io.otedama.storage.journal.JournalConfig;
 import io.otedama.storage.journal.NioDisk;
 import io.otedama.storage.snapshot.FileLedgerStore;
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.List;
 import java.util.Objects;
-import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import java.util.function.LongFunction;
@@ -42,23 +38,24 @@ import org.jspecify.annotations.Nullable;
  */
 public final class BackupRestore {
     /**
-     * The name of the journal directory until a restore is complete. A pool started without a journal would create a
-     * new, empty ledger.
-     */
-    public static final String UNFINISHED_JOURNAL = "journal.new";
-
-    /**
      * The outcome of a restore.
      *
      * @param lastMillis the time of the last record
      * @param damage what a partial restore stopped at; null if the result is complete
+     * @param skipped a sentence about each damaged file that was left out
      */
     public record Result(
-            DataCopy copied, long lastMillis, @Nullable String damage) {}
+            DataCopy copied, long lastMillis, @Nullable String damage, List<String> skipped) {}
+
+    /** Which damage an attempt gets past. */
+    private enum Tolerance {
+        NONE,
+        FILES_WITHOUT_BALANCES,
+        PARTIAL
+    }
 
     private final BackupStore store;
     private final Path data;
-    private final Path journalDirectory;
     private final LongFunction<LongConsumer> progress;
     private final Consumer<String> notes;
 
@@ -70,22 +67,24 @@ public final class BackupRestore {
     public BackupRestore(BackupStore store, Path data, LongFunction<LongConsumer> progress, Consumer<String> notes) {
         this.store = store;
         this.data = data.toAbsolutePath().normalize();
-        this.journalDirectory = this.data.resolve(UNFINISHED_JOURNAL);
         this.progress = progress;
         this.notes = notes;
     }
 
     /**
-     * Restores from the newest base that is whole.
+     * Restores from the newest base that is whole, or else without the damaged files that no balance depends on.
      *
      * @param allowsPartial whether to stop before any damage in the log, and mark the result as an old copy
+     * @throws ConfigurationException if the directory is not empty
      * @throws DamagedObjectException if an object that is needed is missing or damaged
      * @throws JournalException if the restored ledger does not match its digests
      */
     public Result run(boolean allowsPartial) throws IOException {
-        Result result = stage(allowsPartial);
-        finish(DataDirectory.JOURNAL);
-        return result;
+        try (RestoreDestination destination = RestoreDestination.open(data)) {
+            Result result = stage(destination, allowsPartial);
+            destination.finish(DataDirectory.JOURNAL);
+            return result;
+        }
     }
 
     /**
@@ -95,8 +94,16 @@ public final class BackupRestore {
      * @throws ConfigurationException if the journal has another history, or the backup lacks records that it needs
      */
     Result runInto(ShareJournal custom) throws IOException {
-        Result result = stage(false);
-        long last = result.copied().records();
+        try (RestoreDestination destination = RestoreDestination.open(data)) {
+            Result result = stage(destination, false);
+            transfer(destination.journal(), result.copied().records(), custom);
+            PositionFile.write(custom, destination.files());
+            destination.finish(DataDirectory.CUSTOM_JOURNAL_COPY);
+            return result;
+        }
+    }
+
+    private void transfer(Path journalDirectory, long last, ShareJournal custom) throws IOException {
         custom.flush(); // An earlier attempt may have failed within a batch.
         try (FileJournal restored = FileJournal.open(journalDirectory, JournalConfig.defaults())) {
             if (restored.firstSequence() > 1) {
@@ -116,9 +123,6 @@ public final class BackupRestore {
                 markRunCut(custom);
             }
         }
-        PositionFile.write(custom, data);
-        finish(DataDirectory.CUSTOM_JOURNAL_COPY);
-        return result;
     }
 
     /** Has the next start search the chain, because even an intact journal may lack a block that the lost directory had. */
@@ -136,35 +140,69 @@ public final class BackupRestore {
         journal.flush();
     }
 
-    private void finish(DataDirectory destination) throws IOException {
-        Files.move(journalDirectory, destination.in(data), StandardCopyOption.ATOMIC_MOVE);
-        WholeFile.fsyncDirectory(data);
-    }
-
-    /** Restores everything, but leaves the journal under its unfinished name. */
-    private Result stage(boolean allowsPartial) throws IOException {
+    /** Restores everything, but leaves it in the destination's own folders. */
+    private Result stage(RestoreDestination destination, boolean allowsPartial) throws IOException {
         List<String> bases = store.baseNames();
         LogIndex index = new LogIndex(store); // After the bases, so that it reaches the end of each.
-        List<DamagedObjectException> failures = new ArrayList<>();
-        for (String name : bases) {
+        Deque<Attempt> attempts = new ArrayDeque<>();
+        bases.forEach(name -> attempts.add(new Attempt(name, allowsPartial ? Tolerance.PARTIAL : Tolerance.NONE)));
+        DamagedObjectException ofNewest =
+                new DamagedObjectException(Base.FOLDER, "is missing: the pool has not finished its first upload");
+        for (Attempt attempt = attempts.poll(); attempt != null; attempt = attempts.poll()) {
+            boolean isNewest = attempt.base.equals(bases.get(0));
             try {
-                Result result = restore(store.base(name), bases.get(0), index, allowsPartial);
-                failures.forEach(failure -> notes.accept("an older base was used, because " + failure.getMessage()));
+                Result result = restore(attempt, bases.get(0), index, destination);
+                if (!isNewest) {
+                    notes.accept("an older base was used, because " + ofNewest.getMessage());
+                }
+                result.skipped().forEach(notes);
                 return result;
             } catch (DamagedObjectException e) {
-                failures.add(e);
+                ofNewest = isNewest ? e : ofNewest;
+                if (attempt.couldSkip) {
+                    attempts.add(new Attempt(attempt.base, Tolerance.FILES_WITHOUT_BALANCES));
+                }
             }
         }
-        throw failures.isEmpty()
-                ? new DamagedObjectException(Base.FOLDER, "is missing: the pool has not finished its first upload")
-                : failures.get(0);
+        throw ofNewest;
+    }
+
+    /** One try with one base. */
+    private static final class Attempt {
+        final String base;
+        final Tolerance tolerance;
+        final SkippedFiles skipped = new SkippedFiles();
+        boolean couldSkip;
+
+        /** Why the result is an old copy; null if it is none. */
+        @Nullable
+        String damage;
+
+        Attempt(String base, Tolerance tolerance) {
+            this.base = base;
+            this.tolerance = tolerance;
+        }
+
+        void onDamage(Path file, DamagedObjectException cause) throws DamagedObjectException {
+            boolean isPendingBlock = SkippedFiles.isPendingBlock(file);
+            boolean isNeeded = SkippedFiles.isEssential(file) || (isPendingBlock && tolerance != Tolerance.PARTIAL);
+            if (isNeeded || tolerance == Tolerance.NONE) {
+                couldSkip = !isNeeded;
+                throw new DamagedObjectException(base, "lacks " + file + ": " + cause.getMessage());
+            }
+            skipped.add(file, cause);
+            damage = isPendingBlock ? file + " is damaged" : damage;
+        }
     }
 
     /** @param newestBase the name of that object; the log is incomplete unless it reaches that base's last record */
-    private Result restore(Base base, String newestBase, LogIndex index, boolean allowsPartial) throws IOException {
-        clear();
-        writeFiles(base);
-        String damage = null;
+    private Result restore(Attempt attempt, String newestBase, LogIndex index, RestoreDestination destination)
+            throws IOException {
+        Base base = store.base(attempt.base);
+        destination.clear();
+        new BaseDownload(store, base, destination).run(attempt::onDamage);
+        Path journalDirectory = destination.journal();
+        String damage = attempt.damage;
         StorePosition last;
         long lastMillis;
         try (FileJournal journal = FileJournal.open(
@@ -174,11 +212,11 @@ public final class BackupRestore {
                 throw new DamagedObjectException(base.objectName(), "does not end with the record that it names");
             }
             try {
-                if (appendLog(base, index, journal) < Base.sequenceOf(newestBase)) {
+                if (appendLog(base, index, journal, destination.files()) < Base.sequenceOf(newestBase)) {
                     throw new DamagedObjectException(newestBase, "is newer than the end of the log");
                 }
             } catch (DamagedObjectException e) {
-                if (!allowsPartial) {
+                if (attempt.tolerance != Tolerance.PARTIAL) {
                     throw e;
                 }
                 damage = e.getMessage();
@@ -188,7 +226,7 @@ public final class BackupRestore {
                 last = StorePosition.of(records.record());
                 lastMillis = records.record().epochMillis();
             }
-            if (!verifyLedger(journal) && damage == null) {
+            if (!verifyLedger(attempt, journal, destination.files()) && damage == null) {
                 damage = "the backup ends before the first start of this version";
             }
             if (damage == null) {
@@ -204,53 +242,11 @@ public final class BackupRestore {
             WholeFile.write(journalDirectory.resolve("RESTORED"), new byte[0]);
         }
         long bytes = base.files().stream().mapToLong(Base.File::bytes).sum();
-        return new Result(new DataCopy(last.sequence(), base.files().size(), bytes), lastMillis, damage);
-    }
-
-    /** Removes what an earlier attempt has left, and marks the directory as unfinished throughout. */
-    private void clear() throws IOException {
-        Files.createDirectories(journalDirectory, WholeFile.ownerOnlyDirectory(journalDirectory));
-        for (Path directory : List.of(journalDirectory, data)) {
-            for (Path entry : Directories.list(directory, "*")) {
-                if (!entry.equals(journalDirectory) && !RestoreDestination.isKept(entry)) {
-                    Directories.delete(entry);
-                }
-            }
-        }
-    }
-
-    private void writeFiles(Base base) throws IOException {
-        List<String> chunks =
-                base.files().stream().flatMap(file -> file.chunks().stream()).toList();
-        try (Prefetch<String, byte[]> contents =
-                new Prefetch<>(chunks, chunk -> store.get(Base.CHUNK_FOLDER + chunk))) {
-            for (Base.File entry : base.files()) {
-                Path file = resolve(base, entry.path());
-                Path folder = Objects.requireNonNull(file.getParent());
-                Files.createDirectories(folder, WholeFile.ownerOnlyDirectory(folder));
-                try (FileChannel out = FileChannel.open(
-                        file,
-                        Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE),
-                        WholeFile.ownerOnly(file))) {
-                    for (int i = 0; i < entry.chunks().size(); i++) {
-                        for (ByteBuffer content = ByteBuffer.wrap(contents.next()); content.hasRemaining(); ) {
-                            out.write(content);
-                        }
-                    }
-                    out.force(true);
-                }
-                WholeFile.fsyncDirectory(folder);
-            }
-        }
-    }
-
-    private Path resolve(Base base, String path) throws DamagedObjectException {
-        Path file = data.resolve(path).normalize();
-        if (!file.startsWith(data) || file.equals(data)) {
-            throw new DamagedObjectException(base.objectName(), "lists a file outside the data directory");
-        }
-        Path journal = DataDirectory.JOURNAL.in(data);
-        return file.startsWith(journal) ? journalDirectory.resolve(journal.relativize(file)) : file;
+        return new Result(
+                new DataCopy(last.sequence(), base.files().size(), bytes),
+                lastMillis,
+                damage,
+                attempt.skipped.conclude(destination.files()));
     }
 
     /**
@@ -258,7 +254,7 @@ public final class BackupRestore {
      *
      * @return the log's last record
      */
-    private long appendLog(Base base, LogIndex index, FileJournal journal) throws IOException {
+    private long appendLog(Base base, LogIndex index, FileJournal journal, Path files) throws IOException {
         LogName anchor = base.anchor().name();
         List<LogName> lineage = index.lineage(anchor, index.end().orElse(anchor));
         LogLink previous = null;
@@ -271,14 +267,14 @@ public final class BackupRestore {
                 }
                 append(object, base, journal);
                 if (object.activity() != null) {
-                    new ActivityFiles(data).restore(object.activity());
+                    new ActivityFiles(files).restore(object.activity());
                 }
                 previous = object.link();
                 keyFiles = object.keyFiles() == null ? keyFiles : object.keyFiles();
             }
         } finally {
             if (keyFiles != null) {
-                keyFiles.restoreTo(data);
+                keyFiles.restoreTo(files);
             }
         }
         return Objects.requireNonNull(previous).last().sequence();
@@ -301,15 +297,26 @@ public final class BackupRestore {
         }
     }
 
+    private boolean verifyLedger(Attempt attempt, FileJournal journal, Path files) throws DamagedObjectException {
+        try {
+            return verifyLedger(journal, files, progress.apply(journal.durableSequence()), notes);
+        } catch (JournalException e) {
+            if (attempt.skipped.hasSnapshot() && journal.firstSequence() > 1) {
+                throw new DamagedObjectException(attempt.base, "has a damaged snapshot, and " + e.getMessage());
+            }
+            throw e;
+        }
+    }
+
     /**
      * Replays the ledger from its newest snapshot, which compares it with every digest in the later records.
      *
      * @return whether the ledger's format can note the restore
      */
-    private boolean verifyLedger(FileJournal journal) {
+    public static boolean verifyLedger(
+            JournalSource journal, Path data, LongConsumer progress, Consumer<String> notes) {
         try (LedgerStore snapshots = FileLedgerStore.open(DataDirectory.SNAPSHOTS.in(data))) {
-            return OfflineLedger.latest(journal, snapshots, progress.apply(journal.durableSequence()), notes)
-                    .tracksFunds();
+            return OfflineLedger.latest(journal, snapshots, progress, notes).tracksFunds();
         } catch (IllegalStateException | ArithmeticException e) {
             throw new JournalException("the restored ledger differs from its journal: " + e.getMessage(), e);
         }

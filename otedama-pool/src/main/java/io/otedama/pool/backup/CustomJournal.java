@@ -64,12 +64,7 @@ public final class CustomJournal extends ForwardingJournal {
                     "Remove journal(...). To move the ledger to your journal, back the pool up continuously, stop it,"
                             + " and call restore() with a new data directory");
         }
-        if (Files.exists(data.resolve(BackupRestore.UNFINISHED_JOURNAL))) {
-            throw new ConfigurationException(
-                    "data",
-                    data + " has an unfinished restore, so the journal may lack records",
-                    "Call restore() again");
-        }
+        DataDirectory.requireNoUnfinishedRestore(data);
     }
 
     /** Returns the directory for the files that accompany a journal of either kind. */

@@ -60,15 +60,17 @@ public final class EmbeddedRestore {
                     "has snapshots of the lost journal, which may be newer than the backup",
                     "Pass an empty store. The pool computes its snapshots again");
         }
-        RestoreDestination.prepare(data);
         BackupRestore restore = new BackupRestore(store, data, last -> sequence -> {}, LOG::warn);
         BackupRestore.Result result = journal == null ? restore.run(false) : restore.runInto(journal);
-        Instant time = Instant.ofEpochMilli(result.lastMillis());
+        BackupAge age = BackupAge.of(result.lastMillis());
         LOG.info(
-                "Restored the backup in {} up to record {} of {}",
+                "Restored the backup in {} up to record {}; {}",
                 store.location(),
                 result.copied().records(),
-                time);
-        return time;
+                age.describe());
+        if (age.isStale() && end <= result.copied().records()) {
+            LOG.warn("The pool will start as an old copy, because {}. {}", age.describe(), BackupAge.ADVICE);
+        }
+        return age.lastRecord();
     }
 }

@@ -100,7 +100,8 @@ public final class FileTree extends SimpleFileVisitor<Path> {
                 && directoryOf(name, to).linkFrom(previousDirectory, file);
     }
 
-    private static NioDisk directoryOf(Path name, NioDisk root) {
+    /** Returns the directory of a file whose path is relative to a root. */
+    public static NioDisk directoryOf(Path name, NioDisk root) {
         Path parent = name.getParent();
         return parent == null ? root : root.below(parent.toString());
     }

@@ -3,6 +3,9 @@ package io.otedama.pool.backup;
 import io.otedama.error.ConfigurationException;
 import io.otedama.error.JournalException;
 import io.otedama.internal.Directories;
+import io.otedama.internal.HeldFile;
+import io.otedama.internal.SafeClose;
+import io.otedama.internal.WholeFile;
 import io.otedama.pool.settings.DataDirectory;
 import io.otedama.storage.journal.FileJournal;
 import io.otedama.storage.journal.JournalReader;
@@ -10,36 +13,127 @@ import io.otedama.storage.journal.NioDisk;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 
-/** The directory into which a backup is restored. It must have nothing that the restore would destroy. */
-public final class RestoreDestination {
-    private RestoreDestination() {}
+/**
+ * The directory into which a backup is restored. It must have nothing that the restore would destroy. Until {@link #finish}, a
+ * restore writes only to two folders of its own, so a second attempt knows exactly what the first has left. Not thread-safe.
+ */
+public final class RestoreDestination implements AutoCloseable {
+    private static final String REPLACED = ".replaced";
+
+    private final Path data;
+    private final Path staging;
+    private final HeldFile lock;
+
+    private RestoreDestination(Path data) throws IOException {
+        this.data = data;
+        this.staging = DataDirectory.UNFINISHED_FILES.in(data);
+        var unused = leftovers();
+        new NioDisk(journal()).makeDirectory(); // From here on, no pool starts.
+        new NioDisk(staging).makeDirectory();
+        this.lock = HeldFile.acquire(
+                staging.resolve("LOCK"),
+                holder -> new ConfigurationException(
+                        "--data", data + " is in use by another restore", "Wait for that one"));
+    }
 
     /**
-     * Creates the directory, or removes what a rejected start has left in it. A supervisor usually tries to start the pool on
-     * a new disk before anybody restores it.
+     * Creates the directory if necessary. It keeps the journal of an unfinished restore, from which a copy can resume.
      *
-     * @throws ConfigurationException if it has anything else, apart from an unfinished restore
+     * @throws ConfigurationException if it has anything but an unfinished restore, and what a rejected start has left
      */
-    public static void prepare(Path data) throws IOException {
+    public static RestoreDestination open(Path data) throws IOException {
         new NioDisk(data).makeDirectory();
-        if (Files.exists(data.resolve(BackupRestore.UNFINISHED_JOURNAL))) {
-            return;
+        RestoreDestination destination = new RestoreDestination(data);
+        try {
+            empty(destination.files());
+            return destination;
+        } catch (IOException | RuntimeException e) {
+            SafeClose.close(destination);
+            throw e;
         }
+    }
 
-        Path custom = DataDirectory.CUSTOM_JOURNAL.in(data);
-        boolean isCustom = Files.isDirectory(custom);
-        Path journal = isCustom ? custom : DataDirectory.JOURNAL.in(data);
-        boolean isUnused = isCustom ? !DataDirectory.hasCustomJournal(data) : hasNoRecords(journal);
+    /** Returns the folder for the journal. */
+    public Path journal() {
+        return DataDirectory.UNFINISHED_JOURNAL.in(data);
+    }
+
+    /** Returns the folder that stands for the data directory, for all other files. */
+    public Path files() {
+        return staging.resolve("data");
+    }
+
+    /** Returns where to write a file whose path is relative to the data directory. */
+    Path staged(Path name) {
+        Path journal = DataDirectory.JOURNAL.in(Path.of(""));
+        return name.startsWith(journal) ? journal().resolve(journal.relativize(name)) : files().resolve(name);
+    }
+
+    /** Removes what an earlier attempt has written. */
+    void clear() throws IOException {
+        empty(journal());
+        empty(files());
+    }
+
+    private static void empty(Path folder) throws IOException {
+        new NioDisk(folder).makeDirectory();
+        for (Path entry : Directories.list(folder, "*")) {
+            Directories.delete(entry);
+        }
+    }
+
+    /** Puts the files in place, and then the journal. */
+    public void finish(DataDirectory journalName) throws IOException {
+        for (Path leftover : leftovers()) {
+            String name = leftover.getFileName().toString();
+            Path restored = files().resolve(name);
+            if (name.endsWith(".key") && (Files.notExists(restored) || Files.mismatch(leftover, restored) >= 0)) {
+                Files.move(leftover, data.resolve(name + REPLACED)); // The operator may have put it there.
+            } else {
+                Directories.delete(leftover);
+            }
+        }
+        moveContents(files(), data);
+        Files.move(journal(), journalName.in(data), StandardCopyOption.ATOMIC_MOVE);
+        WholeFile.fsyncDirectory(data);
+    }
+
+    private static void moveContents(Path from, Path to) throws IOException {
+        for (Path entry : Directories.list(from, "*")) {
+            Path target = to.resolve(entry.getFileName());
+            if (Files.isDirectory(entry) && Files.isDirectory(target)) {
+                moveContents(entry, target);
+            } else if (Files.notExists(target)) { // A plug-in that is in place stays.
+                Files.move(entry, target);
+            } else if (KeyFiles.NAMES.contains(entry.getFileName().toString())) { // A rejected start has just made it.
+                Files.move(entry, target, StandardCopyOption.ATOMIC_MOVE);
+            }
+        }
+        WholeFile.fsyncDirectory(to);
+    }
+
+    @Override
+    public void close() throws IOException {
+        lock.close();
+        Directories.delete(staging);
+    }
+
+    /** Returns what rejected starts have left. A supervisor usually tries to start the pool before anybody restores it. */
+    private List<Path> leftovers() throws IOException {
+        List<Path> entries = Directories.list(data, "*").stream().sorted().toList();
+        boolean rejectsStarts = entries.contains(journal()) || entries.stream().anyMatch(this::isUnusedJournal);
         List<Path> leftovers = new ArrayList<>();
-        for (Path entry : Directories.list(data, "*").stream().sorted().toList()) {
-            if (isKept(entry)) {
+        for (Path entry : entries) {
+            if (FileTree.belongsToVolume(entry)
+                    || List.of(journal(), staging, DataDirectory.PLUGINS.in(data))
+                            .contains(entry)) {
                 continue;
             }
-            if (!isUnused || !(entry.equals(journal) || isCreatedAtStartup(entry))) {
+            if (!rejectsStarts || !(isUnusedJournal(entry) || isCreatedAtStartup(entry))) {
                 throw new ConfigurationException(
                         "--data",
                         data + " is not empty: it contains " + entry.getFileName(),
@@ -47,16 +141,14 @@ public final class RestoreDestination {
             }
             leftovers.add(entry);
         }
-
-        leftovers.sort(Comparator.comparing(journal::equals)); // Only the journal shows that the others are leftovers.
-        for (Path leftover : leftovers) {
-            Directories.delete(leftover);
-        }
+        return leftovers;
     }
 
-    /** Returns whether a restore leaves this entry of the directory as it is. */
-    static boolean isKept(Path entry) {
-        return FileTree.belongsToVolume(entry) || entry.endsWith(DataDirectory.PLUGINS.in(Path.of("")));
+    private boolean isUnusedJournal(Path entry) {
+        if (entry.equals(DataDirectory.CUSTOM_JOURNAL.in(data))) {
+            return !DataDirectory.hasCustomJournal(data) && Files.notExists(DataDirectory.CUSTOM_JOURNAL_COPY.in(data));
+        }
+        return entry.equals(DataDirectory.JOURNAL.in(data)) && hasNoRecords(entry);
     }
 
     private static boolean hasNoRecords(Path journal) {

@@ -89,6 +89,7 @@ public final class StartCheck {
         try {
             SessionStores.requireAvailable(settings.sessionStore());
             Optional.ofNullable(settings.data()).ifPresent(DataDirectory::requireNoCustomJournal);
+            Optional.ofNullable(settings.data()).ifPresent(DataDirectory::requireNoUnfinishedRestore);
         } catch (ConfigurationException e) {
             problems.addAll(e, key -> key);
         }

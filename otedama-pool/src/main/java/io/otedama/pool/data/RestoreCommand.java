@@ -3,27 +3,16 @@ package io.otedama.pool.data;
 import io.otedama.error.ConfigurationException;
 import io.otedama.error.JournalException;
 import io.otedama.internal.Directories;
-import io.otedama.pool.backup.BackupRestore;
 import io.otedama.pool.backup.BackupStore;
-import io.otedama.pool.backup.DataCopy;
-import io.otedama.pool.backup.FileTree;
-import io.otedama.pool.backup.RestoreDestination;
 import io.otedama.pool.console.ExitCode;
-import io.otedama.pool.console.Json;
 import io.otedama.pool.console.PoolCommand;
 import io.otedama.pool.console.ReadingCommand;
-import io.otedama.pool.console.ReplayProgress;
 import io.otedama.pool.settings.BackupSettings;
-import io.otedama.pool.settings.DataDirectory;
 import io.otedama.pool.settings.PoolLocation;
 import io.otedama.storage.backup.DirectoryTarget;
-import io.otedama.storage.journal.JournalCopy;
-import io.otedama.storage.journal.JournalReader;
-import io.otedama.storage.journal.NioDisk;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -37,8 +26,9 @@ import picocli.CommandLine.Parameters;
                 + " empty data directory, and verifies it. The backup is not changed.",
         footer = {
             "",
-            "Prints 'restore: records=N files=F bytes=B', and for a continuous backup also 'time=T complete=true'."
-                    + " Exit code 0 on success, 1 if the restore was interrupted, 2 if the backup cannot be read or"
+            "Prints 'restore: records=N files=F bytes=B', and for a continuous backup also 'time=T complete=true',"
+                    + " followed by 'stale=true' if that time is over an hour ago. Exit code 0 on success, 1 if the restore"
+                    + " was interrupted or --verify finds a stale backup, 2 if the backup cannot be read or"
                     + " the directory is in use."
         })
 public final class RestoreCommand extends PoolCommand implements ReadingCommand, PoolLocation.DataOnDemand {
@@ -64,14 +54,16 @@ public final class RestoreCommand extends PoolCommand implements ReadingCommand,
     @Mixin
     private final BackupKey key = new BackupKey();
 
+    /** @param isStale whether it is a continuous backup that has stopped */
+    record Outcome(boolean isOldCopy, boolean isStale, int skippedFiles) {}
+
     @Override
     public Integer call() {
         try {
             if (onlyVerifies) {
-                verify();
-            } else {
-                restore(location.data());
+                return verify();
             }
+            restore(location.data());
             return ExitCode.OK;
         } catch (JournalException e) {
             return fail(ExitCode.UNREADABLE, e.getMessage());
@@ -82,37 +74,44 @@ public final class RestoreCommand extends PoolCommand implements ReadingCommand,
         }
     }
 
-    private void verify() throws IOException {
+    private int verify() throws IOException {
         if (allowsPartial) {
             throw new ConfigurationException("--partial", "cannot be combined with --verify", "Remove one of them");
         }
         location.loadChains();
         Path temporary = Files.createTempDirectory("otedama-restore");
         try {
-            var unused = restoreAnyKind(temporary);
+            Outcome outcome = restoreAnyKind(temporary);
+            if (outcome.skippedFiles() > 0) {
+                return fail(
+                        ExitCode.UNREADABLE,
+                        "the backup is damaged: a restore returns the ledger, but skips " + outcome.skippedFiles()
+                                + " file(s)");
+            }
+            if (outcome.isStale()) {
+                return fail(ExitCode.FAILURE, "the backup is stale, and would be restored as an old copy");
+            }
             output().printMessage("the backup can be restored");
+            return ExitCode.OK;
         } finally {
             Directories.delete(temporary);
         }
     }
 
     private void restore(Path data) throws IOException {
-        if (restoreAnyKind(data)) {
+        if (!restoreAnyKind(data).isOldCopy()) {
             output().printMessage("start the pool on " + data
+                    + " within an hour of that record, or it counts as an old copy"
                     + ". It takes the backup over, which stops the original pool if that is still running");
         } else {
             OldCopySteps.print(data, output());
         }
     }
 
-    /** Returns false if the result is an old copy. */
-    private boolean restoreAnyKind(Path data) throws IOException {
+    private Outcome restoreAnyKind(Path data) throws IOException {
         Path directory = backup == null || BackupSettings.isS3(backup) ? null : Path.of(backup);
         if (directory != null && !hasContinuousBackup(directory)) {
-            NioDisk from = BackupFolder.resolve(key.disk(directory));
-            RestoreDestination.prepare(data);
-            copy(from, data);
-            return false;
+            return new OldCopyRestore(BackupFolder.resolve(key.disk(directory)), output()).into(data);
         }
 
         BackupSettings settings = location.backupToRestore(backup, key.fromOption());
@@ -127,7 +126,6 @@ public final class RestoreCommand extends PoolCommand implements ReadingCommand,
                         "there is no backup in " + store.location(),
                         "Check the name, and that its disk is mounted");
             }
-            RestoreDestination.prepare(data);
             return new ContinuousRestore(store, allowsPartial, output()).into(data);
         }
     }
@@ -136,21 +134,5 @@ public final class RestoreCommand extends PoolCommand implements ReadingCommand,
         try (BackupStore store = new BackupStore(new DirectoryTarget(directory), null)) {
             return Files.isDirectory(directory) && store.hasBackup();
         }
-    }
-
-    private void copy(NioDisk from, Path data) throws IOException {
-        NioDisk target = new NioDisk(data);
-        JournalCopy records =
-                new JournalCopy(DataCopy.journalOf(from), target.below(BackupRestore.UNFINISHED_JOURNAL), null);
-        FileTree files = new FileTree(from, target, null);
-        try (JournalReader journal = JournalReader.open(DataCopy.journalOf(from))) {
-            records.copyAll(new ReplayProgress(output(), journal.lastSequence()));
-        }
-        files.copy(name -> !name.startsWith(DataDirectory.JOURNAL.in(Path.of(""))));
-        Files.move(
-                data.resolve(BackupRestore.UNFINISHED_JOURNAL),
-                DataDirectory.JOURNAL.in(data),
-                StandardCopyOption.ATOMIC_MOVE);
-        output().printResult("restore: " + Json.pairs(DataCopy.of(records, files)));
     }
 }

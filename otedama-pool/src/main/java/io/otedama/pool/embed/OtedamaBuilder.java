@@ -734,6 +734,9 @@ public final class OtedamaBuilder implements PoolLauncher {
      * Your other stores are not part of the backup. This call changes nothing in the backup, closes none of your
      * components, and can be repeated after a failure.
      *
+     * <p>If the last record is more than an hour old at that start, the ledger counts as an old copy, and health reports {@code
+     * RESTORE_OPEN}. Damaged files that no balance depends on are logged and skipped.
+     *
      * @return the time of the last record in the backup
      * @throws ConfigurationException if there is no backup, the data directory is not empty, your journal has other
      *     records than the backup, or your ledger store has snapshots of records that the journal lacks

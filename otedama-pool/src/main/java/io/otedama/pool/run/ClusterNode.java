@@ -93,6 +93,7 @@ public final class ClusterNode implements AutoCloseable {
         ReplicaSettings replicaSettings = Objects.requireNonNull(settings.replica());
         Path data = Objects.requireNonNull(settings.data());
         DataDirectory.requireNoFileInTheWay(data);
+        DataDirectory.requireNoUnfinishedRestore(data);
         ReplicaEngine.require();
         if (settings.regions() != null) {
             var unusedConfig =

@@ -202,6 +202,7 @@ public record PoolAssembly(
 
     static FileJournal openJournal(PoolSettings settings, Path data, Durability durability) {
         DataDirectory.requireNoCustomJournal(data);
+        DataDirectory.requireNoUnfinishedRestore(data);
         return FileJournal.open(
                 DataDirectory.JOURNAL.in(data), settings.journal().config().withDurability(durability));
     }

@@ -15,6 +15,10 @@ import java.nio.file.Path;
 public enum DataDirectory {
     /** The share journal. Used by the {@code run}, {@code demo}, {@code journal} and {@code ledger} commands. */
     JOURNAL("journal"),
+    /** The journal until its restore is complete. */
+    UNFINISHED_JOURNAL("journal.new"),
+    /** The other files of a restore that is running. */
+    UNFINISHED_FILES("restore.new"),
     /** Replaces {@link #JOURNAL} if the application supplies the journal. It has the lock and the backup's mark. */
     CUSTOM_JOURNAL("custom-journal"),
     /** Identifies a record of the application's journal. Exists once a pool has written to that journal. */
@@ -149,6 +153,21 @@ public enum DataDirectory {
     public static boolean hasCustomJournal(Path data) {
         return Files.exists(CUSTOM_JOURNAL_POSITION.in(data))
                 || (Files.isDirectory(CUSTOM_JOURNAL.in(data)) && FileJournal.isInUse(CUSTOM_JOURNAL.in(data)));
+    }
+
+    /**
+     * Prevents a new, empty ledger in place of the one that is being restored.
+     *
+     * @throws ConfigurationException if a restore is running here, or has failed
+     */
+    public static void requireNoUnfinishedRestore(Path data) {
+        if (Files.exists(UNFINISHED_JOURNAL.in(data))) {
+            throw new ConfigurationException(
+                    "data",
+                    data + " has an unfinished restore, so the journal may lack records",
+                    "Run the restore again. If you have put a complete data directory here instead, delete "
+                            + UNFINISHED_JOURNAL.in(data));
+        }
     }
 
     /**

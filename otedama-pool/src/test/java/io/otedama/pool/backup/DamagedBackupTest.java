@@ -135,7 +135,7 @@ class DamagedBackupTest {
         Files.writeString(keyFile, Hex.encode(KEY));
         assertThat(CommandRun.of("restore", target.toString(), "--verify", "--key", keyFile.toString())
                         .err())
-                .contains("can be restored");
+                .contains("the last record is");
         Path object = target.resolve(list("log/").get(1));
         Path aside = Files.move(object, directory.resolve("aside"));
         assertRejected(CommandRun.of(restore), "--partial");
@@ -147,7 +147,7 @@ class DamagedBackupTest {
                 .singleElement()
                 .asString()
                 .startsWith("restore: records=")
-                .endsWith("complete=true");
+                .contains("complete=true");
     }
 
     private static void assertRejected(CommandRun run, String reason) {

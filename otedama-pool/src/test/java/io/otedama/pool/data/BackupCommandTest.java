@@ -243,10 +243,11 @@ class BackupCommandTest {
         assertThat(backup(data, keyOptions(true)).exitCode()).isZero();
         corrupt(directory.resolve("backups").resolve("backup-1").resolve("federation.key"));
         Path restored = directory.resolve("restored");
-        CommandRun broken = restore(restored, keyOptions(true));
-        assertThat(broken.exitCode()).isEqualTo(ExitCode.FAILURE);
-        assertThat(broken.err()).contains("federation.key is damaged");
-        assertThat(DataDirectory.JOURNAL.in(restored)).doesNotExist();
+        Path withoutKey = directory.resolve("without-key");
+        CommandRun broken = restore(withoutKey, keyOptions(true));
+        assertThat(broken.exitCode()).isZero();
+        assertThat(broken.err()).contains("federation.key is damaged", "Put it back");
+        assertThat(withoutKey.resolve("federation.key")).doesNotExist();
 
         // The next backup copies the file from the pool again.
         assertThat(backup(data, keyOptions(true)).exitCode()).isZero();
