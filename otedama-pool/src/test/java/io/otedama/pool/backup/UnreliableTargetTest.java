@@ -16,7 +16,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -152,18 +153,21 @@ class UnreliableTargetTest {
         assertThat(directory.resolve("copy/blocks/1.block")).hasContent("unchanging");
     }
 
-    @RepeatedTest(5)
+    @RepeatedTest(2)
     void claimThatArrivesAfterItsUploadFailedDoesNotStopItsOwnWriter() throws IOException {
-        CompletableFuture<String> late = new CompletableFuture<>();
+        Queue<String> late = new ConcurrentLinkedQueue<>();
         writer.target.before = request -> {
-            if (request.startsWith("put claims/") && late.complete(request.substring("put ".length()))) {
+            if (request.startsWith("put claims/") && late.size() < 8) {
+                late.add(request.substring("put ".length()));
                 throw new IOException("timed out");
             }
         };
         var unused = writer.boot().backup.start(false, (where, error, fatal) -> {});
         await().ignoreExceptions().until(() -> writer.appendAndBackUp(1) > 0);
 
-        writer.target.put(late.join(), new byte[1]);
+        for (String name : late) {
+            writer.target.put(name, new byte[1]);
+        }
 
         assertThat(writer.appendAndBackUp(1)).isEqualTo(writer.backup.backedUpSequence());
     }
