@@ -35,12 +35,14 @@ final class ReadOnlyWallet implements InvocationHandler {
             "receipts",
             "recognisesAddress",
             "replacementFee",
+            "rewards",
             "sentBy",
             "sentSince",
             "settledBlock",
             "spendable",
             "state",
             "totalOutput",
+            "unspendable",
             "whyCannotSign",
             "whyStuck");
 

@@ -5,6 +5,7 @@ import io.otedama.chain.Hash256;
 import io.otedama.error.ConfigurationException;
 import io.otedama.error.WalletException;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -56,6 +57,15 @@ public interface Wallet {
         throw new WalletException(
                 WalletException.Reason.REFUSED,
                 "this wallet cannot account for a payment that awaits broadcast; start the pool to send it");
+    }
+
+    /**
+     * Returns the positive amounts that the wallet shows but {@link #funds} leaves out, except for immature rewards, unconfirmed
+     * receipts and the inputs of the pool's payments. Each key completes "1 BTC is …" with the reason and its remedy.
+     */
+    @Internal
+    default Map<String, Long> unspendable() {
+        return Map.of();
     }
 
     /**
@@ -244,6 +254,17 @@ public interface Wallet {
         throw new WalletException(
                 WalletException.Reason.REFUSED,
                 "this wallet cannot list incoming payments, so upstream earnings are not shared");
+    }
+
+    /**
+     * Returns the {@link #receipts} that are block rewards, whichever address of this wallet they pay. The pool uses this to
+     * verify that each of its rewards arrives.
+     *
+     * @param depth rewards with more confirmations than this may be omitted
+     * @return empty if the wallet cannot tell; a reward that bypasses it is then noticed only at maturity
+     */
+    default Optional<List<WalletReceipt>> rewards(int depth) {
+        return Optional.empty();
     }
 
     /**

@@ -147,6 +147,10 @@ public final class FakeWallet implements Wallet {
     /** Whether it lacks the keys to sign. */
     public boolean isViewOnly;
 
+    public volatile String foreignAddress = "";
+    public volatile Map<String, Long> unspendable = Map.of();
+    public volatile boolean listsRewards;
+
     /** Why part of its history is missing, or null if the history is complete. */
     public @Nullable String lag;
 
@@ -168,6 +172,30 @@ public final class FakeWallet implements Wallet {
 
     public synchronized boolean hasLocks() {
         return !locked.isEmpty();
+    }
+
+    @Override
+    public boolean ownsAddress(String address) {
+        return !address.equals(foreignAddress);
+    }
+
+    @Override
+    public Map<String, Long> unspendable() {
+        return unspendable;
+    }
+
+    @Override
+    public Optional<List<WalletReceipt>> rewards(int depth) {
+        return listsRewards
+                ? Optional.of(receipts(Set.of(), depth).stream()
+                        .filter(WalletReceipt::coinbase)
+                        .toList())
+                : Optional.empty();
+    }
+
+    /** Loses every UTXO. */
+    public synchronized void sweep() {
+        utxos.clear();
     }
 
     @Override

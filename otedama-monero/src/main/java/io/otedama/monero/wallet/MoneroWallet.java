@@ -35,6 +35,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -158,6 +159,24 @@ public final class MoneroWallet implements Wallet, AutoCloseable {
                         .filter(output -> !output.frozen())
                         .mapToLong(Output::amount)
                         .sum());
+    }
+
+    @Override
+    public Map<String, Long> unspendable() {
+        return execute(() -> {
+            Map<String, Long> amounts = new TreeMap<>();
+            amounts.put("frozen (release it with thaw)", locks.frozenByOperator());
+            amounts.put(
+                    "in other accounts than 0 (transfer it to the wallet's primary address)",
+                    wallet.call("get_accounts", Map.of())
+                            .path("subaddress_accounts")
+                            .valueStream()
+                            .filter(account -> account.required("account_index").asInt() != 0)
+                            .mapToLong(account -> account.required("balance").asLong())
+                            .sum());
+            amounts.values().removeIf(amount -> amount == 0);
+            return amounts;
+        });
     }
 
     @Override
@@ -436,6 +455,11 @@ public final class MoneroWallet implements Wallet, AutoCloseable {
     @Override
     public List<WalletReceipt> receipts(Set<String> addresses, int depth) {
         return execute(() -> ReceiptHistory.read(wallet, daemons.select(), addresses, depth));
+    }
+
+    @Override
+    public Optional<List<WalletReceipt>> rewards(int depth) {
+        return execute(() -> Optional.of(ReceiptHistory.rewards(wallet, daemons.select(), depth)));
     }
 
     @Override

@@ -77,6 +77,14 @@ final class OutputLocks {
         return foreign;
     }
 
+    /** Returns the sum of the outputs that are frozen, but not by a pool. */
+    long frozenByOperator() {
+        return wallet.unspent().stream()
+                .filter(output -> output.frozen() && !isLockedByAPool(output))
+                .mapToLong(Output::amount)
+                .sum();
+    }
+
     /** Returns whether a pool has ever locked this output, even if a reorganisation has removed it since. */
     boolean wasEverLocked(Hash256 keyImage) {
         return wallet.attribute(key(keyImage)).isPresent();

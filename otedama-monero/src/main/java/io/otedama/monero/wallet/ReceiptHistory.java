@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 
 /** Reads the wallet's incoming transfers, which include its block rewards and never its own change. */
 final class ReceiptHistory {
@@ -19,6 +20,24 @@ final class ReceiptHistory {
 
     /** See {@link io.otedama.spi.Wallet#receipts}. */
     static List<WalletReceipt> read(WalletRpc wallet, Daemon daemon, Set<String> addresses, int depth) {
+        return readMatching(
+                wallet,
+                daemon,
+                entry -> addresses.contains(entry.path("address").asText()),
+                depth);
+    }
+
+    /** See {@link io.otedama.spi.Wallet#rewards}. */
+    static List<WalletReceipt> rewards(WalletRpc wallet, Daemon daemon, int depth) {
+        return readMatching(wallet, daemon, ReceiptHistory::isReward, depth);
+    }
+
+    private static boolean isReward(JsonNode entry) {
+        return entry.path("type").asText().equals("block");
+    }
+
+    private static List<WalletReceipt> readMatching(
+            WalletRpc wallet, Daemon daemon, Predicate<JsonNode> isWanted, int depth) {
         wallet.refresh();
         int tip = Math.min(wallet.height(), daemon.tip());
         Map<String, ?> filter =
@@ -26,7 +45,7 @@ final class ReceiptHistory {
         return wallet.call("get_transfers", filter)
                 .path("in")
                 .valueStream()
-                .filter(entry -> addresses.contains(entry.path("address").asText()))
+                .filter(isWanted)
                 .map(entry -> receipt(entry, daemon, tip))
                 .toList();
     }
@@ -40,7 +59,7 @@ final class ReceiptHistory {
                 daemon.blockAt(height),
                 height,
                 TimeUnit.SECONDS.toMillis(entry.required("timestamp").asLong()),
-                entry.path("type").asText().equals("block"),
+                isReward(entry),
                 tip - height + 1);
     }
 

@@ -36,6 +36,7 @@ import io.otedama.spi.WalletTransaction;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -144,6 +145,11 @@ public final class CoreWallet implements Wallet, AutoCloseable {
     }
 
     @Override
+    public Map<String, Long> unspendable() {
+        return execute(() -> UnspendableCoins.read(rpc, locks.lockedByOthers()));
+    }
+
+    @Override
     public void lock(List<TxOutPoint> inputs) {
         execute(() -> {
             locks.lock(inputs);
@@ -244,6 +250,11 @@ public final class CoreWallet implements Wallet, AutoCloseable {
     }
 
     @Override
+    public Optional<List<WalletReceipt>> rewards(int depth) {
+        return execute(() -> Optional.of(receipts.rewards(depth)));
+    }
+
+    @Override
     public byte[] coinbaseData(Hash256 txid) {
         return execute(() -> receipts.coinbaseScript(txid));
     }
@@ -296,6 +307,11 @@ public final class CoreWallet implements Wallet, AutoCloseable {
     @Override
     public boolean owns(List<TxOutPoint> coins) {
         return execute(() -> history.owns(coins));
+    }
+
+    @Override
+    public boolean ownsAddress(String address) {
+        return execute(() -> rpc.isMine(address).orElse(true));
     }
 
     @Override

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 
 /** Reads what others have paid to some of the wallet's addresses. Not thread-safe. */
 final class ReceiptHistory {
@@ -34,13 +35,25 @@ final class ReceiptHistory {
 
     /** See {@link io.otedama.spi.Wallet#receipts}. */
     List<WalletReceipt> read(Set<String> addresses, int depth) {
+        return readMatching(entry -> addresses.contains(payee(entry)), depth);
+    }
+
+    /** See {@link io.otedama.spi.Wallet#rewards}. */
+    List<WalletReceipt> rewards(int depth) {
+        return readMatching(
+                entry -> COINBASE.contains(entry.path("category").asText())
+                        && !payee(entry).isEmpty(),
+                depth);
+    }
+
+    private List<WalletReceipt> readMatching(Predicate<JsonNode> isWanted, int depth) {
         Map<Key, WalletReceipt> receipts = new LinkedHashMap<>();
         Set<TxOutPoint> seen = new HashSet<>(); // an entry appears twice if a new transaction shifts the pages
         for (int skip = 0; ; skip += SendHistory.PAGE_SIZE) {
             JsonNode page = rpc.history(SendHistory.PAGE_SIZE, skip);
             for (JsonNode entry : page) {
-                String address = payee(entry);
-                if (addresses.contains(address) && seen.add(rpc.outPoint(METHOD, entry))) {
+                if (isWanted.test(entry) && seen.add(rpc.outPoint(METHOD, entry))) {
+                    String address = payee(entry);
                     WalletReceipt output = output(entry, address);
                     receipts.merge(new Key(output.txid(), address), output, ReceiptHistory::sum);
                 }

@@ -126,9 +126,14 @@ final class WalletRpc {
         // Anyone can send the wallet a transaction with thousands of outputs, and each lookup lists them all.
         Map<String, Boolean> isChangeByTxid = new HashMap<>();
         return spendable(
-                call("listunspent", 0, ANY_CONFIRMATIONS, List.of(), true),
+                allUnspent(),
                 coin -> coin.path("confirmations").asInt(0) > 0
                         || isChangeByTxid.computeIfAbsent(coin.path("txid").asText(), txid -> isChange(coin)));
+    }
+
+    /** Lists every UTXO that is not locked, whether or not the pool can spend it. */
+    JsonNode allUnspent() {
+        return call("listunspent", 0, ANY_CONFIRMATIONS, List.of(), true);
     }
 
     /**

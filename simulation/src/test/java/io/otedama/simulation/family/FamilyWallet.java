@@ -93,6 +93,11 @@ final class FamilyWallet implements Wallet {
     }
 
     @Override
+    public Optional<List<WalletReceipt>> rewards(int depth) {
+        return Optional.of(receipts(Set.of(FamilyCoin.WALLET_ADDRESS), depth));
+    }
+
+    @Override
     public byte[] coinbaseData(Hash256 txid) {
         return ask(() -> ByteBuffer.allocate(Long.BYTES)
                 .putLong(chain.bootNumberOf(txid))
