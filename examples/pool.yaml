@@ -116,6 +116,7 @@ address: bcrt1qw508d6qejxtdg4y5r3zarvary0c5xw7kygt080
 #   maxFeeRate: 0        # payouts wait while the fee rate per 1,000 virtual bytes is higher; 0 is no limit
 #   maxFee: 10000000     # a transaction with a higher fee waits
 #   maxBumpFee: 100000   # the most that automatic fee bumps may add to a payment's first fee
+#   externalAddress: false # true if address is outside the wallet on purpose, and you fund the wallet yourself
 #   coldStorage: 0       # coins of the pool that you keep outside the wallet; the funds check counts them unverified
 #   approval: automatic  # held: each run waits for approval (POST admin/payout/approve, PayoutRun.approve, or "payout run")
 

@@ -3,12 +3,13 @@ package io.otedama;
 import io.otedama.annotation.Internal;
 import io.otedama.internal.ConfigChecks;
 import io.otedama.ledger.AccountTable;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Money that the operator has taken out of the pool's wallet. Booking it sends nothing.
  *
- * @param account one of the pool's own accounts, usually {@link #FEE_ACCOUNT}
+ * @param account one of the pool's own accounts, usually {@link #FEE_ACCOUNT}, or {@code pool:settled} for settled coins
  * @param amount base units, including the transaction fee
  * @param reason kept in the journal, for example the transaction id; one line of text
  * @param reference a key of your own, or null. Repeating a withdrawal with the same key books nothing, so that a request
@@ -29,10 +30,11 @@ public record Withdrawal(
     public Withdrawal {
         ConfigChecks checks = new ConfigChecks("");
         checks.require(
-                AccountTable.isOwn(account) && account.startsWith("pool:") && !account.equals(AccountTable.UNASSIGNED),
+                List.of(FEE_ACCOUNT, "pool:reserve", "pool:rounding", AccountTable.SETTLED)
+                        .contains(account),
                 "from",
                 "is not one of the pool's own accounts",
-                "Use pool:fee, pool:reserve or pool:rounding");
+                "Use pool:fee, pool:reserve or pool:rounding, or pool:settled for settled coins");
         checks.require(amount > 0, "amount", "is " + amount, "Give 1 or more base units");
         RequestChecks.checkReason(checks, reason);
         RequestChecks.checkReference(checks, reference);

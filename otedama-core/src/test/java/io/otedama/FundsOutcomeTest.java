@@ -3,6 +3,7 @@ package io.otedama;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.otedama.account.Account;
 import io.otedama.accounting.Accounting;
 import io.otedama.accounting.RunIds;
 import io.otedama.chain.Address;
@@ -26,6 +27,8 @@ import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -135,14 +138,7 @@ class FundsOutcomeTest {
     void rewardThatWalletCanSpendBeforeLedgerMaturesItDoesNotEndShortfall() {
         wallet.fund(999 * COIN);
         start("pps:reserve=" + 1_000 * COIN);
-        rig.mine(rig.miner(ALICE), 1);
-        Hash256 block = Hash256.ofDisplay("%064x".formatted(1));
-        rig.node.setPosition(block, BlockPosition.inChain(1));
-        for (BlockRecord.Status status : List.of(BlockRecord.Status.FOUND, BlockRecord.Status.IN_CHAIN)) {
-            BlockRecord record = new BlockRecord()
-                    .encode(LittleEndian.bytes(512), rig.clock.epochMillis(), status, 1, block, 1, 1, 1, REWARD, 0);
-            rig.pool.coins().get(0).accounting().gate().write(record);
-        }
+        findBlock();
         check();
         assertThat(code()).isEqualTo("FUNDS_SHORTFALL");
 
@@ -354,6 +350,7 @@ class FundsOutcomeTest {
         assertThatThrownBy(() -> rig.pool.corrections().orElseThrow().write(repayment))
                 .isInstanceOf(PoolException.class);
 
+        wallet.fund(COIN);
         Deposit deposit = new Deposit("pool:fee", COIN, "own coins", "key");
         assertThat(treasury().deposit(deposit).after()).isEqualTo(COIN);
         assertThat(treasury().deposit(deposit).repeated()).isTrue();
@@ -419,5 +416,184 @@ class FundsOutcomeTest {
 
         assertThat(issueCodes()).containsExactly("LEDGER_NEW_BESIDE_USED_WALLET");
         assertThat(treasury().recoveredRewards()).isEmpty();
+    }
+
+    private void deposit(long amount) {
+        treasury().deposit(new Deposit("pool:fee", amount, "own coins"));
+    }
+
+    private void correct(String from, long amount) {
+        rig.pool.corrections().orElseThrow().write(new Correction(from, BOB, amount, "refund"));
+    }
+
+    /** Records block 1 with one confirmation, without telling the wallet. */
+    private Hash256 findBlock() {
+        rig.mine(rig.miner(ALICE), 1);
+        Hash256 block = Hash256.ofDisplay("%064x".formatted(1));
+        rig.node.setPosition(block, BlockPosition.inChain(1));
+        for (BlockRecord.Status status : List.of(BlockRecord.Status.FOUND, BlockRecord.Status.IN_CHAIN)) {
+            BlockRecord record = new BlockRecord()
+                    .encode(LittleEndian.bytes(512), rig.clock.epochMillis(), status, 1, block, 1, 1, 1, REWARD, 0);
+            rig.pool.coins().get(0).accounting().gate().write(record);
+        }
+        return block;
+    }
+
+    @Test
+    void foreignAddressDegradesAtStartupUnlessDeclared() {
+        wallet.foreignAddress = POOL;
+        wallet.listsRewards = true;
+        start("pplns");
+        rig.pool.payouts().orElseThrow().inspect(access -> true).join();
+        assertThat(issueCodes()).containsExactly("FUNDS_ADDRESS_FOREIGN");
+
+        start(rig, "pplns", ON_REQUEST.withExternalAddress(true));
+        findBlock();
+        rig.credit("pool:fee", COIN);
+        check();
+        assertThat(issueCodes()).isEmpty();
+        assertThat(rig.check("funds").detail()).contains("external address");
+    }
+
+    @Test
+    void rewardIsFollowedFromItsFirstConfirmationDespiteSurplus() {
+        wallet.listsRewards = true;
+        wallet.fund(10 * REWARD);
+        start("pplns");
+        Hash256 block = findBlock();
+        check();
+        assertThat(code()).isEqualTo("FUNDS_REWARDS_MISSING");
+        assertThat(rig.check("funds").detail()).contains("50.00000000 BTC", block.toString());
+
+        reward(1, boot(), 1);
+        check();
+        rig.assertPasses();
+    }
+
+    @Test
+    void walletThatStaysUnreadableDegradesHealth() {
+        start("pplns");
+        wallet.lag = "it is rescanning";
+        check();
+        check();
+        rig.assertPasses();
+        check();
+        assertThat(code()).isEqualTo("FUNDS_UNVERIFIED");
+        assertThat(rig.check("funds").detail()).contains("it is rescanning");
+
+        wallet.lag = null;
+        check();
+        rig.assertPasses();
+    }
+
+    @Test
+    void unspendableCoinsAreListedAndNotReportedAsGone() {
+        wallet.unspendable = Map.of("frozen (thaw it)", 2 * COIN);
+        start("pplns");
+        rig.credit(ALICE, 2 * COIN);
+        check();
+        assertThat(code()).isEqualTo("FUNDS_UNSPENDABLE");
+        assertThat(rig.check("funds").detail()).contains("2.00000000 BTC is frozen (thaw it)");
+
+        rig.credit(ALICE, 1);
+        check();
+        assertThat(code()).isEqualTo("FUNDS_SHORTFALL");
+        assertThat(rig.check("funds").detail()).contains("2.00000000 BTC is frozen (thaw it)");
+    }
+
+    @Test
+    void outflowOfFeesAndSettledCoinsIsReportedUntilBooked() {
+        wallet.fund(5 * COIN);
+        start("pplns");
+        rig.pool.accounts().put(Account.named("carol")).join();
+        rig.credit("carol", 4 * COIN);
+        rig.credit("pool:fee", COIN);
+        rig.pool.accounts().settle("carol", "BTC", 4 * COIN).join();
+        check();
+        rig.assertPasses();
+
+        wallet.sweep();
+        check();
+        assertThat(code()).isEqualTo("FUNDS_OUTFLOW_UNBOOKED");
+        assertThat(rig.check("funds").facts()).containsEntry("atStake", "500000000");
+
+        assertThatThrownBy(() -> treasury().withdraw(new Withdrawal("pool:settled", 5 * COIN, "sweep")))
+                .hasMessageContaining("only 4 BTC");
+        Withdrawal settled = new Withdrawal("pool:settled", 4 * COIN, "sweep", "key");
+        assertThat(treasury().withdraw(settled).after()).isZero();
+        assertThat(treasury().withdraw(settled).repeated()).isTrue();
+        treasury().withdraw(new Withdrawal("pool:fee", COIN, "sweep"));
+        start("pplns");
+        check();
+        rig.assertPasses();
+    }
+
+    @Test
+    void settledCoinsInWalletCannotBecomeDeposit() {
+        wallet.fund(COIN);
+        start("pplns");
+        rig.pool.accounts().put(Account.named("carol")).join();
+        rig.credit("carol", COIN);
+        rig.pool.accounts().settle("carol", "BTC", COIN).join();
+
+        assertThatThrownBy(() -> deposit(1)).hasMessageContaining("only 0 BTC");
+        assertThatThrownBy(() -> treasury().withdraw(new Withdrawal("pool:settled", COIN, "never sent")))
+                .hasMessageContaining("Send the coins first");
+    }
+
+    @Test
+    void concurrentDepositsBookOnlyUnexplainedCoinsAndColdStorage() {
+        wallet.fund(10 * COIN);
+        start(rig, "pplns", ON_REQUEST.withColdStorage(COIN));
+        rig.credit(ALICE, 8 * COIN);
+        assertThatThrownBy(() -> treasury().preview(new Deposit("pool:fee", 3 * COIN + 1, "too much")))
+                .hasMessageContaining("only 3 BTC");
+
+        Stream.generate(() -> CompletableFuture.runAsync(() -> deposit(COIN), task -> new Thread(task).start()))
+                .limit(8)
+                .toList()
+                .forEach(attempt -> attempt.exceptionally(rejected -> null).join());
+
+        assertThat(treasury().finances().join().fees()).isEqualTo(3 * COIN);
+    }
+
+    @Test
+    void rewardsThatLedgerHasYetToCreditAreNoDeposit() {
+        wallet.listsRewards = true;
+        start("pplns");
+        Hash256 early = findBlock();
+        wallet.listReward(new WalletReceipt(early, POOL, REWARD, early, 1, 0, true, 101), new byte[0]);
+        wallet.fund(REWARD);
+        reward(5, boot(), 101);
+        reward(6, 0, 101);
+
+        assertThatThrownBy(() -> deposit(REWARD + 1)).hasMessageContaining("only 50 BTC");
+        deposit(REWARD);
+    }
+
+    @Test
+    void unreadableWalletPermitsOnlyRepeatedDepositsAndCorrectionsOfVerifiedMoney() {
+        wallet.fund(10 * COIN);
+        start("pps:reserve=" + 5 * COIN);
+        Deposit booked = new Deposit("pool:fee", COIN, "own coins", "key");
+        treasury().deposit(booked);
+        wallet.lag = "it is rescanning";
+
+        assertThat(treasury().deposit(booked).repeated()).isTrue();
+        assertThatThrownBy(() -> deposit(1)).hasMessageContaining("it is rescanning");
+        correct("pool:fee", COIN);
+        assertThatThrownBy(() -> correct("pool:reserve", 1)).hasMessageContaining("it is rescanning");
+    }
+
+    @Test
+    void correctionCannotSpendReserveThatWasOnlyDeclared() {
+        wallet.fund(3 * COIN);
+        start("pps:reserve=" + 8 * COIN);
+        rig.credit(ALICE, 2 * COIN);
+
+        assertThatThrownBy(() -> correct("pool:reserve", COIN + 1)).hasMessageContaining("only 1 BTC");
+        correct("pool:reserve", COIN);
+        rig.pool.corrections().orElseThrow().write(new Correction("pool:reserve", "pool:fee", COIN, "detour"));
+        assertThatThrownBy(() -> correct("pool:fee", 1)).hasMessageContaining("only 0 BTC");
     }
 }

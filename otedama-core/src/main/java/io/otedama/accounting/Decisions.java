@@ -173,8 +173,11 @@ final class Decisions {
      * visible.
      */
     void apply(WithdrawalRecord withdrawal) {
-        int account = accounts.find(withdrawal.account());
-        if (account < 0 || account >= AccountTable.CHAIN || references.find(withdrawal.reference()) != null) {
+        boolean isSettled = withdrawal.account().equals(AccountTable.SETTLED);
+        int account = isSettled ? AccountTable.CHAIN : accounts.find(withdrawal.account());
+        if (account < 0
+                || (account >= AccountTable.CHAIN && !isSettled)
+                || references.find(withdrawal.reference()) != null) {
             reject(withdrawal);
             return;
         }

@@ -211,6 +211,12 @@ public final class Transfers {
         return totals.getOrDefault(account, Totals.NONE);
     }
 
+    /** Returns the total of all settlements, less what was withdrawn from {@link AccountTable#SETTLED}. */
+    public long settledInWallet() {
+        return totals.values().stream().mapToLong(Totals::settled).sum()
+                - ledger.balance(AccountTable.CHAIN, Bucket.PAID);
+    }
+
     void write(StateWriter out) {
         out.putBoolean(isSuspended);
         out.putAll(totals, (account, sums) -> {

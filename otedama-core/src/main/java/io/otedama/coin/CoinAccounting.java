@@ -148,14 +148,7 @@ public final class CoinAccounting implements BlockStatusListener, AutoCloseable 
                 .map(Address::canonical)
                 .orElse(null);
         return new AuditedCoin(
-                coin.chain(),
-                gate,
-                coin.view(),
-                clock,
-                address,
-                coin.maturity(),
-                coin.payments().threshold(),
-                () -> tipHeight);
+                coin.chain(), gate, coin.view(), clock, address, coin.maturity(), coin.payments(), () -> tipHeight);
     }
 
     /**
@@ -472,6 +465,7 @@ public final class CoinAccounting implements BlockStatusListener, AutoCloseable 
         health.accept(this::lateBlocksHealth);
         health.accept(() -> cutRunBlocks == null ? null : coin.labelled(cutRunBlocks.health()));
         health.accept(() -> coin.labelled(NewLedgerCheck.health(accounting.origin())));
+        health.accept(() -> fundsAudit == null ? null : coin.labelled(fundsAudit.addressHealth()));
         health.accept(() -> coin.labelled(remoteCoinbases.health()));
         health.accept(() -> missingCoinbases == null ? null : missingCoinbases.health());
         health.accept(() -> missingCoinbases == null ? null : missingCoinbases.estimateHealth());

@@ -16,6 +16,7 @@ import io.otedama.coin.CoinAccounting;
 import io.otedama.coin.CoinAccounting.NextBlock;
 import io.otedama.coin.MinedCoin;
 import io.otedama.coin.OfflineReplay;
+import io.otedama.funds.SurplusSource;
 import io.otedama.history.StoreFollower;
 import io.otedama.internal.BackgroundPause;
 import io.otedama.internal.SafeClose;
@@ -36,6 +37,7 @@ import java.math.MathContext;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.LongBinaryOperator;
 import java.util.function.LongSupplier;
@@ -82,7 +84,8 @@ public final class RunningCoin {
                         accounting.payouts(),
                         accounts,
                         true,
-                        accounting.fundsAudit()),
+                        accounting.fundsAudit(),
+                        Objects.requireNonNullElse(accounting.fundsAudit(), SurplusSource.NO_WALLET)),
                 activity);
         Optional.ofNullable(accounting.payouts()).ifPresent(payouts -> payouts.recordTo(activity));
         this.restoreWatch = new RestoreWatch(accounting, restores, operatorLedger);

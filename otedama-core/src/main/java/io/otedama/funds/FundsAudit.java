@@ -4,26 +4,43 @@ import io.otedama.accounting.Accounting;
 import io.otedama.accounting.RecoveredRewards.Reward;
 import io.otedama.chain.Hash256;
 import io.otedama.error.PoolException;
+import io.otedama.funds.FundsReading.Scan;
+import io.otedama.internal.FutureResults;
 import io.otedama.payment.PayoutRun;
 import io.otedama.payment.WalletAccess;
-import io.otedama.traits.FamilyTraits;
+import io.otedama.payment.WalletFunds;
+import io.otedama.pipeline.BooksGate;
+import io.otedama.spi.ComponentHealth;
+import io.otedama.spi.Wallet;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Compares one coin's ledger with its wallet on request. Thread-safe. */
-public final class FundsAudit {
+public final class FundsAudit implements SurplusSource {
+    private static final Logger LOG = LoggerFactory.getLogger(FundsAudit.class);
+
     private final AuditedCoin coin;
     private final PayoutRun payouts;
     private final NewLedgerCheck newLedger;
     private final RewardScan rewards;
+    private final RewardArrivals arrivals;
+    private volatile @Nullable ComponentHealth addressHealth;
     private volatile Map<Hash256, Long> unbookedRewards = Map.of();
+
+    /** Confined to the payment thread. */
+    private Map<Hash256, Long> missingRewards = Map.of();
 
     public FundsAudit(AuditedCoin coin, PayoutRun payouts) {
         this.coin = coin;
         this.payouts = payouts;
         this.newLedger = new NewLedgerCheck(coin);
         this.rewards = new RewardScan(coin, newLedger);
+        this.arrivals = new RewardArrivals(coin);
     }
 
     /** Queues an audit for the payment thread. The future fails if the wallet is unreachable or still syncing. */
@@ -36,42 +53,95 @@ public final class FundsAudit {
         return unbookedRewards;
     }
 
+    /** Returns the issue of a reward address outside the wallet, or null. Does not block. */
+    public @Nullable ComponentHealth addressHealth() {
+        return addressHealth;
+    }
+
+    @Override
+    public Optional<Surplus> read(BooksGate ledger) {
+        return Optional.of(FutureResults.await(payouts.inspect(this::surplus), "the wallet is busy. Try again later"));
+    }
+
+    private Surplus surplus(WalletAccess access) {
+        access.requireSynced();
+        Surplus surplus = Surplus.read(coin, access.wallet(), access.funds());
+        if (surplus.unexplained() < 0 && access.hasUnbookedTransactions()) {
+            throw new PoolException(
+                    "the wallet has made payments that the ledger lacks. Resolve them with `payout book` or `payout ignore`");
+        }
+        return surplus;
+    }
+
+    private void checkAddress(Wallet wallet) {
+        String address = coin.rewardAddress();
+        if (address == null || coin.policy().externalAddress() || wallet.ownsAddress(address)) {
+            addressHealth = null;
+        } else if (addressHealth == null) {
+            ComponentHealth issue = ComponentHealth.degraded(
+                            "address", address + " does not belong to the payout wallet")
+                    .because(
+                            "FUNDS_ADDRESS_FOREIGN",
+                            "block rewards go to an address outside the wallet that pays the miners",
+                            "Set address to one of that wallet, and restart the pool. If you fund the wallet yourself, set payments.externalAddress to true.");
+            LOG.warn("{}: {}. {}", coin.chain().rules().ticker(), issue.detail(), issue.remedy());
+            addressHealth = issue;
+        }
+    }
+
     private FundsReading audit(WalletAccess access) {
+        rewards.noteWallet();
+        checkAddress(access.wallet());
         access.requireSynced();
 
         // The ledger is read first: a block that matures in between then adds to the wallet, and is never a shortfall.
-        int tip = coin.tipHeight().getAsInt();
-        int spendableHeight = tip == 0
-                ? Integer.MAX_VALUE
-                : tip + 1 - FamilyTraits.of(coin.chain()).walletMaturity();
+        int spendableHeight = coin.spendableHeight();
         Liabilities liabilities = coin.ledger().ask(accounting -> Liabilities.of(accounting, spendableHeight));
         long funds = access.funds();
-        String scanFailure = scanHistory(access, funds - liabilities.total());
+        boolean isLacking = Math.max(liabilities.uncoveredBy(funds), liabilities.missingFrom(funds))
+                > coin.policy().coldStorage();
+        boolean hasConflict = isLacking && WalletFunds.hasConflict(access.wallet(), coin.openPayments());
+        Map<String, Long> unspendable = isLacking ? access.wallet().unspendable() : Map.of();
+        Scan scan = scanHistory(access, funds - liabilities.total());
         Map<Hash256, Long> unbooked = rewards.unbooked();
         unbookedRewards = unbooked;
+        Map<Hash256, Long> missing = missingRewards;
         return coin.ledger()
                 .ask(accounting -> new FundsReading(
                         funds,
                         liabilities,
                         !accounting.restoreStatus().isUnreconciled(),
+                        hasConflict,
+                        unspendable,
+                        missing,
                         unbooked,
                         accounting.recoveredRewards().list().stream()
                                 .filter(Reward::isUnassigned)
                                 .collect(Collectors.toUnmodifiableMap(Reward::block, Reward::amount)),
-                        scanFailure));
+                        scan));
     }
 
-    /** Returns why the scan failed, or an empty string. A failure must not hide a shortfall. */
-    private String scanHistory(WalletAccess access, long surplus) {
-        if (!coin.ledger().ask(Accounting::tracksFunds)) {
-            return "a cluster node runs an older version";
-        }
+    /** Returns a failure instead of throwing it, because it must not hide a shortfall. */
+    private Scan scanHistory(WalletAccess access, long surplus) {
         try {
+            missingRewards = coin.policy().externalAddress() ? Map.of() : arrivals.missing(access.wallet());
+            if (!coin.ledger().ask(Accounting::tracksFunds)) {
+                return Scan.unsupported("a cluster node runs an older version");
+            }
             newLedger.checkPayments(access.wallet());
             rewards.run(access, surplus);
-            return "";
+            return Scan.COMPLETE;
         } catch (PoolException e) {
-            return String.valueOf(e.getMessage());
+            return new Scan(String.valueOf(e.getMessage()), hasHistory(access.wallet()));
+        }
+    }
+
+    /** Returns false for an application's own wallet that does not implement the history, which no operator can repair. */
+    private static boolean hasHistory(Wallet wallet) {
+        try {
+            return wallet.rewards(0).isPresent();
+        } catch (PoolException e) {
+            return true;
         }
     }
 }

@@ -8,14 +8,33 @@ import java.util.Map;
  *
  * @param funds what the wallet can spend, including its own unconfirmed change
  * @param isReconciled false while a restored ledger may still owe what the wallet has paid
+ * @param hasConflict whether the wallet holds too little while an open payment has lost an input
+ * @param unspendable see {@link io.otedama.spi.Wallet#unspendable}; read only if the wallet holds too little
+ * @param missing the rewards of immature blocks that the ledger has and the wallet lacks, by block
  * @param unbooked the rewards of this pool that the ledger lacks and that cannot be booked yet, by block
  * @param unassigned the rewards that wait in {@code pool:unassigned}, by block
- * @param scanFailure why the wallet's rewards could not be compared with the ledger; empty if they were
  */
 public record FundsReading(
         long funds,
         Liabilities liabilities,
         boolean isReconciled,
+        boolean hasConflict,
+        Map<String, Long> unspendable,
+        Map<Hash256, Long> missing,
         Map<Hash256, Long> unbooked,
         Map<Hash256, Long> unassigned,
-        String scanFailure) {}
+        Scan scan) {
+    /**
+     * The comparison of the wallet's rewards with the ledger.
+     *
+     * @param obstacle why it was not made; empty if it was
+     * @param hasFailed false if it was made, or if this pool cannot make it at all
+     */
+    public record Scan(String obstacle, boolean hasFailed) {
+        static final Scan COMPLETE = new Scan("", false);
+
+        static Scan unsupported(String reason) {
+            return new Scan(reason, false);
+        }
+    }
+}

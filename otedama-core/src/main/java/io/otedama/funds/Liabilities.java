@@ -1,13 +1,14 @@
 package io.otedama.funds;
 
+import io.otedama.accounting.AccountAmounts;
 import io.otedama.accounting.Accounting;
+import io.otedama.accounting.BlockShares;
 import io.otedama.ledger.AccountTable;
 import io.otedama.ledger.BlockBook;
 import io.otedama.ledger.Bucket;
 import io.otedama.ledger.Ledger;
 import io.otedama.spi.BlockRecord;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /**
  * What the ledger says that the wallet must hold, in base units. Payments that are under way have left both. Immutable.
@@ -19,8 +20,9 @@ import java.util.stream.Stream;
  * @param maturing the rewards that the ledger regards as mature, but that the wallet cannot spend yet
  * @param early the wallet's part of the rewards that it can spend, but that the ledger still regards as immature
  * @param total the mature balances of all accounts, including the pool's fee
+ * @param settled what the application has settled, and the operator has not withdrawn
  */
-public record Liabilities(long balances, long reserve, long maturing, long early, long total) {
+public record Liabilities(long balances, long reserve, long maturing, long early, long total, long settled) {
     /**
      * Reads the ledger on its thread, in one pass over the accounts.
      *
@@ -43,15 +45,32 @@ public record Liabilities(long balances, long reserve, long maturing, long early
                 .sum();
         long early = accounting.blocks().list().stream()
                 .filter(block -> block.status() == BlockRecord.Status.IN_CHAIN && block.height() <= spendableHeight)
-                .flatMap(block -> Stream.ofNullable(accounting.shares(block.hash())))
-                .flatMapToLong(shares -> shares.owed().accounts().mapToLong(shares.owed()::get))
+                .mapToLong(block -> walletPart(accounting, block))
                 .sum();
         // Sharing a recovered reward or an upstream payment returns to the pool what the wallet has already paid out of
         // it.
         long repayable = Math.max(0, ownImmature)
                 + accounting.recoveredRewards().unassigned()
                 + accounting.earnings().unassigned();
-        return new Liabilities(balances, Math.max(reserve, -repayable), maturing, early, balances + own);
+        return new Liabilities(
+                balances,
+                Math.max(reserve, -repayable),
+                maturing,
+                early,
+                balances + own,
+                accounting.transfers().settledInWallet());
+    }
+
+    /** Returns what the coinbase of an immature block pays to the pool, and not directly to miners. */
+    static long walletPart(Accounting accounting, BlockBook.Entry block) {
+        BlockShares shares = accounting.shares(block.hash());
+        return shares == null
+                ? 0
+                : Math.max(0, sum(shares.owed()) - sum(accounting.carries().amounts(block.hash())));
+    }
+
+    private static long sum(AccountAmounts amounts) {
+        return amounts.accounts().mapToLong(amounts::get).sum();
     }
 
     private static long sum(Ledger ledger, int firstAccount, int endAccount, Bucket bucket) {
@@ -63,5 +82,10 @@ public record Liabilities(long balances, long reserve, long maturing, long early
     /** Returns how much a wallet with these funds lacks; 0 if it covers the balances and the reserve. */
     public long uncoveredBy(long funds) {
         return Math.max(0, balances + reserve - maturing - funds);
+    }
+
+    /** Like {@link #uncoveredBy}, but also expects the pool's fees and the settled coins. */
+    public long missingFrom(long funds) {
+        return Math.max(0, total + settled - maturing - funds);
     }
 }

@@ -35,6 +35,9 @@ final class RewardScan {
     /** How many blocks are read if the ledger has no checkpoint yet. */
     private static final int FIRST_DEPTH = 10_000;
 
+    /** A height that excludes nothing from the scan. */
+    private static final int FIRST_CHECKPOINT = 1;
+
     /** The distance between two checkpoints, and from the tip to the newest one. No reorganisation is that deep. */
     private static final int CHECKPOINT_BLOCKS = 1_000;
 
@@ -65,7 +68,7 @@ final class RewardScan {
         long nowNs = coin.clock().nanoTime();
         if (scannedNs == null
                 || nowNs - scannedNs >= RESCAN_INTERVAL.toNanos()
-                || surplus - lowestSurplus >= coin.minimumPayout()) {
+                || surplus - lowestSurplus >= coin.policy().threshold()) {
             scan(access.wallet(), address);
             scannedNs = nowNs;
             lowestSurplus = surplus;
@@ -74,7 +77,23 @@ final class RewardScan {
         bookMature(access);
     }
 
-    private static boolean isEarningsAccount(Accounting accounting, String address) {
+    /** Gives the ledger its first checkpoint, by which the commands for a stopped pool know that it has a wallet. */
+    void noteWallet() {
+        if (coin.ledger().ask(accounting -> accounting.tracksFunds() && !hasSeenWallet(accounting))) {
+            coin.ledger().write(FundsRecord.rewardsChecked(coin.clock().epochMillis(), FIRST_CHECKPOINT));
+        }
+    }
+
+    static boolean hasSeenWallet(Accounting accounting) {
+        return accounting.recoveredRewards().checkedHeight() >= FIRST_CHECKPOINT;
+    }
+
+    /** Returns how many blocks may have rewards that the ledger lacks. */
+    static int depth(int tip, int checkedHeight) {
+        return checkedHeight <= FIRST_CHECKPOINT || tip < checkedHeight ? FIRST_DEPTH : tip - checkedHeight;
+    }
+
+    static boolean isEarningsAccount(Accounting accounting, String address) {
         return accounting.earnings().accounts().stream()
                 .anyMatch(account -> account.address().equals(address));
     }
@@ -83,8 +102,8 @@ final class RewardScan {
         int tip = coin.tipHeight().getAsInt();
         int checked =
                 coin.ledger().ask(accounting -> accounting.recoveredRewards().checkedHeight());
-        int depth = checked == 0 || tip < checked ? FIRST_DEPTH : tip - checked;
-        List<WalletReceipt> rewards = wallet.receipts(Set.of(address), depth).stream()
+
+        List<WalletReceipt> rewards = wallet.receipts(Set.of(address), depth(tip, checked)).stream()
                 .filter(receipt ->
                         receipt.coinbase() && receipt.address().equals(address) && !foreign.contains(receipt.block()))
                 .sorted(Comparator.comparingInt(WalletReceipt::height))

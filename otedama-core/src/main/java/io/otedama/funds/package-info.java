@@ -3,6 +3,8 @@
  *
  * <pre>
  *   FundsAudit -&gt; Liabilities      what the ledger says that the wallet must hold
+ *              -&gt; RewardArrivals   rewards of the ledger that the wallet lacks
+ *              -&gt; Surplus          what an operator's deposit or correction may use
  *              -&gt; RewardScan       rewards of this pool that the ledger lacks -&gt; pool:unassigned
  *              -&gt; NewLedgerCheck   payments or rewards from before this ledger began
  * </pre>

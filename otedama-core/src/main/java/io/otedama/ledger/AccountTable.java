@@ -38,6 +38,13 @@ public final class AccountTable {
      */
     public static final String UNASSIGNED = "pool:unassigned";
 
+    /**
+     * The name under which settled coins are withdrawn. It is no account, because those coins already count as paid to their
+     * customers. The paid balance of {@link #CHAIN} is the total of such withdrawals.
+     */
+    @Internal
+    public static final String SETTLED = "pool:settled";
+
     private static final List<String> POOL_ACCOUNT_NAMES =
             List.of("pool:fee", "pool:reserve", "pool:rounding", "chain");
 

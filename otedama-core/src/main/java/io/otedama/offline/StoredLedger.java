@@ -5,6 +5,7 @@ import io.otedama.accounting.MergedJournal;
 import io.otedama.chain.Network;
 import io.otedama.coin.OfflineLedgerWriter;
 import io.otedama.coin.OfflineReplay;
+import io.otedama.funds.SurplusSource;
 import io.otedama.host.LoggedErrors;
 import io.otedama.operator.AccountScope;
 import io.otedama.operator.CoinLedger;
@@ -34,6 +35,7 @@ public final class StoredLedger {
     private final @Nullable LedgerStore snapshots;
     private final LongConsumer progress;
     private final Consumer<String> notes;
+    private SurplusSource surplus = SurplusSource.UNKNOWN;
 
     /**
      * @param chain the chain of the primary or a merge-mined coin
@@ -46,6 +48,12 @@ public final class StoredLedger {
         this.snapshots = snapshots;
         this.progress = progress;
         this.notes = notes;
+    }
+
+    /** Lets actions read the pool's wallet, and returns this ledger. */
+    public StoredLedger comparedWith(SurplusSource wallet) {
+        surplus = wallet;
+        return this;
     }
 
     /** Recomputes the current ledger and runs a query on it. */
@@ -107,7 +115,8 @@ public final class StoredLedger {
                         coin.poolAddresses()))
                 .toList();
         AccountScope scope = new AccountScope(coins, setup.addressDelay());
-        return new OperatorLedger(new CoinLedger(chain, gate, replay(records), PoolClock.system(), null, () -> scope));
+        return new OperatorLedger(new CoinLedger(
+                chain, gate, replay(records), PoolClock.system(), null, () -> scope, false, null, surplus));
     }
 
     /** Returns a replay of this coin's records in the pool's journal. */

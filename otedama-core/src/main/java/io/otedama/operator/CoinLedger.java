@@ -7,6 +7,7 @@ import io.otedama.coin.OfflineReplay;
 import io.otedama.error.JournalException;
 import io.otedama.error.PoolException;
 import io.otedama.funds.FundsAudit;
+import io.otedama.funds.SurplusSource;
 import io.otedama.internal.FutureResults;
 import io.otedama.internal.JournalEndedException;
 import io.otedama.payment.PayoutRun;
@@ -28,6 +29,7 @@ import org.jspecify.annotations.Nullable;
  * @param accounts supplies what changes to customer accounts are checked against; only such actions call it
  * @param isRunning false for the ledger of a stopped pool
  * @param fundsAudit compares this ledger with its wallet; null unless a running pool has one
+ * @param surplus reads the wallet for the actions that must agree with it
  */
 public record CoinLedger(
         Network chain,
@@ -37,7 +39,8 @@ public record CoinLedger(
         @Nullable PayoutRun payouts,
         Supplier<AccountScope> accounts,
         boolean isRunning,
-        @Nullable FundsAudit fundsAudit) {
+        @Nullable FundsAudit fundsAudit,
+        SurplusSource surplus) {
 
     /** Creates the ledger of a stopped pool. */
     public CoinLedger(
@@ -47,7 +50,7 @@ public record CoinLedger(
             PoolClock clock,
             @Nullable PayoutRun payouts,
             Supplier<AccountScope> accounts) {
-        this(chain, gate, replay, clock, payouts, accounts, false, null);
+        this(chain, gate, replay, clock, payouts, accounts, false, null, SurplusSource.UNKNOWN);
     }
 
     AccountScope accountScope() {

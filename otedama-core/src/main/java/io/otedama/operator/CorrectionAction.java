@@ -7,6 +7,7 @@ import io.otedama.chain.CoinUnit;
 import io.otedama.chain.Network;
 import io.otedama.internal.FutureResults;
 import io.otedama.internal.LittleEndian;
+import io.otedama.ledger.AccountTable;
 import io.otedama.spi.CorrectionRecord;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -37,6 +38,20 @@ public record CorrectionAction(Correction correction) implements OperatorAction<
 
     @Override
     public CorrectionReport preview(CoinLedger ledger) {
+        CorrectionReport plan = plan(ledger);
+        long credited = plan.to().after() - plan.to().before();
+        if (credited > 0 && isOperators(plan.from()) && !isOperators(plan.to())) {
+            new WalletCover(ledger).requireSpare(credited);
+            return plan(ledger); // Balances may have changed while the wallet was read.
+        }
+        return plan;
+    }
+
+    private static boolean isOperators(CorrectionReport.Side side) {
+        return AccountTable.isOwn(side.account()) && !side.account().equals(AccountTable.UNASSIGNED);
+    }
+
+    private CorrectionReport plan(CoinLedger ledger) {
         return FutureResults.await(
                 ledger.gate().query(accounting -> new CorrectionRules(accounting, ledger.chain()).check(correction)),
                 "the ledger did not respond; nothing was moved");

@@ -32,7 +32,11 @@ public record DepositAction(Deposit deposit) implements OperatorAction<Deposit.R
 
     @Override
     public Deposit.Report preview(CoinLedger ledger) {
-        return ledger.gate().ask(accounting -> check(accounting, new CoinText(ledger.chain())));
+        Deposit.Report plan = ledger.gate().ask(accounting -> check(accounting, new CoinText(ledger.chain())));
+        if (!plan.repeated()) {
+            new WalletCover(ledger).requireArrived(deposit.amount());
+        }
+        return plan;
     }
 
     @Override

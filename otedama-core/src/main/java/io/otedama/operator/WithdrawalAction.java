@@ -28,7 +28,15 @@ public record WithdrawalAction(Withdrawal withdrawal) implements OperatorAction<
 
     @Override
     public Withdrawal.Report preview(CoinLedger ledger) {
-        return ledger.gate().ask(accounting -> check(accounting, new CoinText(ledger.chain())));
+        Withdrawal.Report plan = ledger.gate().ask(accounting -> check(accounting, new CoinText(ledger.chain())));
+        if (isOfSettledCoins() && !plan.repeated()) {
+            new WalletCover(ledger).requireLeft(withdrawal.amount());
+        }
+        return plan;
+    }
+
+    private boolean isOfSettledCoins() {
+        return withdrawal.account().equals(AccountTable.SETTLED);
     }
 
     @Override
@@ -46,8 +54,12 @@ public record WithdrawalAction(Withdrawal withdrawal) implements OperatorAction<
 
     private Withdrawal.Report check(Accounting accounting, CoinText coins) {
         JournalFormat.require(accounting.takesReversals(), "withdrawals");
-        int account = accounting.accounts().find(withdrawal.account());
-        long balance = accounting.ledger().balance(account, Bucket.PAYABLE);
+        JournalFormat.require(!isOfSettledCoins() || accounting.tracksAccess(), "withdrawals of settled coins");
+        int account =
+                isOfSettledCoins() ? AccountTable.CHAIN : accounting.accounts().find(withdrawal.account());
+        long balance = isOfSettledCoins()
+                ? accounting.transfers().settledInWallet()
+                : accounting.ledger().balance(account, Bucket.PAYABLE);
         if (withdrawal.reference() != null) {
             JournalFormat.require(accounting.supportsAccounts(), "references of withdrawals");
             CorrectionReferences.Use earlier = accounting.correctionReferences().find(withdrawal.reference());

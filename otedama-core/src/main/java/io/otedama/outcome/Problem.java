@@ -152,6 +152,29 @@ enum Problem {
             "If blocks reports an issue, pool:unassigned has money, or the wallet has made payments that are not booked,"
                     + " resolve that first. Otherwise find out where the coins went, and send the missing amount to the wallet. If you keep coins"
                     + " outside it, declare them in payments.coldStorage."),
+    UNSPENDABLE(
+            Kind.UNPAYABLE,
+            "FUNDS_UNSPENDABLE",
+            "the wallet has the coins that the ledger expects, but the pool cannot spend them",
+            "Make them spendable as the detail says. If you have set your own fees aside, book them with ledger withdraw."),
+    OUTFLOW_UNBOOKED(
+            Kind.UNPAYABLE,
+            "FUNDS_OUTFLOW_UNBOOKED",
+            "coins have left the wallet without a booking, although it still covers the miners' balances",
+            "If blocks or payments reports an issue, or you have paid miners by hand, resolve or book that first. If you did not send the"
+                    + " coins, secure the wallet. Then book the amount with ledger withdraw, and add --from pool:settled for settled coins."),
+    REWARDS_MISSING(
+            Kind.UNPAYABLE,
+            "FUNDS_REWARDS_MISSING",
+            "miners are credited with rewards that the wallet has not received",
+            "Check that address belongs to the wallet, and rescan the wallet if it does. Otherwise correct address or wallet, and fund the wallet"
+                    + " before these blocks mature, which ends this report. If you always fund it yourself, set payments.externalAddress to true."),
+    FUNDS_UNVERIFIED(
+            Kind.UNPAYABLE,
+            "FUNDS_UNVERIFIED",
+            "the wallet has not been compared with the ledger for several minutes",
+            "If payments or wallet reports an issue, apply its remedy. Otherwise make sure that the wallet is loaded and synchronised, and that"
+                    + " its daemon permits the pool's calls."),
     REWARDS_UNASSIGNED(
             Kind.UNPAYABLE,
             "FUNDS_REWARDS_UNASSIGNED",

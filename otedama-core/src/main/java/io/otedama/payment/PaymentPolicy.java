@@ -46,6 +46,7 @@ import java.util.function.Consumer;
  * @param coldStorage the pool's coins that are kept outside its wallet, in base units. The funds check counts them
  *     without verifying them
  * @param maxBumpFee the most that automatic fee bumps may add to a payment's first fee, in base units
+ * @param externalAddress whether block rewards are meant to go to an address outside the wallet
  */
 public record PaymentPolicy(
         long threshold,
@@ -61,7 +62,8 @@ public record PaymentPolicy(
         Approval approval,
         long maxFeeRate,
         long coldStorage,
-        long maxBumpFee) {
+        long maxBumpFee,
+        boolean externalAddress) {
     /** Whether a due run starts without the operator. */
     public enum Approval {
         /** A run starts as soon as it is due. */
@@ -78,6 +80,7 @@ public record PaymentPolicy(
 
     private static final String MAX_FEE = "maxFee";
     private static final String DUST = "dust";
+    private static final String EXTERNAL_ADDRESS = "externalAddress";
     private static final String MAX_BUMP_FEE = "maxBumpFee";
 
     /** By default, automatic bumps may add a hundredth of the chain's maximum fee. */
@@ -137,8 +140,10 @@ public record PaymentPolicy(
                 approval,
                 maxFeeRate,
                 coldStorage,
-                Fees.USUAL.maxFee() / BUMP_DIVISOR);
+                Fees.USUAL.maxFee() / BUMP_DIVISOR,
+                false);
         ExplicitValues.unset(this, MAX_BUMP_FEE);
+        ExplicitValues.unset(this, EXTERNAL_ADDRESS);
     }
 
     /** Creates a policy without cold storage. */
@@ -306,6 +311,11 @@ public record PaymentPolicy(
         return with(draft -> draft.coldStorage = units, "coldStorage");
     }
 
+    /** Declares that block rewards go to an address outside the wallet, which the operator funds instead. */
+    public PaymentPolicy withExternalAddress(boolean isExternal) {
+        return with(draft -> draft.externalAddress = isExternal, EXTERNAL_ADDRESS);
+    }
+
     /** Returns a copy in which a payment is final after this many confirmations. */
     public PaymentPolicy withConfirmations(int depth) {
         return with(draft -> draft.confirmations = depth, "confirmations");
@@ -401,7 +411,8 @@ public record PaymentPolicy(
                 draft.approval,
                 draft.maxFeeRate,
                 draft.coldStorage,
-                draft.maxBumpFee);
+                draft.maxBumpFee,
+                draft.externalAddress);
         return ExplicitValues.derived(this, copy, List.of(components));
     }
 
@@ -421,5 +432,6 @@ public record PaymentPolicy(
         private long maxFeeRate = maxFeeRate();
         private long coldStorage = coldStorage();
         private long maxBumpFee = maxBumpFee();
+        private boolean externalAddress = externalAddress();
     }
 }

@@ -110,7 +110,7 @@ final class UpstreamReceipts {
     /**
      * Whether a receipt has yet to be recorded. What the pool's own coinbase pays is recorded with its block instead.
      */
-    private static boolean isNew(Accounting accounting, WalletReceipt receipt) {
+    static boolean isNew(Accounting accounting, WalletReceipt receipt) {
         boolean isOwnCoinbase = receipt.coinbase() && accounting.blocks().find(receipt.block()) != null;
         return !isOwnCoinbase && accounting.earnings().find(receipt.txid(), receipt.address()) == null;
     }

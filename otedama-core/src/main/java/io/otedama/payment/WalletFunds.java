@@ -1,11 +1,13 @@
 package io.otedama.payment;
 
+import io.otedama.accounting.Accounting;
 import io.otedama.annotation.Internal;
 import io.otedama.ledger.PaymentBook.Payment;
 import io.otedama.spi.PaymentIntentRecord.Output;
 import io.otedama.spi.PaymentOutput;
 import io.otedama.spi.TransactionState;
 import io.otedama.spi.Wallet;
+import io.otedama.spi.WalletReceipt;
 import java.util.List;
 import java.util.Optional;
 
@@ -41,6 +43,18 @@ public final class WalletFunds {
                 : wallet.fundsWithout(PaymentTransactions.inputs(waiting)) + change(wallet, waiting);
     }
 
+    /** Returns whether an open payment can no longer confirm. The funds then tell nothing about what has left the wallet. */
+    public static boolean hasConflict(Wallet wallet, List<Payment> open) {
+        return open.stream()
+                .filter(payment -> !payment.isByHand())
+                .anyMatch(payment -> allVersionsAre(TransactionState.Status.CONFLICTED, wallet, payment));
+    }
+
+    /** Returns whether a receipt of an earnings account has yet to be booked. */
+    public static boolean isUnbookedEarning(Accounting accounting, WalletReceipt receipt) {
+        return UpstreamReceipts.isNew(accounting, receipt);
+    }
+
     private static long change(Wallet wallet, List<Payment> waiting) {
         return waiting.stream()
                 .mapToLong(payment -> recordedChange(wallet, payment).orElseGet(() -> preparedChange(wallet, payment)))
@@ -49,14 +63,15 @@ public final class WalletFunds {
 
     private static List<Payment> awaitingBroadcast(Wallet wallet, List<Payment> open) {
         return open.stream()
-                .filter(payment -> !payment.isByHand() && awaitsBroadcast(wallet, payment))
+                .filter(payment ->
+                        !payment.isByHand() && allVersionsAre(TransactionState.Status.UNKNOWN, wallet, payment))
                 .toList();
     }
 
-    private static boolean awaitsBroadcast(Wallet wallet, Payment payment) {
+    private static boolean allVersionsAre(TransactionState.Status status, Wallet wallet, Payment payment) {
         return payment.transactions().stream()
                 .map(version -> wallet.state(version.txid(), PaymentTransactions.inputs(version)))
-                .allMatch(state -> state.status() == TransactionState.Status.UNKNOWN);
+                .allMatch(state -> state.status() == status);
     }
 
     /** The change of the newest version that the wallet knows; empty if there is none or the chain hides change. */

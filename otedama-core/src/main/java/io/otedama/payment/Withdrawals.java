@@ -10,6 +10,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Remembers wallet transactions that paid no miner at the time they were made, such as the operator's withdrawals. Anyone
@@ -20,6 +22,8 @@ import java.util.function.Predicate;
  * wallet has paid. Confined to the payment thread.
  */
 final class Withdrawals {
+    private static final Logger LOG = LoggerFactory.getLogger(Withdrawals.class);
+
     private final PaymentLedger ledger;
 
     /** The block height at which each transaction was last compared with the age of its payees' accounts. */
@@ -51,6 +55,9 @@ final class Withdrawals {
             if (!noted.contains(noteId(send.txid())) && !isOlderThanDebts.test(send)) {
                 ledger.recordIgnored(
                         noteId(send.txid()), "transaction " + send.txid() + " paid no miner when it was made");
+                LOG.warn(
+                        "The wallet has sent transaction {}, which is not a payout. If you did not send it, secure the wallet",
+                        send.txid());
             }
         }
     }

@@ -16,6 +16,7 @@ import io.otedama.spi.PreparedTransaction;
 import io.otedama.spi.TransactionPlan;
 import io.otedama.spi.TransactionPlan.FeePayer;
 import io.otedama.spi.TransactionState.Status;
+import io.otedama.spi.WalletReceipt;
 import io.otedama.testkit.Tags;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -151,6 +152,43 @@ class PayoutWalletIT {
         }
     }
 
+    private void assertUnspendable(String reason, long amount) {
+        assertThat(fixture.wallet().unspendable()).anySatisfy((text, units) -> {
+            assertThat(text).startsWith(reason);
+            assertThat(units).isEqualTo(amount);
+        });
+    }
+
+    @Test
+    void listsLockedAndWatchOnlyCoinsAndOnlyItsOwnRewards() {
+        LitecoinNode node = chain.node(0);
+        String watched = node.callWallet(LitecoinWallet.BANK, "getnewaddress").asText();
+        String own = node.callWallet(fixture.name(), "getnewaddress").asText();
+        node.callWallet(fixture.name(), "importaddress", watched, "", false);
+        long before = fixture.wallet().funds();
+        JsonNode coin = node.callWallet(fixture.name(), "listunspent").get(0);
+        node.callWallet(
+                fixture.name(),
+                "lockunspent",
+                false,
+                List.of(Map.of(
+                        "txid",
+                        coin.path("txid").asText(),
+                        "vout",
+                        coin.path("vout").asInt())));
+        node.callWallet(LitecoinWallet.BANK, "sendtoaddress", watched, 3);
+        node.callWallet(fixture.name(), "generatetoaddress", 1, watched);
+        node.callWallet(fixture.name(), "generatetoaddress", 1, own);
+
+        assertUnspendable("locked", before - fixture.wallet().funds());
+        assertUnspendable("watch-only", 300_000_000);
+        assertThat(fixture.wallet().ownsAddress(watched)).isFalse();
+        assertThat(fixture.wallet().ownsAddress(own)).isTrue();
+        assertThat(fixture.wallet().rewards(10).orElseThrow())
+                .extracting(WalletReceipt::address)
+                .containsExactly(own);
+    }
+
     @Test
     void mwebCoinsAreNeverSpent() {
         fixture.mine(LitecoinRegtest.MWEB_HEIGHT - 1 - chain.node(0).height());
@@ -165,6 +203,7 @@ class PayoutWalletIT {
                 .longValueExact();
         long base = fixture.wallet().spendable();
         assertThat(all - base).isEqualTo(700_000_000);
+        assertUnspendable("in MWEB", 700_000_000);
 
         List<PaymentOutput> outputs = List.of(new PaymentOutput(fixture.stranger(), base));
         TransactionPlan everything = new TransactionPlan(outputs, FeeRate.fixed(5_000), FeePayer.OUTPUTS, 1_000_000);

@@ -40,6 +40,7 @@ final class WalletInvariants {
                 + ledger.fees()
                 + ledger.reserve()
                 + ledger.rounding()
+                + ledger.withdrawn()
                 + poolCoin.treasury().earnings().join().unassigned();
         long settled = world.oracle().destinations(coin).settled().entrySet().stream()
                 .mapToLong(total -> settledInLedger(coin, total.getKey(), total.getValue()))

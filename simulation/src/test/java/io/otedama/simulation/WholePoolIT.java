@@ -271,6 +271,14 @@ class WholePoolIT {
     }
 
     @Test
+    void theftOfSettledCoinsIsReportedAndCanBeBooked() {
+        Result result =
+                simulate(1, "scheme=pplns,miners=2,accounts=true,names=true,miner-1=settled", "100:emptied-wallet");
+
+        assertThat(result.notes()).anyMatch(note -> note.contains("from pool:settled"));
+    }
+
+    @Test
     void aSettlementOfLostSharesCanBeRepeated() {
         Result result = simulate(
                 1,

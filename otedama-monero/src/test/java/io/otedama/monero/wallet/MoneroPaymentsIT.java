@@ -20,6 +20,7 @@ import io.otedama.spi.BlockRecord;
 import io.otedama.spi.InMemoryJournal;
 import io.otedama.spi.TransactionPlan.FeePayer;
 import io.otedama.spi.Wallet;
+import io.otedama.spi.WalletReceipt;
 import io.otedama.testkit.Tags;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -91,6 +92,45 @@ class MoneroPaymentsIT {
                 assertThat(pool.total(Bucket.PAID)).isEqualTo(owed - fees);
                 assertThat(sent.get(0).path("confirmations").asInt()).isGreaterThanOrEqualTo(20);
             }
+        }
+    }
+
+    @Test
+    void listsRewardsFrozenOutputsAndOtherAccounts() throws Exception {
+        try (Monerod daemon = new Monerod(directory.resolve("daemon"), 1, Map.of());
+                MoneroWalletRpc rpc = new MoneroWalletRpc(directory.resolve("pool"), daemon);
+                MoneroWallet wallet = (MoneroWallet) new MoneroFamily()
+                        .wallet(
+                                rpc.url(),
+                                List.of(daemon.url()),
+                                MoneroFamily.REGTEST,
+                                new PluginParameters("family", Map.of()))) {
+            daemon.generate(30, OUTSIDE_ADDRESS); // These blocks provide decoys.
+            daemon.generate(2, rpc.address());
+            assertThat(wallet.rewards(10).orElseThrow()).hasSize(2);
+            assertThat(wallet.unspendable()).isEmpty();
+            daemon.generate(58, OUTSIDE_ADDRESS);
+            assertThat(wallet.funds())
+                    .as("spendable from exactly 60 confirmations")
+                    .isEqualTo(wallet.rewards(100).orElseThrow().stream()
+                            .filter(reward -> reward.confirmations() >= 60)
+                            .mapToLong(WalletReceipt::amount)
+                            .sum());
+            daemon.generate(5, OUTSIDE_ADDRESS);
+            rpc.call("refresh", Map.of());
+
+            JsonNode output = rpc.call("incoming_transfers", Map.of("transfer_type", "available"))
+                    .path("transfers")
+                    .get(0);
+            rpc.call("freeze", Map.of("key_image", output.path("key_image").asText()));
+            String other = rpc.call("create_account", Map.of()).path("address").asText();
+            rpc.call("transfer", Map.of("destinations", List.of(Map.of("address", other, "amount", 7_000))));
+            await().atMost(TIMEOUT).untilAsserted(() -> {
+                daemon.generate(1, OUTSIDE_ADDRESS);
+                rpc.call("refresh", Map.of());
+                assertThat(wallet.unspendable().values())
+                        .containsExactly(output.path("amount").asLong(), 7_000L);
+            });
         }
     }
 

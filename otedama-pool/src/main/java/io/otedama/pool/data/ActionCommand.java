@@ -92,7 +92,7 @@ public abstract class ActionCommand<R> extends StoppedPoolCommand {
     @Override
     protected int write(ShareJournal journal, LedgerStore snapshots, LongConsumer progress) {
         Network chain = coin.chain(journal, snapshots);
-        StoredLedger ledger = new StoredLedger(ledgerChain(journal, snapshots), snapshots, progress, output()::note);
+        StoredLedger ledger = storedLedger(journal, snapshots, progress);
         print(ledger.apply(journal, action(chain), accountSetup(journal, snapshots)), chain);
         return ExitCode.OK;
     }
@@ -102,10 +102,15 @@ public abstract class ActionCommand<R> extends StoppedPoolCommand {
         try (LedgerStore snapshots = snapshots();
                 JournalReader journal = JournalReader.open(DataDirectory.existingJournal(data()))) {
             Network chain = coin.chain(journal, snapshots);
-            StoredLedger ledger =
-                    new StoredLedger(ledgerChain(journal, snapshots), snapshots, progress(journal), output()::note);
+            StoredLedger ledger = storedLedger(journal, snapshots, progress(journal));
             print(ledger.preview(journal, action(chain), accountSetup(journal, snapshots)), chain);
             return ExitCode.OK;
         }
+    }
+
+    private StoredLedger storedLedger(JournalSource journal, LedgerStore snapshots, LongConsumer progress) {
+        Network chain = ledgerChain(journal, snapshots);
+        return new StoredLedger(chain, snapshots, progress, output()::note)
+                .comparedWith(new ConfiguredWallet(location(), coin.find(journal, snapshots), chain));
     }
 }

@@ -1,6 +1,8 @@
 package io.otedama.pool.data;
 
 import io.otedama.error.ConfigurationException;
+import io.otedama.operator.WalletUnreadException;
+import io.otedama.pool.console.ExitCode;
 import io.otedama.pool.input.Problems;
 import java.util.Set;
 import picocli.CommandLine.Command;
@@ -29,10 +31,22 @@ abstract class BookingCommand<R> extends ActionCommand<R> {
     @Override
     protected final int run() {
         try {
-            return dryRun ? preview() : super.run();
+            return dryRun ? previewWithWallet() : super.run();
         } catch (ConfigurationException e) {
             throw Problems.renamed(
                     e, key -> Set.of("from", "to", "amount", "reason").contains(key) ? "--" + key : key);
+        }
+    }
+
+    /** A running pool can read its wallet even if this command lacks the settings or the secrets for that. */
+    private int previewWithWallet() {
+        try {
+            return preview();
+        } catch (WalletUnreadException e) {
+            if (isInUse() && askPool(true)) {
+                return ExitCode.OK;
+            }
+            throw e;
         }
     }
 

@@ -20,7 +20,7 @@ public final class LedgerWithdrawCommand extends BookingCommand<Withdrawal.Repor
     @Option(
             names = "--from",
             paramLabel = "ACCOUNT",
-            description = "pool:fee (default), pool:reserve or pool:rounding.")
+            description = "pool:fee (default), pool:reserve, pool:rounding, or pool:settled for settled coins.")
     private String from = Withdrawal.FEE_ACCOUNT;
 
     @Option(

@@ -270,6 +270,11 @@ public final class PoolLocation {
         return file() != null;
     }
 
+    /** Returns whether the settings have a wallet for a coin. */
+    public boolean namesWallet(OfflineCoin coin) {
+        return readCoin(coin, section -> section.exact("wallet")).isPresent();
+    }
+
     /** Returns the passphrase that the settings have for a coin's wallet. */
     public Optional<String> passphrase(OfflineCoin coin) {
         return readCoin(coin, section -> section.exact("walletPassphrase"));

@@ -6,6 +6,11 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.otedama.chain.Hash256;
 import io.otedama.chain.Network;
 import io.otedama.ledger.AccountTable;
+import io.otedama.node.regtest.RegtestChain;
+import io.otedama.node.regtest.RegtestServer;
+import io.otedama.node.rpc.JsonRpcClient;
+import io.otedama.node.rpc.NodeEndpoint;
+import io.otedama.node.rpc.RpcLimits;
 import io.otedama.pool.console.ExitCode;
 import io.otedama.pool.settings.DataDirectory;
 import io.otedama.pool.testkit.CommandRun;
@@ -115,6 +120,33 @@ class LedgerFundsCommandTest {
 
     private String listFile(String text) throws IOException {
         return "@" + Files.writeString(lists.resolve("list.csv"), text);
+    }
+
+    @Test
+    void depositIntoStoppedPoolIsComparedWithItsWallet() throws IOException {
+        append(FundsRecord.rewardsChecked(0, 1));
+        assertThat(run("deposit", "--amount=1", "--reason=x").err()).contains("nothing was booked", "--config");
+
+        Path settings = lists.resolve("pool.yaml");
+        String config = "--config=" + settings;
+        try (RegtestServer node = RegtestServer.start(RegtestChain.builder().build());
+                JsonRpcClient rpc = new JsonRpcClient(NodeEndpoint.parse(node.url()), RpcLimits.DEFAULT)) {
+            Files.writeString(settings, "wallet: " + node.url() + "\npayments:\n  coldStorage: 3\n");
+            rpc.call("generatetoaddress", 1, rpc.call("getnewaddress").asText());
+            rpc.call("generatetoaddress", 100, BOB);
+            long funds = rpc.call("getbalance").decimalValue().movePointRight(8).longValueExact();
+
+            assertThat(run("deposit", config, "--amount=" + 51 * COIN, "--reason=x")
+                            .err())
+                    .contains("only 50.");
+            ledger("deposit", config, "--amount=" + funds, "--reason=x");
+            assertThat(run("deposit", config, "--amount=3", "--reason=x", "--dry-run")
+                            .err())
+                    .contains("only 0.00000002");
+            node.failCalls("listunspent", 1, -18, "Requested wallet does not exist or is not loaded");
+            assertThat(run("deposit", config, "--amount=1", "--reason=x").err()).contains("nothing was booked");
+            assertThat(payable("pool:fee")).isEqualTo(funds);
+        }
     }
 
     @Test

@@ -117,6 +117,7 @@ class SettingsObjectsTest {
                 .withFeePayer(GENERIC.feePayer())
                 .withMaxFee(GENERIC.maxFee())
                 .withMaxBumpFee(GENERIC.maxBumpFee())
+                .withExternalAddress(GENERIC.externalAddress())
                 .withMaxFeeRate(0);
 
         assertThat(policy(bitcoin(EVERY_PAYMENT_KEY).payments(explicit))).isEqualTo(GENERIC);

@@ -6,7 +6,9 @@ import io.otedama.RecoveredReward;
 import io.otedama.RewardSharing;
 import io.otedama.RewardSharing.Method;
 import io.otedama.Treasury;
+import io.otedama.Withdrawal;
 import io.otedama.chain.Hash256;
+import io.otedama.ledger.AccountTable;
 import io.otedama.simulation.time.SimulatedTime;
 import io.otedama.simulation.world.Coin;
 import io.otedama.simulation.world.CrashImage;
@@ -28,6 +30,7 @@ import java.util.regex.Pattern;
 /** How the operator ties the ledger to the wallet again, and the faults that separate them. */
 public final class Funds implements Feature {
     private static final Pattern SHORTFALL = Pattern.compile("the wallet lacks ([0-9.]+)");
+    private static final Pattern SETTLED = Pattern.compile("([0-9.]+) \\S+ in pool:settled");
     private static final int MARGINS_PER_SUBSIDY = 100;
 
     private World world;
@@ -48,6 +51,9 @@ public final class Funds implements Feature {
         world.on(World.Hook.RESTORED, () -> world.excuses().allow("FUNDS_REWARDS", World.STEPS_PER_DAY));
 
         world.excuses().allowIf("FUNDS_SHORTFALL", this::isExplained);
+        world.excuses().allowIf("FUNDS_OUTFLOW_UNBOOKED", this::isExplained);
+        world.operator().on("Then book the amount with ledger withdraw", this::bookOutflow);
+        world.operator().waitsOn("make sure that the wallet is loaded");
         if (world.coin() instanceof RegtestCoin coin) {
             world.addFault("emptied-wallet", fault -> emptyWallet(coin));
         }
@@ -142,13 +148,16 @@ public final class Funds implements Feature {
     }
 
     private long amountOf(Issue issue) {
-        String lacking = SHORTFALL
-                .matcher(issue.detail())
+        return amountOf(issue, SHORTFALL);
+    }
+
+    private long amountOf(Issue issue, Pattern phrase) {
+        String coins = phrase.matcher(issue.detail())
                 .results()
                 .findFirst()
                 .orElseThrow()
                 .group(1);
-        return new BigDecimal(lacking)
+        return new BigDecimal(coins)
                 .movePointRight(world.coinOf(issue).decimals())
                 .longValueExact();
     }
@@ -159,6 +168,27 @@ public final class Funds implements Feature {
         if (!coin.isCongested() && world.isReachable(coin)) {
             world.note("the operator covers a shortfall of " + amount + " on " + coin.name());
             world.fundWallet(coin, amount + coin.subsidy() / MARGINS_PER_SUBSIDY);
+        }
+    }
+
+    /** Books a theft against the settled coins, then the fees. The operator makes up for whatever they cannot bear. */
+    private void bookOutflow(Issue issue) {
+        if (Issue.of(world.host().health()).stream()
+                .anyMatch(other -> other.component().matches("(blocks|payments).*"))) {
+            return;
+        }
+        Coin coin = world.coinOf(issue);
+        Treasury treasury = world.poolCoin(coin).treasury();
+        long settled = issue.detail().contains(AccountTable.SETTLED) ? amountOf(issue, SETTLED) : 0;
+        long amount = Math.min(
+                amountOf(issue),
+                settled > 0 ? settled : treasury.finances().join().fees());
+        if (amount > 0) {
+            String account = settled > 0 ? AccountTable.SETTLED : Withdrawal.FEE_ACCOUNT;
+            world.note("the operator books an outflow of " + amount + " from " + account);
+            treasury.withdraw(new Withdrawal(account, amount, "theft"));
+        } else {
+            coverShortfall(issue);
         }
     }
 
