@@ -108,11 +108,11 @@ final class FamilyCheck implements CoinCheck {
         try {
             wallet = settings.open(null, chain);
             wallet.checkCanSign();
-            if (!wallet.ownsAddress(poolAddress)) {
+            if (!settings.policy().externalAddress() && !wallet.ownsAddress(poolAddress)) {
                 problems.add(
                         "address",
                         "does not belong to the wallet, so block rewards would not reach it",
-                        "Use the wallet's own address");
+                        "Use the wallet's own address, or set payments.externalAddress to true and fund the wallet yourself");
             }
             lines.accept("wallet " + settings.name() + " spendable="
                     + CoinUnit.of(chain).format(wallet.spendable()));

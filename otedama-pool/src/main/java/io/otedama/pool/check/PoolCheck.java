@@ -72,6 +72,7 @@ public final class PoolCheck {
             journalCheck.check(network).ifPresent(change -> output.printResult("check: payout: " + change));
             if (network != null && problems.isEmpty()) {
                 EarlierDataCheck.warnOfUsedWallet(settings, network, hints);
+                new BalanceCheck(hints).check(settings, network);
             }
             PayoutSchemeChange.declaredJobsNotice(settings.payout()).ifPresent(output::printMessage);
             Stream.concat(hints.list().stream(), portsInUse.list().stream())

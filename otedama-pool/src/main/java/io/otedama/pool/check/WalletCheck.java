@@ -106,11 +106,11 @@ final class WalletCheck {
                     "its node does not accept replace-by-fee, so the fee of a stuck payment cannot be bumped",
                     "Start it with mempoolreplacement=1 (litecoin.conf)");
         }
-        if (!ownsAddress(client, address)) {
+        if (!wallet.policy().externalAddress() && !ownsAddress(client, address)) {
             hints.add(
                     "address",
-                    "does not belong to the payout wallet, so block rewards do not fund payments",
-                    "Use an address of that wallet (getnewaddress), or keep the wallet funded yourself");
+                    "does not belong to the payout wallet, so block rewards do not fund payments, and health will be degraded",
+                    "Use an address of that wallet (getnewaddress), or set payments.externalAddress to true and fund the wallet yourself");
         }
     }
 

@@ -117,6 +117,16 @@ class PoolCheckTest {
     }
 
     @Test
+    void warnsOfReserveThatWalletLacks() {
+        try (RegtestServer node = RegtestServer.start(RegtestChain.builder().build())) {
+            CommandRun run = check(node, "--payout", "pps:fee=200,reserve=300000000");
+
+            assertThat(run.exitCode()).isZero();
+            assertThat(run.err()).contains("--wallet: lacks 3 BTC of the 3 BTC");
+        }
+    }
+
+    @Test
     void syncingWalletDaemonIsOnlyWarning() {
         try (RegtestServer node = RegtestServer.start(RegtestChain.builder().build())) {
             node.fakeAnswers("getblockhash", 2, '"' + Network.BITCOIN.genesis().toString() + '"');
