@@ -180,9 +180,11 @@ public final class PoolLife {
             if (run.start()) {
                 onStarted.run();
                 if (isNewLedger) {
-                    EarlierDataCheck.logNewLedger(
-                            Objects.requireNonNull(settings.data()),
-                            Network.named(run.pool().snapshot().network()).orElse(null));
+                    EarlierDataCheck.onNewLedger(
+                                    Objects.requireNonNull(settings.data()),
+                                    Network.named(run.pool().snapshot().network())
+                                            .orElse(null))
+                            .ifPresent(issue -> run.pool().addHealth(() -> issue));
                 }
                 peerReloader.start(run.federation(), settings.federation());
                 new StartReport(run.settings(), options::written).log(run);

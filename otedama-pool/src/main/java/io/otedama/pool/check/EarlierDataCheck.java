@@ -5,11 +5,13 @@ import io.otedama.chain.Network;
 import io.otedama.error.JournalException;
 import io.otedama.error.PoolException;
 import io.otedama.funds.NewLedgerCheck;
+import io.otedama.internal.DetachedCall;
 import io.otedama.internal.SafeClose;
 import io.otedama.pool.input.Problems;
 import io.otedama.pool.settings.DataDirectory;
 import io.otedama.pool.settings.PoolSettings;
 import io.otedama.pool.settings.WalletSettings;
+import io.otedama.spi.ComponentHealth;
 import io.otedama.spi.ShareJournal;
 import io.otedama.spi.Wallet;
 import io.otedama.storage.journal.JournalReader;
@@ -18,8 +20,10 @@ import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -33,6 +37,11 @@ import org.slf4j.LoggerFactory;
 public final class EarlierDataCheck {
     /** The maximum number of other ledgers to report. */
     private static final int MAX_REPORTED = 3;
+
+    /** Any nearby directory may be a mount that hangs, such as the backup's. */
+    private static final Duration SEARCH_WAIT = Duration.ofSeconds(5);
+
+    private static final String THREAD = "otedama-ledger-search";
 
     private static final Logger LOG = LoggerFactory.getLogger(EarlierDataCheck.class);
 
@@ -68,9 +77,31 @@ public final class EarlierDataCheck {
         }
     }
 
-    /** Logs that the pool started a new ledger, with a warning if an existing ledger of the same chain lies nearby. */
-    public static void logNewLedger(Path data, @Nullable Network chain) {
+    /**
+     * Logs that the pool started a new ledger, and returns a health issue if miners are unpaid in one nearby. Abandoned ledgers
+     * are normal on a test network.
+     */
+    public static Optional<ComponentHealth> onNewLedger(Path data, @Nullable Network chain) {
         List<Path> others = findNearby(data, chain);
+        logNewLedger(data, others);
+        return chain != null && chain.test()
+                ? Optional.empty()
+                : others.stream()
+                        .filter(other -> DetachedCall.start(THREAD, () -> IgnoredLedger.hasAbandonedClaims(other, null))
+                                .awaitOr(SEARCH_WAIT, true))
+                        .findFirst()
+                        .map(other -> ComponentHealth.degraded(
+                                        "data directory",
+                                        "the pool has started a new ledger in " + data.toAbsolutePath()
+                                                + ", and ignores the one in " + other + ", where miners may be unpaid")
+                                .because(
+                                        "LEDGER_NEW_BESIDE_UNPAID",
+                                        "the pool has started a new ledger beside one with unpaid miners",
+                                        "Set data to the absolute path of this pool's ledger, and restart the pool."));
+    }
+
+    /** Logs that the pool started a new ledger, with a warning if an existing ledger of the same chain lies nearby. */
+    private static void logNewLedger(Path data, List<Path> others) {
         if (others.isEmpty()) {
             LOG.info("Started a new, empty ledger in {}", data.toAbsolutePath());
         } else {
@@ -88,6 +119,16 @@ public final class EarlierDataCheck {
      * @param chain null if unknown; then a ledger of any chain counts
      */
     static List<Path> findNearby(Path data, @Nullable Network chain) {
+        Optional<List<Path>> found = DetachedCall.start(THREAD, () -> Optional.of(search(data, chain)))
+                .awaitOr(SEARCH_WAIT, Optional.empty());
+        if (found.isEmpty()) {
+            LOG.warn(
+                    "The search for an earlier ledger did not finish, perhaps because a mount hangs. If this pool has one, set data to its absolute path");
+        }
+        return found.orElse(List.of());
+    }
+
+    private static List<Path> search(Path data, @Nullable Network chain) {
         return findLedgers(data, Path.of("").toAbsolutePath(), Path.of(System.getProperty("user.home", ""))).stream()
                 .filter(other -> chain == null || mayBelongToChain(other, chain))
                 .limit(MAX_REPORTED)

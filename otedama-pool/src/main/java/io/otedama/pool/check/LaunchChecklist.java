@@ -35,6 +35,28 @@ record LaunchChecklist(PoolSettings settings, Network network) {
         return missing;
     }
 
+    /** Returns what a recovery needs and no check can see, as {@code NAME: question}. A test network is asked only with a backup. */
+    List<String> questions() {
+        List<String> questions = new ArrayList<>();
+        if (network.test() && !settings.backup().hasTarget()) {
+            return questions;
+        }
+        if (settings.backup().key() != null) {
+            questions.add(
+                    "backup-key: where, off this host, are backup.key, the settings and their ${NAME} values kept?"
+                            + " Without the key, nothing can be restored. Test that copy with restore --verify");
+        }
+        if (settings.region() == null
+                && (settings.hasWallet()
+                        || settings.address() != null
+                        || !settings.merged().isEmpty())) {
+            questions.add(
+                    "wallet-backup: where, off this host, are each wallet's backup and passphrase kept? The pool's"
+                            + " backup has neither. A pruned node loads only a recent wallet backup");
+        }
+        return questions;
+    }
+
     /** Without a data directory there is no record of a trial. */
     private boolean canRunTrials() {
         return settings.data() != null

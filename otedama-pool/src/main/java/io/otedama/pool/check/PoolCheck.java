@@ -86,7 +86,9 @@ public final class PoolCheck {
             }
             problems.throwIfAny();
             if (network != null) {
-                new LaunchChecklist(settings, network).missing().forEach(item -> print("missing " + item));
+                LaunchChecklist checklist = new LaunchChecklist(settings, network);
+                checklist.questions().forEach(item -> print("confirm " + item));
+                checklist.missing().forEach(item -> print("missing " + item));
             }
         } catch (ConfigurationException e) {
             output.printResult("check: problems=" + e.problems().size());

@@ -7,6 +7,7 @@ import io.otedama.chain.Address;
 import io.otedama.chain.Chains;
 import io.otedama.chain.Hex;
 import io.otedama.chain.Network;
+import io.otedama.internal.Directories;
 import io.otedama.node.regtest.RegtestChain;
 import io.otedama.node.regtest.RegtestServer;
 import io.otedama.pool.embed.Otedama;
@@ -121,6 +122,57 @@ class LaunchChecklistTest {
         try (RegtestServer node = RegtestServer.start(RegtestChain.builder().build())) {
             assertThat(missing(settings(Network.BITCOIN_REGTEST, "payout: prop\nnodes: " + node.url())))
                     .isEmpty();
+        }
+    }
+
+    @Test
+    void asksForTheCopiesThatItCannotSee() throws IOException {
+        String key = "a1".repeat(32);
+        try (RegtestServer node =
+                RegtestServer.start(RegtestChain.builder().network(MAINNET).build())) {
+            Path target = Files.createDirectory(directory.resolve("target"));
+            String nodes = "\nnodes: " + node.url();
+
+            assertThat(questions("payout: prop\nbackup: {to: '%s', key: %s}".formatted(target, key) + nodes))
+                    .contains("confirm backup-key: where", "confirm wallet-backup: where", "passphrase", "pruned")
+                    .doesNotContain(key);
+            assertThat(questions("payout: prop\nbackup: none" + nodes))
+                    .contains("wallet-backup")
+                    .doesNotContain("backup-key");
+        }
+    }
+
+    private String questions(String yaml) throws IOException {
+        return String.join(
+                "\n",
+                CommandRun.of("check", "--config", settings(MAINNET, yaml).toString())
+                        .out());
+    }
+
+    @Test
+    void newLedgerBesideOneWithUnpaidWorkDegradesHealth() throws Exception {
+        Path data = Files.createTempDirectory(Path.of("target"), "ledger");
+        Path earlier = Path.of("target").resolve(data);
+        try (RegtestServer node =
+                RegtestServer.start(RegtestChain.builder().network(MAINNET).build())) {
+            Path settings = settings(MAINNET, "payout: prop\ndifficulty: 0.0000000001\nnodes: " + node.url());
+            try (Otedama pool = Otedama.builder(settings).data(earlier).start();
+                    StepMiner miner = new StepMiner(
+                            pool.stratumAddress().getPort(),
+                            ProofOfWorks.of(MAINNET),
+                            addressOn(MAINNET),
+                            "step/1.0")) {
+                miner.mineShare();
+            }
+
+            try (Otedama pool = Otedama.builder(settings).data(data).start()) {
+                await().untilAsserted(() -> assertThat(pool.pool().health().components())
+                        .anyMatch(part -> part.code().equals("LEDGER_NEW_BESIDE_UNPAID")
+                                && part.detail().contains(earlier.toString())));
+            }
+        } finally {
+            Directories.delete(data);
+            Directories.delete(earlier);
         }
     }
 }
