@@ -30,6 +30,10 @@ final class ChildWatch implements AutoCloseable {
     private static final int STALE_TIP_INTERVALS = 15;
 
     private static final long RETRY_MS = 1_000;
+
+    /** A daemon whose work stays behind its tip reports a change at once, every time. This many are followed without a pause. */
+    private static final int MAX_FALSE_ALARMS = 3;
+
     private static final long CLOSE_WAIT_MS = 1_000;
     private static final Logger LOG = LoggerFactory.getLogger(ChildWatch.class);
 
@@ -74,11 +78,19 @@ final class ChildWatch implements AutoCloseable {
     }
 
     private void run() {
+        int falseAlarms = 0;
+        boolean wasWaitShort = false;
         while (!closed) {
             try {
                 MergedWork next = chain.node().work(chain.address());
+                falseAlarms = wasWaitShort && next.previousBlock().equals(tip) ? falseAlarms + 1 : 0;
                 updateWork(next);
+                if (falseAlarms > MAX_FALSE_ALARMS) {
+                    Thread.sleep(RETRY_MS);
+                }
+                long startNs = System.nanoTime();
                 chain.node().awaitChange(next.previousBlock(), MAX_POLL_WAIT);
+                wasWaitShort = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNs) < RETRY_MS;
             } catch (InterruptedException e) {
                 return;
             } catch (RuntimeException | Error e) {

@@ -49,6 +49,9 @@ final class MessageSender implements AutoCloseable {
     /** Whether the transport has failed, so that the next attempt waits until it is due. */
     private boolean isPaused;
 
+    /** The first unbooked record when the main pool last rejected a batch. */
+    private long rejectedAt;
+
     /** @param first the first sequence of its batch; 0 if it has none */
     private record InFlight(long first, CompletableFuture<?> stored) {}
 
@@ -80,6 +83,11 @@ final class MessageSender implements AutoCloseable {
     }
 
     /** Makes the next message due now. */
+    private void pause() {
+        isPaused = true;
+        dueNs = clock.nanoTime() + INTERVAL_NS;
+    }
+
     private void hurry() {
         dueNs = clock.nanoTime();
     }
@@ -109,8 +117,13 @@ final class MessageSender implements AutoCloseable {
         if (isProbing || unbooked > before) {
             seek(journal, unbooked);
         }
-        if (journal.position() != before || isProbing != wasProbing) {
+        if (isProbing && !wasProbing && unbooked == rejectedAt) {
+            pause(); // Otherwise a batch that is always rejected would return as fast as the replies do.
+        } else if (journal.position() != before || isProbing != wasProbing) {
             hurry();
+        }
+        if (isProbing && !wasProbing) {
+            rejectedAt = unbooked;
         }
         return OptionalLong.of(unbooked);
     }
@@ -172,8 +185,7 @@ final class MessageSender implements AutoCloseable {
     }
 
     private void retryFrom(long sequence) {
-        isPaused = true;
-        dueNs = clock.nanoTime() + INTERVAL_NS;
+        pause();
         if (export != null && sequence > 0) {
             seek(export, sequence);
         }

@@ -7,10 +7,13 @@ import io.otedama.spi.ComponentHealth.Status;
 import io.otedama.spi.MergedWork;
 import io.otedama.testkit.FakeMergedNode;
 import io.otedama.testkit.FakeNode;
+import io.otedama.testkit.RequestRate;
+import io.otedama.testkit.Tags;
 import io.otedama.testkit.VirtualClock;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class ChildWatchTest {
@@ -62,6 +65,19 @@ class ChildWatchTest {
                 new ChildWatch(new MergedChain("dogecoin", node, "address", 98), failsOnce, reason -> {}, clock)) {
             watch.start();
             await().atMost(TIMEOUT).until(() -> blocks.get() == 2);
+        }
+    }
+
+    @Test
+    @Tag(Tags.SLOW)
+    void daemonWhoseWorkStaysBehindItsTipIsAskedAtLimitedRate() {
+        node.servesStaleWork = true;
+        try (ChildWatch watch = watch("dogecoin")) {
+            await().until(() -> node.addresses.size() >= 5);
+            new RequestRate(1, Duration.ofMillis(400)).assertLimits(node.addresses::size);
+
+            node.advanceTip();
+            await().until(() -> watch.work().height() == 2);
         }
     }
 }

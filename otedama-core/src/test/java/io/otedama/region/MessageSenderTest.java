@@ -103,4 +103,40 @@ class MessageSenderTest {
                         0),
                 List.of());
     }
+
+    @Test
+    void aBatchThatIsAlwaysRejectedIsRepeatedByTheClockAndNotByTheReplies() {
+        JournalExport export = exportOfManyRuns();
+        sender.startExport(export, () -> ServerReport.NONE);
+        sendAll();
+
+        int attempts = 0;
+        long messages = 1;
+        for (int replies = 0; replies < 20 && messages > 0; replies++) {
+            reply(export.position() == 1); // Only the empty probe is accepted.
+            messages = sendAll();
+            attempts += messages > 1 ? 1 : 0;
+        }
+
+        assertThat(attempts).isOne();
+        clock.advance(Duration.ofSeconds(1));
+        assertThat(sendAll()).isPositive();
+    }
+
+    @Test
+    void aBrokerThatStoresNothingGetsOneMessagePerInterval() {
+        sender.startExport(exportOfManyRuns(), () -> ServerReport.NONE);
+        transport.setAvailable(false);
+        for (int second = 0; second < 10; second++) {
+            sendAll();
+            clock.advance(Duration.ofSeconds(1));
+        }
+
+        transport.setAvailable(true);
+        sender.sendDue();
+
+        ServerMessage first =
+                Envelope.TO_MAIN.open(main.poll(), server -> key.publicKey(), (server, in) -> ServerMessage.read(in));
+        assertThat(first.stamp().number()).isEqualTo(11);
+    }
 }

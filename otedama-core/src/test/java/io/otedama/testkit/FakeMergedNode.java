@@ -34,6 +34,9 @@ public final class FakeMergedNode implements MergedNode {
     public volatile Consumer<Hash256> onSubmit = block -> {};
 
     public volatile boolean closed;
+    /** Whether the work is not on the tip that the daemon reports. */
+    public volatile boolean servesStaleWork;
+
     private final int chainId;
     private final int bits;
     private int height;
@@ -84,7 +87,10 @@ public final class FakeMergedNode implements MergedNode {
     @Override
     public synchronized void awaitChange(Hash256 previousBlock, Duration timeout) throws InterruptedException {
         long endNs = System.nanoTime() + timeout.toNanos();
-        while (!unreachable && hash(chainId, height).equals(previousBlock) && System.nanoTime() - endNs < 0) {
+        while (!servesStaleWork
+                && !unreachable
+                && hash(chainId, height).equals(previousBlock)
+                && System.nanoTime() - endNs < 0) {
             TimeUnit.NANOSECONDS.timedWait(this, Math.max(1_000_000, endNs - System.nanoTime()));
         }
         requireReachable();

@@ -11,11 +11,15 @@ import io.otedama.node.TestNodes.Recorder;
 import io.otedama.node.notify.LongPoll;
 import io.otedama.node.notify.LongPollTarget;
 import io.otedama.node.notify.TipHint;
+import io.otedama.testkit.RequestRate;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.random.RandomGenerator;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * An {@code Error}, such as a brief lack of memory or a missing class, must not end a thread, because nothing would
@@ -66,5 +70,40 @@ class NodeErrorsTest {
             await().atMost(SOON).until(() -> hints.size() == 1);
         }
         assertThat(errors).hasSize(1);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"getblocktemplate", "waitfornewblock"})
+    void oneFailingMethodIsCalledAtLimitedRateDespiteRefreshes(String method) {
+        try (FakeNode fake = new FakeNode(Network.BITCOIN_REGTEST);
+                CoreNode node = TestNodes.builder(fake).build()) {
+            fake.fault(method, FakeNode.error(-1, "failed"));
+            node.start();
+            await().atMost(SOON).until(() -> fake.calls(method) > 10);
+
+            // A long poll is tried with and without its optional parameter.
+            new RequestRate(6, TestNodes.FAST.backoffMax().dividedBy(4))
+                    .assertLimits(() -> fake.calls(method), node.templates()::refresh);
+        }
+    }
+
+    @Test
+    void longPollThatKeepsReportingOneChangeAtOnceIsPaced() {
+        AtomicInteger calls = new AtomicInteger();
+        LongPollTarget target = new LongPollTarget(
+                "node",
+                Hash256.ZERO,
+                tip -> {
+                    calls.incrementAndGet();
+                    return Hash256.ofDisplay("11".repeat(Hash256.BYTES));
+                },
+                () -> {});
+        Duration pause = Duration.ofMillis(100);
+        try (LongPoll poll = new LongPoll(
+                hint -> {}, new Backoff(pause, pause, 0, RandomGenerator.getDefault()), (where, error, fatal) -> {})) {
+            poll.start();
+
+            new RequestRate(3, pause).assertLimits(calls::get, () -> poll.follow(target));
+        }
     }
 }

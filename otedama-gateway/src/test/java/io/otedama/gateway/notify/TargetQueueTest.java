@@ -162,4 +162,18 @@ class TargetQueueTest {
             assertThat(queue.health().detail()).contains(response);
         }
     }
+
+    @ParameterizedTest
+    @ValueSource(ints = {401, 500, 503})
+    void newNotificationsDoNotHastenRetries(int status) {
+        receiver.respondWith(status);
+        open(Form.WEBHOOK, receiver.url(), "");
+
+        for (int minute = 0; minute < 60; minute++) {
+            outbox.add(List.of(new Notification(Kind.ALARM, 3 + minute, "fire", Map.of())));
+            advanceSeconds(60);
+        }
+
+        assertThat(receiver.posts()).as("a dozen an hour for each of two kinds").hasSizeBetween(10, 26);
+    }
 }

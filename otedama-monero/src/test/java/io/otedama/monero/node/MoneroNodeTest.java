@@ -23,6 +23,7 @@ import io.otedama.spi.ComponentHealth.Status;
 import io.otedama.spi.TemplateUpdate;
 import io.otedama.stratum.StratumConfig;
 import io.otedama.stratum.StratumServer;
+import io.otedama.testkit.RequestRate;
 import io.otedama.testkit.Tags;
 import java.io.EOFException;
 import java.io.IOException;
@@ -33,6 +34,7 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -45,6 +47,7 @@ class MoneroNodeTest {
 
     private static final class ScriptedDaemon implements AutoCloseable {
         private final HttpServer server;
+        private final AtomicInteger requests = new AtomicInteger();
         private volatile ObjectNode template;
         private volatile boolean synced = true;
         private volatile boolean flooding;
@@ -66,6 +69,7 @@ class MoneroNodeTest {
         }
 
         private void respond(HttpExchange exchange) throws IOException {
+            requests.incrementAndGet();
             if (flooding) {
                 flood(exchange);
                 return;
@@ -216,6 +220,20 @@ class MoneroNodeTest {
                 assertThat(late.login(MoneroSamples.ALICE)).isEqualTo(ShareVerdict.NO_WORK.message());
                 assertThatThrownBy(() -> early.awaitJob(Integer.MAX_VALUE)).isInstanceOf(EOFException.class);
             }
+        }
+    }
+
+    @Test
+    @Tag(Tags.DAEMON)
+    void unusableDaemonIsPolledAtLimitedRate() throws IOException {
+        MoneroPrograms.randomX().close();
+        try (ScriptedDaemon first = new ScriptedDaemon();
+                ScriptedDaemon second = new ScriptedDaemon();
+                CoinNode node = new MoneroFamily().node(List.of(first.url(), second.url()), MoneroSamples.POOL)) {
+            second.synced = false;
+            node.start();
+
+            new RequestRate(2, Duration.ofMillis(400)).assertLimits(second.requests::get);
         }
     }
 }

@@ -6,6 +6,7 @@ import io.otedama.error.NodeException;
 import io.otedama.internal.Backoff;
 import io.otedama.internal.Threads;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -29,6 +30,9 @@ public final class LongPoll implements AutoCloseable {
     private volatile @Nullable LongPollTarget current; // the target of the call in progress
     private boolean closed; // guarded by this
     private final Thread thread = Threads.of(THREAD_NAME, this::run);
+    private @Nullable Report lastReport; // confined to the thread
+
+    private record Report(String node, Hash256 knownTip, Hash256 tip) {}
 
     /**
      * @param listener called on this object's thread
@@ -74,10 +78,20 @@ public final class LongPoll implements AutoCloseable {
         try {
             Hash256 tip = target.call().apply(target.tip());
 
-            backoff.succeeded();
             if (!isSuperseded(target, tip)) {
                 listener.onTipHint(new TipHint("long poll of " + target.node(), tip));
             }
+            Report report = new Report(target.node(), target.tip(), tip);
+            if (report.equals(lastReport)) {
+                // A caching proxy repeats its response at once, and each hint fetches a template that restarts this
+                // poll.
+                pauseWhile(
+                        () -> next == null || (isSameNode(target) && next.tip().equals(target.tip())),
+                        backoff.failed());
+            } else {
+                backoff.succeeded();
+            }
+            lastReport = report;
         } catch (NodeException e) {
             LOG.debug("Long poll failed: {}", e.getMessage());
             retryAfter(target, backoff.failed());
@@ -102,13 +116,17 @@ public final class LongPoll implements AutoCloseable {
      * unless there is a newer one.
      */
     private synchronized void retryAfter(LongPollTarget target, long pauseNs) throws InterruptedException {
-        long deadlineNs = System.nanoTime() + pauseNs;
-        for (long remainingNs = pauseNs; remainingNs > 0 && !closed && isSameNode(target); ) {
-            TimeUnit.NANOSECONDS.timedWait(this, remainingNs);
-            remainingNs = deadlineNs - System.nanoTime();
-        }
+        pauseWhile(() -> isSameNode(target), pauseNs);
         if (next == null) {
             next = target;
+        }
+    }
+
+    private synchronized void pauseWhile(BooleanSupplier condition, long pauseNs) throws InterruptedException {
+        long deadlineNs = System.nanoTime() + pauseNs;
+        for (long remainingNs = pauseNs; remainingNs > 0 && !closed && condition.getAsBoolean(); ) {
+            TimeUnit.NANOSECONDS.timedWait(this, remainingNs);
+            remainingNs = deadlineNs - System.nanoTime();
         }
     }
 

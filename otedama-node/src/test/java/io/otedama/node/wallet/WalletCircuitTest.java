@@ -127,4 +127,17 @@ class WalletCircuitTest {
         }
         assertThat(wallet.health().facts()).containsEntry("circuit", "closed").doesNotContainKey("lastError");
     }
+
+    @Test
+    void unreachableWalletIsRarelyCalledHoweverOftenItIsNeeded() {
+        daemon.server().dropCalls("listunspent", TWICE * 600);
+
+        int calls = 0;
+        for (int second = 0; second < 600; second++) {
+            calls += failureReason(wallet::spendable) == Reason.NOT_ASKED ? 0 : 1;
+            clock.advance(Duration.ofSeconds(1));
+        }
+
+        assertThat(calls).isBetween(OPENS_AT + 1, 60);
+    }
 }

@@ -25,6 +25,9 @@ import io.otedama.p2p.wire.LinkMessage;
 import io.otedama.p2p.wire.LinkMessage.Tip;
 import io.otedama.p2p.wire.LinkMessage.WholeBlock;
 import io.otedama.p2p.wire.MessageCodec;
+import io.otedama.testkit.DroppingServer;
+import io.otedama.testkit.RequestRate;
+import io.otedama.testkit.Tags;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -41,6 +44,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -396,5 +400,15 @@ class LinksIT {
         hub.links.setMembers(List.of(withAddress(second, other)));
         await().atMost(TIMEOUT)
                 .until(() -> hub.links.linkTo(first.key()) == null && hub.links.linkTo(second.key()) != null);
+    }
+
+    @Test
+    @Tag(Tags.SLOW)
+    void peerThatDropsEveryConnectionIsDialledAtLimitedRate() throws IOException {
+        try (DroppingServer peer = new DroppingServer(0)) {
+            new Endpoint().listen(REGTEST, withAddress(new Endpoint(), peer.port()));
+
+            new RequestRate(1, Duration.ofMillis(250)).assertLimits(peer::connections);
+        }
     }
 }

@@ -27,7 +27,9 @@ import io.otedama.storage.replica.Membership.MemberState;
 import io.otedama.storage.replica.Membership.Role;
 import io.otedama.storage.replica.ReplicaConfig.Kind;
 import io.otedama.storage.replica.ReplicaConfig.Member;
+import io.otedama.testkit.DroppingServer;
 import io.otedama.testkit.FreePort;
+import io.otedama.testkit.RequestRate;
 import io.otedama.testkit.Tags;
 import io.otedama.testkit.TestCertificate;
 import java.net.InetAddress;
@@ -267,6 +269,21 @@ class ReplicaGroupTest {
     void tearDown() throws Exception {
         for (AutoCloseable resource : resources) {
             resource.close();
+        }
+    }
+
+    @Test
+    @Tag(Tags.SLOW)
+    void nodeThatDropsEveryConnectionIsDialledAtLimitedRateDespiteWrites() throws Exception {
+        Replica leader = Replica.found(config("a", 1), journal("a"));
+        resources.add(0, leader);
+        ReplicatedJournal pool = leader.awaitLeadership();
+        write(pool, 1);
+        Replica.copyJournal(config("b", 2), directory.resolve("b").resolve("journal"), sequence -> {});
+        Replica.join(config("b", 2), journal("b")).close();
+
+        try (DroppingServer down = new DroppingServer(members.get(1).port())) {
+            new RequestRate(12, Duration.ofMillis(100)).assertLimits(down::connections, () -> write(pool, 1));
         }
     }
 }

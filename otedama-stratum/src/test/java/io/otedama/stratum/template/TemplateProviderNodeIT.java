@@ -10,10 +10,15 @@ import io.otedama.spi.ComponentHealth.Status;
 import io.otedama.spi.SubmitResult.Outcome;
 import io.otedama.spi.TemplateUpdate;
 import io.otedama.stratum.v2.noise.AuthorityKeyPair;
+import io.otedama.testkit.DroppingServer;
+import io.otedama.testkit.RequestRate;
+import io.otedama.testkit.Tags;
+import java.io.IOException;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests the Template Provider client against a fake provider on loopback. */
@@ -256,5 +261,15 @@ class TemplateProviderNodeIT extends ProviderRig {
         inner.push(inner.template(100, SampleTemplates.atHeight(100, 1).previousBlock()), false);
 
         assertThat(awaitUpdate(2).source()).contains("template-provider");
+    }
+
+    @Test
+    @Tag(Tags.SLOW)
+    void providerThatDropsEveryConnectionIsDialledAtLimitedRateDespiteRefreshes() throws IOException {
+        try (DroppingServer down = new DroppingServer(0)) {
+            start(TemplateProviderConfig.plain("127.0.0.1", down.port()));
+
+            new RequestRate(1, Duration.ofMillis(250)).assertLimits(down::connections, node.templates()::refresh);
+        }
     }
 }
