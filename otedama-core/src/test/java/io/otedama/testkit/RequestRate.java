@@ -24,9 +24,9 @@ public record RequestRate(int burst, Duration interval) {
         int before = requests.getAsInt();
         await().pollInSameThread().pollInterval(Duration.ofMillis(1)).until(() -> {
             event.run();
-            long made = requests.getAsInt() - before;
+            int made = requests.getAsInt() - before;
             Duration taken = Duration.ofNanos(System.nanoTime() - startNs);
-            assertThat(made).as("requests in %s", taken).isLessThanOrEqualTo(burst + taken.dividedBy(interval));
+            assertThat((long) made).as("requests in %s", taken).isLessThanOrEqualTo(burst + taken.dividedBy(interval));
             return made >= burst + REQUESTS_AFTER_BURST;
         });
     }
