@@ -562,14 +562,14 @@ class TrialBlocksTest {
     }
 
     @Test
-    void nodeWithoutProposalsStaysUp() {
+    void aPoolWhoseOnlyNodeTakesNoProposalsIsNotVerified() {
         start("pplns");
         addMiner(1);
         rig.node.judge = block -> Optional.empty();
 
         mineFor(INTERVAL.multipliedBy(4));
 
-        rig.assertPasses();
+        assertFailsWith("TRIAL_NO_VERDICT");
         assertThat(check().detail()).contains("fake does not support block proposals");
         assertThat(rig.pool.trialBlocks().verdict()).isEqualTo(Verdict.UNSUPPORTED);
     }

@@ -6,17 +6,20 @@ import io.otedama.chain.Hash256;
 import io.otedama.error.ErrorHandler;
 import io.otedama.error.NodeException;
 import io.otedama.error.PoolException;
+import io.otedama.internal.FailureStreak;
 import io.otedama.internal.Threads;
 import io.otedama.spi.BlockRecord.Status;
 import io.otedama.spi.ChainView;
 import io.otedama.spi.ChainView.BlockPosition;
 import io.otedama.spi.ChainView.State;
 import io.otedama.spi.ComponentHealth;
+import io.otedama.spi.PoolClock;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -62,6 +65,7 @@ public final class BlockTracker implements AutoCloseable {
     private final BlockStatusListener listener;
     private final ErrorHandler errors;
     private final int maturity;
+    private final PoolClock clock;
     private final Map<Hash256, WatchedBlock> watched = Collections.synchronizedMap(new LinkedHashMap<>());
     private final AtomicInteger tipHeight = new AtomicInteger();
     private final ScheduledExecutorService scheduler = Threads.scheduler("otedama-block-tracker");
@@ -75,6 +79,13 @@ public final class BlockTracker implements AutoCloseable {
 
     /** @param maturity the number of confirmations at which a coinbase becomes spendable */
     public BlockTracker(ChainView chain, BlockStatusListener listener, ErrorHandler errors, int maturity) {
+        this(chain, listener, errors, maturity, PoolClock.system());
+    }
+
+    /** @param clock measures for how long a block's status has been unknown */
+    public BlockTracker(
+            ChainView chain, BlockStatusListener listener, ErrorHandler errors, int maturity, PoolClock clock) {
+        this.clock = clock;
         this.chain = chain;
         this.listener = listener;
         this.errors = errors;
@@ -115,6 +126,7 @@ public final class BlockTracker implements AutoCloseable {
             } catch (RuntimeException e) {
                 // An application's chain view may throw anything; continue with the other blocks.
                 failure = e;
+                watchedBlock.onFailure(clock.nanoTime(), e);
             }
         }
         if (failure != null) {
@@ -128,8 +140,12 @@ public final class BlockTracker implements AutoCloseable {
      */
     private boolean tryCheck(WatchedBlock watchedBlock) {
         try {
-            return watchedBlock.status == Status.MATURE ? checkMature(watchedBlock) : check(watchedBlock);
+            boolean isDetermined =
+                    watchedBlock.status == Status.MATURE ? checkMature(watchedBlock) : check(watchedBlock);
+            watchedBlock.failures.onSuccess();
+            return isDetermined;
         } catch (NodeException e) {
+            watchedBlock.onFailure(clock.nanoTime(), e);
             LOG.debug(
                     "Cannot check the status of block {} until a node responds: {}",
                     watchedBlock.block.hash(),
@@ -241,6 +257,21 @@ public final class BlockTracker implements AutoCloseable {
                                         + " 'payout ignore BLOCK'.");
     }
 
+    /** Returns an issue while a block has been impossible to look up for minutes. */
+    public Optional<ComponentHealth> lookupHealth() {
+        synchronized (watched) {
+            return watched.values().stream()
+                    .flatMap(watchedBlock -> watchedBlock.failures.lasting().stream())
+                    .findFirst()
+                    .map(
+                            reason -> ComponentHealth.degraded(NAME, reason)
+                                    .because(
+                                            "BLOCK_STATUS_UNKNOWN",
+                                            "the confirmations of a found block cannot be determined",
+                                            "Restore the connection to a node of that chain, and check that it is synced and allows the call in the detail."));
+        }
+    }
+
     @Override
     public void close() {
         scheduler.shutdownNow();
@@ -249,6 +280,7 @@ public final class BlockTracker implements AutoCloseable {
 
     private static final class WatchedBlock {
         private final TrackedBlock block;
+        private final FailureStreak failures = new FailureStreak();
         private Status status;
         private volatile boolean isLost;
         // Due immediately, because any known status dates from a previous run.
@@ -261,6 +293,10 @@ public final class BlockTracker implements AutoCloseable {
             this.block = block;
             this.isLost = status == Status.LOST;
             this.status = isLost ? Status.MATURE : status;
+        }
+
+        private void onFailure(long nowNs, RuntimeException failure) {
+            failures.onFailure(nowNs, "block " + block.hash() + " cannot be looked up: " + failure.getMessage());
         }
 
         /** Returns whether the block is mature and in the chain, so that only a reorg can change its status. */

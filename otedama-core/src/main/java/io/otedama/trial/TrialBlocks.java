@@ -166,6 +166,10 @@ public final class TrialBlocks implements AutoCloseable {
         if (trial.verdict() == Verdict.INCONCLUSIVE || trial.verdict() == Verdict.UNANSWERED) {
             return onNoVerdict(trial);
         }
+        if (trial.verdict() == Verdict.UNSUPPORTED) {
+            results.addMiss(
+                    String.join(", ", trial.nodesWith(Verdict.UNSUPPORTED)) + " does not support block proposals");
+        }
         selector.onTried(sample);
         boolean awaitsConfirmation = results.awaitsConfirmation();
         Sample coinbaseOnly = coinbaseOnlyJobBefore(sample);

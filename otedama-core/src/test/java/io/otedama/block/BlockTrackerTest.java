@@ -10,7 +10,9 @@ import io.otedama.job.Solution;
 import io.otedama.spi.BlockRecord.Status;
 import io.otedama.spi.ChainView;
 import io.otedama.spi.ComponentHealth;
+import io.otedama.testkit.VirtualClock;
 import java.nio.ByteBuffer;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -45,7 +47,9 @@ class BlockTrackerTest {
             return position.equals(BlockPosition.UNKNOWN) && tip >= height ? BlockPosition.STALE : position;
         }
     };
-    private final BlockTracker tracker = new BlockTracker(chain, new Listener(), (where, error, fatal) -> {}, MATURITY);
+    private final VirtualClock clock = new VirtualClock(1_700_000_000);
+    private final BlockTracker tracker =
+            new BlockTracker(chain, new Listener(), (where, error, fatal) -> {}, MATURITY, clock);
 
     private ChainView.BlockPosition position(Hash256 hash) {
         lookups++;
@@ -228,6 +232,24 @@ class BlockTrackerTest {
 
         assertThat(lookups).isEqualTo(1);
         assertThat(lost).isEmpty();
+    }
+
+    @Test
+    void aBlockThatCannotBeLookedUpForMinutesDegradesHealth() {
+        tracker.watch(block(1, 10), Status.IN_CHAIN);
+        failingLookups.add(block(1, 10).hash());
+        tracker.round();
+        clock.advance(Duration.ofMinutes(4));
+        tracker.round();
+        assertThat(tracker.lookupHealth()).isEmpty();
+
+        clock.advance(Duration.ofMinutes(1));
+        tracker.round();
+        assertThat(tracker.lookupHealth().orElseThrow().code()).isEqualTo("BLOCK_STATUS_UNKNOWN");
+
+        failingLookups.clear();
+        tracker.round();
+        assertThat(tracker.lookupHealth()).isEmpty();
     }
 
     private final class Listener implements BlockListener {

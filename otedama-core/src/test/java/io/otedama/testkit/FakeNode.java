@@ -43,8 +43,9 @@ public final class FakeNode implements CoinNode, TemplateSource, BlockSubmitter,
     /** The trial blocks that were proposed. */
     public final List<byte[]> proposed = new CopyOnWriteArrayList<>();
 
-    /** Responds to each proposal; by default the node does not support them. */
-    public volatile Function<byte[], Optional<SubmitResult>> judge = block -> Optional.empty();
+    /** Responds to each proposal; by default the node accepts it. */
+    public volatile Function<byte[], Optional<SubmitResult>> judge =
+            block -> Optional.of(new SubmitResult(SubmitResult.Outcome.ACCEPTED, ""));
 
     /** Further nodes that receive blocks. */
     public final List<BlockSubmitter> backups = new CopyOnWriteArrayList<>();

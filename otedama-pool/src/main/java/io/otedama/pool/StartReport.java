@@ -23,6 +23,7 @@ import io.otedama.pool.settings.Sv2Port;
 import io.otedama.pool.settings.WalletSettings;
 import io.otedama.pow.ProofOfWorks;
 import io.otedama.region.MainConfig;
+import io.otedama.spi.ComponentHealth;
 import io.otedama.spi.MiningJob;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -71,21 +72,27 @@ public final class StartReport {
         }
         LOG.info("{}", describeDifficulty(settings.difficulty(), snapshot));
         Optional<Network> chain = Network.named(snapshot.network());
-        runChecks(chain.orElse(null));
+        runChecks(chain.orElse(null)).ifPresent(failure -> run.pool().addHealth(() -> failure));
         LOG.info("Payouts: {}", describePayouts(chain.orElse(null)));
         settings.merged().forEach(this::logMerged);
         problems.list().forEach(problem -> LOG.warn("{}", problem));
         hints.list().forEach(hint -> LOG.warn("{}", hint));
     }
 
-    /** Runs the post-startup checks. A failure of the checks themselves must not stop the pool. */
-    void runChecks(@Nullable Network network) {
+    /** Runs the post-startup checks. A failure of the checks themselves must not stop the pool, and is returned. */
+    Optional<ComponentHealth> runChecks(@Nullable Network network) {
         try {
             StartCheck check = new StartCheck(settings, problems, hints);
             check.checkLatentProblems(network);
             check.ofNotifications();
+            return Optional.empty();
         } catch (RuntimeException e) {
             LOG.warn("Post-startup checks failed to run; the pool is still running. Run `check` for details", e);
+            return Optional.of(ComponentHealth.degraded("startup checks", "the log has the error")
+                    .because(
+                            "STARTUP_CHECKS_FAILED",
+                            "the post-startup checks could not run",
+                            "Run 'check', fix what it reports, and restart the pool."));
         }
     }
 
