@@ -2,6 +2,7 @@ package io.otedama;
 
 import io.otedama.account.AccountDirectory;
 import io.otedama.accounting.Accounting;
+import io.otedama.accounting.SafetyHold;
 import io.otedama.accounting.Transfers;
 import io.otedama.annotation.Internal;
 import io.otedama.chain.Hash256;
@@ -9,6 +10,7 @@ import io.otedama.chain.Network;
 import io.otedama.coin.OfflineReplay;
 import io.otedama.coin.PayoutSchemeChange;
 import io.otedama.error.JournalException;
+import io.otedama.error.PoolException;
 import io.otedama.ledger.BlockBook;
 import io.otedama.ledger.Bucket;
 import io.otedama.ledger.HistoryGap;
@@ -262,9 +264,16 @@ public final class OfflineLedger {
         return accounting.payments().refused().since(epochMillis).keySet();
     }
 
-    /** Returns the input of a payout plan, including named accounts. Payees rejected since the given time are skipped. */
+    /**
+     * Returns the input of a payout plan, including named accounts. Payees rejected since the given time are skipped.
+     *
+     * @throws PoolException while the pool holds its payouts, because operators pay from the plan
+     */
     @Internal
     public Payables payables(long rejectedSinceMillis) {
+        SafetyHold.whyBalancesWait(accounting).ifPresent(reason -> {
+            throw new PoolException(reason);
+        });
         return Payables.read(accounting, rejectedSinceMillis, PoolClock.system().epochMillis());
     }
 

@@ -49,7 +49,8 @@ public record CoinbaseClaims(List<Claim> claims, long computedAt) {
      * Computes the claims of all accounts that the current scheme weighs. Call on the ledger's thread.
      *
      * @param rest the block reward after fee and donation, in base units
-     * @param includeDebts whether to include debts; after a restore they are deferred until the chain has been checked
+     * @param includeDebts whether to include debts; they wait for a {@link SafetyHold}, and after a restore until the
+     *     chain has been checked
      */
     public static CoinbaseClaims byWeight(Accounting accounting, long rest, boolean includeDebts) {
         // A forecast lacks a round and every scheme after it. An output by that forecast would be too small,
@@ -69,7 +70,9 @@ public record CoinbaseClaims(List<Claim> claims, long computedAt) {
 
     private static CoinbaseClaims of(Accounting accounting, AccountAmounts shares, boolean includeDebts) {
         List<Claim> claims = new ArrayList<>();
-        boolean paysDebts = includeDebts && accounting.restoreStatus().uncheckedSince() == 0;
+        boolean paysDebts = includeDebts
+                && accounting.restoreStatus().uncheckedSince() == 0
+                && SafetyHold.whyBalancesWait(accounting).isEmpty();
         for (int account = AccountTable.FIRST_MINER;
                 account < accounting.accounts().size();
                 account++) {

@@ -1,6 +1,7 @@
 package io.otedama.coin;
 
 import io.otedama.accounting.Accounting;
+import io.otedama.accounting.SafetyHold;
 import io.otedama.block.BlockClaim;
 import io.otedama.block.BlockClaim.Finding;
 import io.otedama.block.BlockClaim.Payee;
@@ -21,6 +22,7 @@ import io.otedama.internal.LittleEndian;
 import io.otedama.internal.SafeClose;
 import io.otedama.ledger.AccountTable;
 import io.otedama.ledger.BlockBook;
+import io.otedama.payment.PayoutHolds;
 import io.otedama.payment.PayoutRun;
 import io.otedama.payout.PayoutBook.DirectPayment;
 import io.otedama.pipeline.BooksGate;
@@ -48,6 +50,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -85,6 +88,7 @@ public final class CoinAccounting implements BlockStatusListener, AutoCloseable 
     private final @Nullable PayoutRun payouts;
     private final @Nullable FundsAudit fundsAudit;
     private final UnpaidBalances unpaidBalances;
+    private final PayoutHolds holds;
 
     /** The status of every block ever found: 100 bytes each, or 2 MB for a year of 50 blocks a day. */
     private final Map<Hash256, Status> blocks = new ConcurrentHashMap<>();
@@ -127,7 +131,7 @@ public final class CoinAccounting implements BlockStatusListener, AutoCloseable 
         this.unpaidBalances = new UnpaidBalances(coin, gate, clock);
         ErrorHandler coinErrors = (where, error, fatal) -> errors.onError(coin.labelled(where), error, fatal);
         this.remoteCoinbases = new RemoteCoinbases(context, accounting.regions()::lossAcceptedMillis, this::receipts);
-        this.tracker = new BlockTracker(remoteCoinbases, this, coinErrors, coin.maturity());
+        this.tracker = new BlockTracker(remoteCoinbases, this, coinErrors, coin.maturity(), clock);
         this.payouts = coin.wallet() == null
                 ? null
                 : new PayoutRun(
@@ -139,6 +143,7 @@ public final class CoinAccounting implements BlockStatusListener, AutoCloseable 
                         coin.chain(),
                         clock,
                         coinErrors);
+        this.holds = new PayoutHolds(gate, coin.chain(), clock, payouts);
         this.fundsAudit = payouts == null ? null : new FundsAudit(auditedCoin(), payouts);
     }
 
@@ -444,6 +449,15 @@ public final class CoinAccounting implements BlockStatusListener, AutoCloseable 
         return coin;
     }
 
+    public PayoutHolds holds() {
+        return holds;
+    }
+
+    /** Returns whether the journal has this hold. Does not block. */
+    public boolean isHeldFor(SafetyHold hold) {
+        return hold.isIn(accounting.payments().hold());
+    }
+
     public BooksGate gate() {
         return gate;
     }
@@ -460,8 +474,8 @@ public final class CoinAccounting implements BlockStatusListener, AutoCloseable 
     /**
      * Registers the health checks for blocks, accounts and payments. Each returns null while it has nothing to report.
      */
-    public void reportTo(Consumer<Supplier<@Nullable ComponentHealth>> health) {
-        health.accept(() -> coin.labelled(tracker.health(this::isLossResolved)));
+    public void reportTo(Consumer<Supplier<@Nullable ComponentHealth>> health, BooleanSupplier isNodeDown) {
+        health.accept(() -> coin.labelled(blocksHealth(isNodeDown)));
         health.accept(this::lateBlocksHealth);
         health.accept(() -> cutRunBlocks == null ? null : coin.labelled(cutRunBlocks.health()));
         health.accept(() -> coin.labelled(NewLedgerCheck.health(accounting.origin())));
@@ -475,7 +489,20 @@ public final class CoinAccounting implements BlockStatusListener, AutoCloseable 
         health.accept(() -> coin.labelled(unpaidBalances.health()));
         health.accept(() -> coin.labelled(unpaidBalances.offsetHealth()));
 
-        health.accept(() -> coin.labelled(payouts == null ? untrackedPayments.get() : payouts.health()));
+        health.accept(() -> coin.labelled(payouts == null ? walletlessHealth() : payouts.health()));
+    }
+
+    /** Failed lookups are no issue of their own while the node's outage is reported. */
+    private ComponentHealth blocksHealth(BooleanSupplier isNodeDown) {
+        ComponentHealth losses = tracker.health(this::isLossResolved);
+        return tracker.lookupHealth()
+                .filter(unknown -> losses.status() == ComponentHealth.Status.UP && !isNodeDown.getAsBoolean())
+                .orElse(losses);
+    }
+
+    private @Nullable ComponentHealth walletlessHealth() {
+        ComponentHealth held = PayoutHolds.health(accounting.payments().hold()).orElse(null);
+        return held == null ? untrackedPayments.get() : held;
     }
 
     /** Returns the problem with a block of an earlier run, or null if there is none. */

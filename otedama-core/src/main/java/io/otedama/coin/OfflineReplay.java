@@ -55,6 +55,11 @@ public final class OfflineReplay {
         this(journal, store, sequence -> {}, note -> {});
     }
 
+    /** Returns the ledger state of the oldest snapshot from which the journal can be replayed. */
+    public Optional<byte[]> oldestState() {
+        return new StoredSnapshots(store, journal, notices).oldest().map(LedgerSnapshot::state);
+    }
+
     /** Returns the current ledger, starting from the newest snapshot if there is one. */
     public Accounting latest() {
         boolean isComplete = isComplete();

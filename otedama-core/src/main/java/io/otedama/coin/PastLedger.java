@@ -5,9 +5,7 @@ import io.otedama.block.BlockClaim;
 import io.otedama.block.BlockClaim.Finding;
 import io.otedama.block.BlockListener.TrackedBlock;
 import io.otedama.coin.JournalStarts.Start;
-import io.otedama.snapshot.StoredSnapshots;
 import io.otedama.spi.JournalSource;
-import io.otedama.spi.LedgerSnapshot;
 import io.otedama.spi.LedgerStore;
 import java.util.Optional;
 import java.util.function.LongSupplier;
@@ -103,6 +101,6 @@ public final class PastLedger {
 
     /** Returns the ledger state of the oldest snapshot from which the journal can be replayed. */
     public Optional<byte[]> oldestState() {
-        return new StoredSnapshots(snapshots, journal, unusable -> {}).oldest().map(LedgerSnapshot::state);
+        return new OfflineReplay(journal, snapshots).oldestState();
     }
 }

@@ -4,6 +4,7 @@ import io.otedama.MergedCoin;
 import io.otedama.accounting.Accounting;
 import io.otedama.accounting.Customers;
 import io.otedama.accounting.MergedBooks;
+import io.otedama.accounting.SafetyHold;
 import io.otedama.block.BlockListener.TrackedBlock;
 import io.otedama.chain.Network;
 import io.otedama.coin.BackupGap;
@@ -42,6 +43,7 @@ import io.otedama.snapshot.ProgressJournal;
 import io.otedama.snapshot.SnapshotKeeper;
 import io.otedama.spi.BlockRecord.Status;
 import io.otedama.spi.BootRecord;
+import io.otedama.spi.CoinNode;
 import io.otedama.spi.ComponentHealth;
 import io.otedama.spi.InMemoryJournal;
 import io.otedama.spi.LedgerStore;
@@ -54,6 +56,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -268,6 +271,9 @@ final class PoolAccounting {
         }
         pipeline.ask(PoolAccounting::owners).forEach((name, account) -> workers.belong(name, Owner.of(account)));
         if (snapshots != null) {
+            if (settings.mainPool == null) {
+                snapshots.onMismatch(() -> forEachCoin(coin -> coin.holds().place(SafetyHold.LEDGER_DIVERGED)));
+            }
             snapshots.start(startedFrom);
         }
         return boot;
@@ -338,7 +344,11 @@ final class PoolAccounting {
      */
     void start(PoolHealthCheck health) {
         if (settings.mainPool == null) { // The main pool reports on a regional server's blocks and balances.
-            forEachCoin(coin -> coin.reportTo(health::add));
+            CoinNode node = Objects.requireNonNull(settings.node);
+            primary().reportTo(health::add, () -> node.health().status() == ComponentHealth.Status.DOWN);
+            mergedCoins().stream()
+                    .map(RunningCoin::accounting)
+                    .forEach(coin -> coin.reportTo(health::add, () -> coin.nextBlock() == null));
             coins.forEach(coin -> health.add(coin.restoreWatch()::health));
         }
         QueryStore queryStore = settings.store;

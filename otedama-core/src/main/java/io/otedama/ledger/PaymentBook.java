@@ -42,7 +42,7 @@ public final class PaymentBook {
     private final FinishedPayments finished = new FinishedPayments();
     private final BooleanSupplier recalls;
     private final BooleanSupplier keepsHold;
-    private Optional<String> hold = Optional.empty();
+    private volatile Optional<String> hold = Optional.empty();
     private long lastId;
     private long lastMillis;
     private long confirmed;
@@ -206,7 +206,7 @@ public final class PaymentBook {
         return refused;
     }
 
-    /** Returns the operator's reason, which may be empty, while the operator has paused payouts. */
+    /** Returns the operator's reason, which may be empty, while payouts are paused. Thread-safe. */
     @Internal
     public Optional<String> hold() {
         return hold;

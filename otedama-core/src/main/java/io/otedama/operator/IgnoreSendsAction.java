@@ -1,9 +1,13 @@
 package io.otedama.operator;
 
+import io.otedama.accounting.SafetyHold;
 import io.otedama.chain.Hash256;
+import io.otedama.ledger.BlockBook;
+import io.otedama.payment.PayoutHolds;
 import io.otedama.payment.PayoutRun;
 import io.otedama.payment.PayoutStatus;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /** Declares that wallet transactions were not payouts of this pool; see {@link PayoutRun#ignoreSends}. */
@@ -12,5 +16,28 @@ public record IgnoreSendsAction(List<Hash256> transactions, String reason) imple
     @Override
     public CompletableFuture<PayoutStatus> submit(PayoutRun payouts) {
         return payouts.ignoreSends(transactions, reason);
+    }
+
+    /** Lost blocks also hold the payouts of a pool without a wallet, and accepting them needs none. */
+    @Override
+    public PayoutStatus apply(CoinLedger ledger) {
+        List<BlockBook.Entry> lost = ledger.payouts() != null
+                ? List.of()
+                : ledger.gate().ask(SafetyHold::undecidedLosses).stream()
+                        .filter(block -> transactions.contains(block.hash()))
+                        .toList();
+        if (lost.isEmpty() || lost.size() < transactions.size()) {
+            return PayoutAction.super.apply(ledger);
+        }
+        lost.forEach(block -> PayoutHolds.acceptLoss(
+                ledger.gate(), ledger.replay()::oldestState, ledger.chain(), ledger.clock(), block, reason));
+        Optional<String> hold = ledger.gate().ask(SafetyHold::whyBalancesWait);
+        return new PayoutStatus(
+                hold.isPresent() ? PayoutStatus.State.HELD : PayoutStatus.State.IDLE,
+                hold.orElse(""),
+                0,
+                0,
+                0,
+                lost.size());
     }
 }

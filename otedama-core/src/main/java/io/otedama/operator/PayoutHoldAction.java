@@ -1,6 +1,7 @@
 package io.otedama.operator;
 
 import io.otedama.accounting.Accounting;
+import io.otedama.accounting.SafetyHold;
 import io.otedama.activity.Details;
 import io.otedama.chain.Network;
 import io.otedama.payment.PayoutRun;
@@ -38,7 +39,11 @@ public record PayoutHoldAction(boolean held, String reason) implements OperatorA
         if (payouts != null) {
             applyTo(payouts);
         } else if (held) {
-            ledger.write(PaymentNoteRecord.payoutsHeld(ledger.clock().epochMillis(), reason));
+            if (SafetyHold.describe(ledger.gate()
+                            .ask(accounting -> accounting.payments().hold()))
+                    .isEmpty()) {
+                ledger.write(PaymentNoteRecord.payoutsHeld(ledger.clock().epochMillis(), reason));
+            }
         } else if (wasHeld) {
             ledger.write(PaymentNoteRecord.payoutsReleased(ledger.clock().epochMillis()));
         }

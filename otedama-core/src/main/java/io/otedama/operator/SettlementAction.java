@@ -3,6 +3,7 @@ package io.otedama.operator;
 import io.otedama.account.RegisteredAccount;
 import io.otedama.account.Settlement;
 import io.otedama.accounting.Accounting;
+import io.otedama.accounting.SafetyHold;
 import io.otedama.activity.Details;
 import io.otedama.chain.CoinUnit;
 import io.otedama.chain.Network;
@@ -10,8 +11,10 @@ import io.otedama.error.PoolException;
 import io.otedama.internal.ConfigChecks;
 import io.otedama.internal.FutureResults;
 import io.otedama.ledger.Bucket;
+import io.otedama.payment.PayoutHolds;
 import io.otedama.spi.SettlementRecord;
 import java.time.Instant;
+import java.util.Optional;
 
 /**
  * Records that the application has credited a named account in its own ledger. Run it on the ledger of that coin.
@@ -54,6 +57,7 @@ public record SettlementAction(String account, long total) implements OperatorAc
             return plan;
         }
         if (!mayRepeatLostSettlement(ledger, customer, ticker)) {
+            requireNoHold(ledger);
             requireSettleable(customer, ticker, ledger.clock().epochMillis());
         }
         requireReconciled(ledger, ticker);
@@ -69,6 +73,15 @@ public record SettlementAction(String account, long total) implements OperatorAc
                             + ". If a restore has lost credits that you have settled, credit them again with a correction");
         }
         return plan;
+    }
+
+    private static void requireNoHold(CoinLedger ledger) {
+        ledger.gate()
+                .ask(SafetyHold::whyBalancesWait)
+                .or(() -> Optional.ofNullable(ledger.payouts()).flatMap(PayoutHolds::forLostIncome))
+                .ifPresent(reason -> {
+                    throw new PoolException(reason);
+                });
     }
 
     private Settlement effect(Accounting accounting, String ticker) {

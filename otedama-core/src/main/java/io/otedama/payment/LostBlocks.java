@@ -68,10 +68,14 @@ final class LostBlocks {
 
     /** Records the decision to pay the block's miners anyway. */
     void accept(BlockBook.Entry block, String reason) {
+        recordAccepted(ledger, block, reason);
+        accepted.add(block.hash());
+    }
+
+    static void recordAccepted(PaymentLedger ledger, BlockBook.Entry block, String reason) {
         // Reissue first, so that an interrupted command leaves payouts on hold.
         new LostCoinbases(ledger).reissue(block);
         ledger.recordIgnored(block.hash(), reason);
-        accepted.add(block.hash());
     }
 
     private boolean isLost(BlockBook.Entry block) {

@@ -15,6 +15,10 @@ enum Obstacle {
             "PAYMENTS_PAUSED",
             "payments are held by the operator",
             "Release the hold with payout release, or POST admin/payout/release."),
+    SAFETY_HOLD(
+            "PAYMENTS_HELD_BY_POOL",
+            "the pool has stopped its payouts, because they could pay too much",
+            "Follow the steps in the detail. Then end the hold with payout release, or POST admin/payout/release."),
     UNKNOWN_SENDS(
             "PAYMENTS_UNBOOKED",
             "the wallet has sent transactions that may be payments and are not in the journal",
@@ -32,6 +36,10 @@ enum Obstacle {
             "PAYMENTS_HELD_FOR_LOST_RECEIPTS",
             "payments from upstream pools left the chain after they were booked",
             "Wait until they are confirmed again, or run payout ignore to pay the miners at the pool's expense."),
+    UNVERIFIED_RECEIPTS(
+            "EARNINGS_UNVERIFIED",
+            "payments from upstream pools cannot be verified, so they are not shared",
+            "Restore the connection to a node and to the wallet, and check that both are synced and allow the call in the detail."),
     MISSING_PAYMENTS(
             "WALLET_LACKS_PAYMENTS",
             "the wallet is missing payments that the journal has",
@@ -89,6 +97,8 @@ enum Obstacle {
      * Routine for a wallet with few UTXOs. It ends within {@link PaymentMaker#CHANGE_WAIT}, so health is not degraded.
      */
     CHANGE_PENDING(WALLET_BUSY.code, WALLET_BUSY.cause, WALLET_BUSY.remedy),
+    /** Routine after the start of a main pool. If it lasts, the health of the regions says why. */
+    LISTENING(WALLET_BUSY.code, WALLET_BUSY.cause, WALLET_BUSY.remedy),
     WALLET_LOCKED(
             "WALLET_LOCKED",
             "the wallet is locked",

@@ -1,6 +1,8 @@
 package io.otedama.payment;
 
 import io.otedama.accounting.Accounting;
+import io.otedama.accounting.SafetyHold;
+import io.otedama.payment.Obstacle.Occurrence;
 import io.otedama.payment.ObstacleException.PaymentsWaitException;
 import io.otedama.spi.PaymentNoteRecord;
 import java.util.Optional;
@@ -8,7 +10,7 @@ import java.util.Optional;
 /**
  * The operator's pause of one coin's payouts. It is kept in the journal, because the operator may be paying the same
  * balances from another wallet when the pool crashes. A hold that the journal cannot take still applies to this process.
- * Thread-safe; methods block on the ledger.
+ * It also carries the {@link SafetyHold}s. Thread-safe; methods block on the ledger.
  */
 final class OperatorHold {
     private static final String UNSAVED =
@@ -25,6 +27,26 @@ final class OperatorHold {
 
     /** See {@link PayoutRun#hold}. */
     synchronized void place(String reason) {
+        if (SafetyHold.describe(unsaved).isEmpty()) {
+            unsaved = Optional.of(reason); // It applies even if the ledger does not respond.
+        }
+        // The operator's reason must not replace the pool's, which stops more.
+        Optional<String> ofPool =
+                saved().filter(text -> SafetyHold.describe(Optional.of(text)).isPresent());
+        write(ofPool.or(() -> unsaved).orElse(reason));
+    }
+
+    /** Places a hold of the pool's own, and returns false if it was in force already. */
+    synchronized boolean place(SafetyHold hold) {
+        Optional<String> saved = saved();
+        boolean isNew = !hold.isIn(unsaved.or(() -> saved));
+        if (isNew || unsaved.isPresent()) {
+            write(isNew ? hold.addedTo(unsaved.or(() -> saved)) : unsaved.get());
+        }
+        return isNew;
+    }
+
+    private void write(String reason) {
         unsaved = Optional.of(reason);
         if (ledger.query(Accounting::tracksFunds)) {
             ledger.writeDurably(
@@ -44,8 +66,12 @@ final class OperatorHold {
     }
 
     /** Describes the hold for the status, once a change in progress is complete; empty if there is none. */
-    synchronized Optional<String> describe() {
-        return unsaved.map(reason -> describe(reason) + UNSAVED).or(() -> saved().map(OperatorHold::describe));
+    synchronized Optional<Occurrence> describe() {
+        Optional<String> pause = unsaved.or(this::saved);
+        String duration = unsaved.isPresent() ? UNSAVED : "";
+        return SafetyHold.describe(pause)
+                .map(hold -> Obstacle.SAFETY_HOLD.withDetail(hold + duration))
+                .or(() -> pause.map(reason -> Obstacle.OPERATOR.withDetail(describe(reason) + duration)));
     }
 
     private static String describe(String reason) {
@@ -62,8 +88,8 @@ final class OperatorHold {
      * @throws PaymentsWaitException if there is a hold
      */
     void requireNone() {
-        describe().ifPresent(reason -> {
-            throw new PaymentsWaitException(Obstacle.OPERATOR, reason);
+        describe().ifPresent(hold -> {
+            throw new PaymentsWaitException(hold.obstacle(), hold.detail());
         });
     }
 }

@@ -4,6 +4,7 @@ import io.otedama.chain.CoinUnit;
 import io.otedama.chain.Network;
 import io.otedama.error.ErrorHandler;
 import io.otedama.error.PoolException;
+import io.otedama.internal.FailureStreak;
 import io.otedama.payment.Obstacle.Occurrence;
 import io.otedama.payment.ObstacleException.PaymentsHeldException;
 import io.otedama.payment.ObstacleException.PaymentsWaitException;
@@ -11,6 +12,7 @@ import io.otedama.payment.PayoutStatus.State;
 import io.otedama.spi.ComponentHealth;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -45,6 +47,7 @@ final class PayoutRounds {
     private final TransferWriter transfers;
     private final PaymentMaker maker;
     private final UpstreamReceipts receipts;
+    private final FailureStreak unverifiedReceipts = new FailureStreak();
     private final OperatorHold operatorHold;
     private final OwnAddresses ownAddresses;
     private final RunSchedule schedule;
@@ -57,6 +60,7 @@ final class PayoutRounds {
     private volatile PayoutPlan lastMade = new PayoutPlan(List.of(), List.of());
     private volatile String stuckDetail = "";
     private volatile boolean closed;
+    private volatile BooleanSupplier isListening = () -> false;
 
     /** Why individual payments are stuck. */
     private volatile Obstacle stuckObstacle = Obstacle.UNCONFIRMED;
@@ -108,8 +112,7 @@ final class PayoutRounds {
             broadcastCheck.reservedUtxos().unlockLeftovers();
             Optional<Occurrence> conflict = settlement.settle();
             paymentProblems = settlement.problems();
-            Optional<Occurrence> hold =
-                    operatorHold.describe().map(Obstacle.OPERATOR::withDetail).or(() -> conflict);
+            Optional<Occurrence> hold = operatorHold.describe().or(() -> conflict);
             stuckObstacle = paymentProblems.isEmpty()
                     ? stuckObstacle
                     : paymentProblems.get(0).obstacle();
@@ -145,7 +148,7 @@ final class PayoutRounds {
 
     /** Logs the operator's hold at startup, and each change of it. */
     private void logHold() {
-        Optional<String> hold = operatorHold.describe();
+        Optional<String> hold = operatorHold.describe().map(Occurrence::detail);
         if (!hold.equals(loggedHold)) {
             loggedHold = hold;
             LOG.info("{} payouts are {}", ledger.network().rules().ticker(), hold.orElse("released by the operator"));
@@ -155,7 +158,11 @@ final class PayoutRounds {
     /** Records upstream payments. A failure here must not keep miners from being paid what they are already owed. */
     private void recordReceipts() {
         try {
-            receipts.recordFinalReceipts();
+            receipts.recordFinalReceipts()
+                    .ifPresentOrElse(
+                            reason ->
+                                    unverifiedReceipts.onFailure(context.clock().nanoTime(), reason),
+                            unverifiedReceipts::onSuccess);
             receiptFailure = "";
         } catch (RuntimeException e) {
             String failure = "upstream payments cannot be booked: " + e.getMessage();
@@ -163,6 +170,7 @@ final class PayoutRounds {
                 errors.onError(PayoutRun.NAME, new PoolException(failure, e), false);
             }
             receiptFailure = failure;
+            unverifiedReceipts.onFailure(context.clock().nanoTime(), failure);
         }
     }
 
@@ -196,6 +204,11 @@ final class PayoutRounds {
         readiness.requireSigningKeys();
         try {
             readiness.requireAgreement(approval != null || isDue());
+            if ((approval != null || isDue()) && isListening.getAsBoolean()) {
+                throw new PaymentsWaitException(
+                        Obstacle.LISTENING,
+                        "payouts wait until the regional servers can tell whether a second main pool is running");
+            }
             transfers.returnStopped(); // Only now is it certain that the wallet has not paid them.
             if (approval != null && !startRun(approval)) {
                 return; // A rejected approval sends nothing, so a run that is due anyway waits for the next round.
@@ -388,6 +401,19 @@ final class PayoutRounds {
         return previews;
     }
 
+    /** See {@link PayoutHolds#waitWhile}. */
+    void waitWhile(BooleanSupplier condition) {
+        isListening = condition;
+    }
+
+    /** See {@link PayoutHolds#forLostIncome}. */
+    Optional<String> holdForLostIncome() {
+        PayoutStatus current = status;
+        return current.state() == State.HELD && obstacle == Obstacle.LOST_RECEIPTS
+                ? Optional.of(current.reason())
+                : Optional.empty();
+    }
+
     OperatorHold operatorHold() {
         return operatorHold;
     }
@@ -398,12 +424,21 @@ final class PayoutRounds {
     }
 
     ComponentHealth health(String name) {
+        ComponentHealth health = runHealth(name);
+        return unverifiedReceipts
+                .lasting()
+                .filter(reason -> health.status() == ComponentHealth.Status.UP)
+                .map(reason -> Obstacle.UNVERIFIED_RECEIPTS.explain(ComponentHealth.degraded(name, reason)))
+                .orElse(health);
+    }
+
+    private ComponentHealth runHealth(String name) {
         PayoutStatus current = status;
         Obstacle cause = obstacle;
         String detail = join(current.openPayments() + " payment(s) awaiting confirmation", current.reason());
         return switch (current.state()) {
             case HELD, RETRYING ->
-                cause == Obstacle.CHANGE_PENDING
+                cause == Obstacle.CHANGE_PENDING || cause == Obstacle.LISTENING
                         ? healthWhileWorking(name, detail)
                         : cause.explain(ComponentHealth.degraded(name, current.reason()));
             case AWAITING_APPROVAL ->

@@ -1,5 +1,6 @@
 package io.otedama.payment;
 
+import io.otedama.accounting.SafetyHold;
 import io.otedama.activity.ActivityLog;
 import io.otedama.activity.Change;
 import io.otedama.activity.Details;
@@ -21,6 +22,7 @@ import io.otedama.spi.PoolComponent;
 import io.otedama.spi.Wallet;
 import io.otedama.spi.WalletReceipt;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -395,6 +397,10 @@ public final class PayoutRun implements PoolComponent {
         });
     }
 
+    PayoutRounds rounds() {
+        return rounds;
+    }
+
     private void awaitBackup() {
         BackupWait.await(context.ledger().journal(), BackupWait.RECORDED);
     }
@@ -437,7 +443,9 @@ public final class PayoutRun implements PoolComponent {
     public CompletableFuture<PayoutStatus> cancel(long paymentId) {
         Runnable cancel = () -> {
             settlement.rejectCancelOfLivePayment(paymentId);
+            Map<String, Long> doubled = doubledCredits();
             decisions.cancel(paymentId);
+            holdIfDoubledSince(doubled);
             awaitBackup();
         };
         return activity.recordAsync(change("Cancel a payment", "payment=" + paymentId), () -> submitWithRound(cancel));
@@ -535,6 +543,25 @@ public final class PayoutRun implements PoolComponent {
                         : " " + Details.coins(amount, context.ledger().network()));
     }
 
+    /** Returns what a cancellation may have credited twice to the accounts that are not on hold. */
+    private Map<String, Long> doubledCredits() {
+        long nowMillis = context.clock().epochMillis();
+        return context.ledger().query(accounting -> {
+            Map<String, Long> amounts =
+                    new HashMap<>(accounting.overpayments().doubledCredits().at(nowMillis));
+            amounts.keySet()
+                    .removeIf(name ->
+                            Standing.of(accounting.customers().find(name)).isHeld());
+            return amounts;
+        });
+    }
+
+    private void holdIfDoubledSince(Map<String, Long> before) {
+        if (!before.entrySet().containsAll(doubledCredits().entrySet())) {
+            var unused = rounds.operatorHold().place(SafetyHold.CREDITS_DOUBLED);
+        }
+    }
+
     private Change change(String action, String details) {
         return Change.ofCoin(action, context.ledger().network().rules().ticker(), details);
     }
@@ -549,7 +576,9 @@ public final class PayoutRun implements PoolComponent {
 
     private CompletableFuture<PayoutStatus> submitDecision(IntSupplier decision) {
         return request(() -> {
+            Map<String, Long> doubled = doubledCredits();
             int count = decision.getAsInt();
+            holdIfDoubledSince(doubled);
             awaitBackup();
             round();
             return status().withResolvedCount(count);

@@ -48,12 +48,16 @@ final class UpstreamReceipts {
         this.nextRescanNs = context.clock().nanoTime();
     }
 
-    /** Journals the receipts that have become final. Makes no wallet call if the ledger has no earnings account. */
-    void recordFinalReceipts() {
+    /**
+     * Journals the receipts that have become final. Makes no wallet call if the ledger has no earnings account.
+     *
+     * @return why a receipt cannot be verified yet
+     */
+    Optional<String> recordFinalReceipts() {
         Map<String, Integer> maturities = ledger.query(accounting -> accounting.earnings().accounts().stream()
                 .collect(Collectors.toMap(EarningsAccount::address, EarningsAccount::maturity)));
         if (maturities.isEmpty()) {
-            return;
+            return Optional.empty();
         }
         long now = context.clock().nanoTime();
         boolean isRescan = now - nextRescanNs >= 0;
@@ -69,14 +73,16 @@ final class UpstreamReceipts {
                 .toList());
         if (!newReceipts.isEmpty() || nextMatchable().isPresent()) {
             // A wallet that is still scanning may lack an earlier receipt.
-            if (context.lag().isPresent() || !sends.find().isEmpty()) {
-                return;
+            Optional<String> lag = context.lag();
+            if (lag.isPresent() || !sends.find().isEmpty()) {
+                return lag;
             }
             distributeMatchable();
         }
         for (WalletReceipt receipt : newReceipts) {
             if (!isInPoolsChain(receipt, requiredConfirmations(receipt, maturities))) {
-                return;
+                return Optional.of("the pool's nodes do not confirm upstream payment " + receipt.txid()
+                        + ", which the wallet has in block " + receipt.block());
             }
             journal(receipt);
             distributeMatchable();
@@ -84,6 +90,7 @@ final class UpstreamReceipts {
         if (isRescan) {
             nextRescanNs = now + RESCAN_INTERVAL.toNanos();
         }
+        return Optional.empty();
     }
 
     /** Distributes the unassigned receipts that now match work, for example after an assignment or a write-off. */

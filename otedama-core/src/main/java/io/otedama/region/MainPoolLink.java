@@ -168,6 +168,7 @@ public final class MainPoolLink implements AutoCloseable {
             for (int i = 0; i < MAX_REPLIES_PER_TICK && (reply = endpoint.poll()) != null; i++) {
                 receive(reply);
             }
+            sender.reportMainPools(sources.duplicates());
             sender.sendDue();
         } catch (RuntimeException | Error e) { // Either would cancel the schedule.
             exportFailures.report("the export to the main pool failed and is retried: " + e);
@@ -233,12 +234,13 @@ public final class MainPoolLink implements AutoCloseable {
 
     /** Returns a problem while more than one main pool replies; otherwise null. */
     public @Nullable ComponentHealth duplicateHealth() {
-        List<Instant> starts =
-                sources.rivalBoots().stream().map(Instant::ofEpochMilli).toList();
+        List<Instant> starts = sources.duplicates().keySet().stream()
+                .map(Instant::ofEpochMilli)
+                .toList();
         return starts.isEmpty()
                 ? null
                 : RegionIssue.DUPLICATE_MAIN.degraded(
-                        "main pools", "replies come from pools that started at " + starts);
+                        SecondPoolWatch.COMPONENT, "replies come from pools that started at " + starts);
     }
 
     /** Returns a problem if the latest reply proves that this host's clock differs from the main pool's. */

@@ -5,6 +5,7 @@ import io.otedama.spi.PoolClock;
 import io.otedama.spi.RegionTransport;
 import java.util.ArrayDeque;
 import java.util.List;
+import java.util.Map;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -32,6 +33,7 @@ final class MessageSender implements AutoCloseable {
     private @Nullable JournalExport export;
     private Supplier<ServerReport> report = () -> ServerReport.NONE;
     private List<Long> accountDigests;
+    private Map<Long, Long> mainPools = Map.of();
     private long mainBoot;
     private long clockOffsetMillis;
     private long lastNumber;
@@ -80,6 +82,11 @@ final class MessageSender implements AutoCloseable {
     void flush(long lastSequence) {
         flushUntil = lastSequence;
         hurry();
+    }
+
+    /** Sets {@link ServerMessage#mainPools} of the next messages. */
+    void reportMainPools(Map<Long, Long> duplicates) {
+        mainPools = duplicates;
     }
 
     /** Makes the next message due now. */
@@ -154,7 +161,7 @@ final class MessageSender implements AutoCloseable {
 
     private void send(ServerMessage.@Nullable Batch batch) {
         ServerMessage.Stamp stamp = new ServerMessage.Stamp(run, ++lastNumber, clock.epochMillis());
-        ServerMessage message = new ServerMessage(stamp, mainBoot, accountDigests, batch, clockOffsetMillis);
+        ServerMessage message = new ServerMessage(stamp, mainBoot, accountDigests, batch, clockOffsetMillis, mainPools);
         byte[] bytes = Envelope.TO_MAIN.seal(config.name(), config.key(), message::write);
         dueNs = clock.nanoTime() + INTERVAL_NS;
         if (batch != null) {

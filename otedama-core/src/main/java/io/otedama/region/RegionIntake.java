@@ -3,6 +3,7 @@ package io.otedama.region;
 import io.otedama.RegionStatus;
 import io.otedama.accounting.Accounting;
 import io.otedama.accounting.BookedServer;
+import io.otedama.accounting.SafetyHold;
 import io.otedama.coin.CoinAccounting;
 import io.otedama.error.PoolException;
 import io.otedama.internal.Threads;
@@ -61,6 +62,7 @@ public final class RegionIntake implements AutoCloseable {
     private final RegionTransport.Endpoint endpoint;
     private final Map<String, ServerMonitor> monitors = new LinkedHashMap<>();
     private final RecentProblem rejections;
+    private final SecondPoolWatch secondPool;
     private final MetricsSink.Counter rejectedMessages;
     private final ScheduledExecutorService scheduler = Threads.scheduler("otedama-region-intake");
     private volatile @Nullable String failure;
@@ -94,6 +96,7 @@ public final class RegionIntake implements AutoCloseable {
         this.limits = new BatchLimits(ledger);
         this.clock = ledger.clock();
         this.boot = ledger.pipeline().ask(Accounting::bootNumber);
+        this.secondPool = new SecondPoolWatch(boot, clock);
         this.rejections = new RecentProblem(clock);
         this.rejectedMessages = metrics.counter(
                 "regions.messages.rejected",
@@ -119,6 +122,7 @@ public final class RegionIntake implements AutoCloseable {
                         settings.mergedAddresses()
                                 .getOrDefault(coin.coin().chain().name(), "")));
         ledger.coins().forEach(this::noteMaturity);
+        ledger.coins().forEach(coin -> coin.holds().waitWhile(secondPool::isListening));
         refreshMonitors();
         var unused = scheduler.scheduleWithFixedDelay(this::tick, 0, TICK_MS, TimeUnit.MILLISECONDS);
     }
@@ -154,6 +158,9 @@ public final class RegionIntake implements AutoCloseable {
             return;
         }
         try {
+            if (secondPool.isListening() && !isConnected()) {
+                secondPool.onBrokerDown();
+            }
             boolean hasMore;
             do {
                 hasMore = round();
@@ -176,6 +183,7 @@ public final class RegionIntake implements AutoCloseable {
             hasMore = !unbooked.isEmpty() || receive();
             Received received = unbooked.peek();
             if (received != null) {
+                holdIfDuplicated(received);
                 boolean isBooked = book(received);
                 long sender = received.message.stamp().sender();
                 List<Long> digests = accountDigests.merge(
@@ -229,6 +237,21 @@ public final class RegionIntake implements AutoCloseable {
                 .map(entry -> BatchBooking.Item.lookUp(entry, ledger.workers()))
                 .toList();
         return new Received(Objects.requireNonNull(monitors.get(server)), message, items);
+    }
+
+    private boolean isConnected() {
+        ComponentHealth transport = endpoint.health();
+        return transport.status() == ComponentHealth.Status.UP
+                && !"false".equals(transport.facts().get("connected"));
+    }
+
+    private void holdIfDuplicated(Received received) {
+        boolean isProven = secondPool.isProvenBy(received.server(), received.message);
+        if (ledger.coins().stream().allMatch(coin -> coin.isHeldFor(SafetyHold.SECOND_MAIN_POOL))) {
+            secondPool.forgetReports();
+        } else if (isProven) {
+            ledger.coins().forEach(coin -> coin.holds().place(SafetyHold.SECOND_MAIN_POOL));
+        }
     }
 
     private boolean book(Received received) {

@@ -72,7 +72,7 @@ enum RegionIssue {
     DUPLICATE_MAIN(
             "MAIN_POOL_DUPLICATE",
             "two main pools book this server's shares, and both may pay for them",
-            "Stop the copy that should not run, such as an old host or a test copy. Then check its wallet for payments that the other copy has also made."),
+            "Stop the copy that should not run, such as an old host or a test copy. On the other, book what that copy has paid with 'payout paid', and run 'payout release'."),
     REJECTED_REPLIES(
             "MAIN_POOL_REPLIES_REJECTED",
             "replies from the main pool are rejected",

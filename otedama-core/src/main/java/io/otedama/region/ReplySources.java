@@ -2,8 +2,10 @@ package io.otedama.region;
 
 import io.otedama.internal.RecentMap;
 import io.otedama.spi.PoolClock;
+import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -14,11 +16,16 @@ import org.jspecify.annotations.Nullable;
  */
 final class ReplySources {
 
-    private static final int MAX_SOURCES = 16;
+    static final int MAX_SOURCES = 16;
     /** Several message intervals, in which every running main pool replies. */
     private static final long OVERLAP_NS = TimeUnit.SECONDS.toNanos(3);
     /** After this silence, one of two main pools counts as stopped. */
     private static final long SILENCE_NS = TimeUnit.SECONDS.toNanos(30);
+
+    /** A deposed leader's last replies can arrive late, but in one burst. A running copy replies again and again. */
+    private static final int STEADY_REPLIES = 4;
+
+    private static final long BURST_NS = TimeUnit.MILLISECONDS.toNanos(750);
 
     private final PoolClock clock;
     /** By boot number, in the order in which they were first heard. */
@@ -29,6 +36,10 @@ final class ReplySources {
     private static final class Source {
         private final long boot;
         private final long firstNs;
+
+        /** When its latest bursts of replies began, oldest first. */
+        private final ArrayDeque<Long> burstsNs = new ArrayDeque<>();
+
         private long lastNs;
         private long lastNumber;
         private boolean hasSameSettings;
@@ -36,6 +47,24 @@ final class ReplySources {
         Source(long boot, long firstNs) {
             this.boot = boot;
             this.firstNs = firstNs;
+        }
+
+        void onReply(long nowNs) {
+            lastNs = nowNs;
+            if (burstsNs.isEmpty() || nowNs - burstsNs.getLast() >= BURST_NS) {
+                burstsNs.add(nowNs);
+            }
+            if (burstsNs.size() > STEADY_REPLIES) {
+                burstsNs.remove();
+            }
+        }
+
+        boolean runsBeside(Source other) {
+            return overlaps(other) && isSteadySince(other.firstNs) && other.isSteadySince(firstNs);
+        }
+
+        private boolean isSteadySince(long ns) {
+            return burstsNs.size() == STEADY_REPLIES && burstsNs.getFirst() - ns >= 0;
         }
 
         boolean overlaps(Source other) {
@@ -60,7 +89,7 @@ final class ReplySources {
             return false;
         }
         source.lastNumber = reply.message().number();
-        source.lastNs = nowNs;
+        source.onReply(nowNs);
         source.hasSameSettings = present == null || present.equals(reply.settings());
         if (source.hasSameSettings) {
             differsSinceNs = null;
@@ -80,9 +109,20 @@ final class ReplySources {
         return differsSinceNs != null;
     }
 
-    /** Returns the boot numbers of the main pools that are running at the same time; empty if there is only one. */
-    synchronized List<Long> rivalBoots() {
-        return rivals().stream().map(rival -> rival.boot).toList();
+    /**
+     * Returns the main pools that are running at the same time; empty if there is only one.
+     *
+     * @return the milliseconds since the latest reply, by boot number
+     */
+    synchronized Map<Long, Long> duplicates() {
+        List<Source> rivals = rivals();
+        Map<Long, Long> silences = new TreeMap<>();
+        for (Source rival : rivals) {
+            if (rivals.stream().anyMatch(rival::runsBeside)) {
+                silences.put(rival.boot, TimeUnit.NANOSECONDS.toMillis(clock.nanoTime() - rival.lastNs));
+            }
+        }
+        return silences;
     }
 
     private List<Source> rivals() {

@@ -3,6 +3,7 @@ package io.otedama.region;
 import io.otedama.ledger.StateReader;
 import io.otedama.ledger.StateWriter;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -12,16 +13,18 @@ import org.jspecify.annotations.Nullable;
  * @param accountDigests the server's {@link AccountNames#digests}, if they differ from the main pool's; otherwise empty
  * @param batch null from a server that only asks for the settings
  * @param clockOffsetMillis what the latest reply {@linkplain MainReply#clockOffsetAt proved}; 0 from an earlier version
+ * @param mainPools the server's {@link ReplySources#duplicates}; null from an earlier version
  */
 record ServerMessage(
         Stamp stamp,
         long mainBoot,
         List<Long> accountDigests,
         @Nullable Batch batch,
-        long clockOffsetMillis) {
+        long clockOffsetMillis,
+        @Nullable Map<Long, Long> mainPools) {
 
     ServerMessage(Stamp stamp, long mainBoot, List<Long> accountDigests, @Nullable Batch batch) {
-        this(stamp, mainBoot, accountDigests, batch, 0);
+        this(stamp, mainBoot, accountDigests, batch, 0, null);
     }
 
     /**
@@ -52,6 +55,9 @@ record ServerMessage(
             out.putBytes(batch.entries);
         }
         out.putLong(clockOffsetMillis);
+        if (mainPools != null) {
+            out.putAll(mainPools, (boot, silence) -> out.putLong(boot).putLong(silence));
+        }
     }
 
     static ServerMessage read(StateReader in) {
@@ -60,6 +66,7 @@ record ServerMessage(
                 in.getLong(),
                 in.getList(in::getLong),
                 in.getBoolean() ? new Batch(ServerReport.read(in), JournalRange.read(in), in.getBytes()) : null,
-                in.hasMore() ? in.getLong() : 0);
+                in.hasMore() ? in.getLong() : 0,
+                in.hasMore() ? in.getMap(in::getLong, in::getLong) : null);
     }
 }

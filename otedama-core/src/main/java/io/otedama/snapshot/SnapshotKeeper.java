@@ -70,6 +70,7 @@ public final class SnapshotKeeper implements AutoCloseable {
     private final ScheduledExecutorService scheduler = Threads.scheduler("otedama-snapshots");
 
     private List<MergedBooks> coins = List.of();
+    private Runnable mismatchAction = () -> {};
     private volatile boolean suspended;
     private volatile ComponentHealth health = ComponentHealth.up(NAME, "no snapshot taken yet");
     private volatile boolean ledgerMismatch;
@@ -138,6 +139,11 @@ public final class SnapshotKeeper implements AutoCloseable {
         }
     }
 
+    /** Sets what happens once the ledger differs from the journal. Call it before {@link #start}. */
+    public void onMismatch(Runnable action) {
+        mismatchAction = action;
+    }
+
     /** Takes a snapshot if one is due. Runs on the keeper's thread. */
     void snapshotIfDue() {
         long now = clock.epochMillis();
@@ -160,6 +166,7 @@ public final class SnapshotKeeper implements AutoCloseable {
         } catch (IllegalStateException | ArithmeticException e) {
             // The ledger also throws these for an impossible record.
             ledgerMismatch = true;
+            errors.guard(NAME, mismatchAction);
             health = ComponentHealth.down(
                             NAME,
                             "the ledger differs from the journal, so snapshots and journal pruning have stopped; stop the"
@@ -167,7 +174,7 @@ public final class SnapshotKeeper implements AutoCloseable {
                     .because(
                             "LEDGER_DIVERGED",
                             "the ledger differs from the journal",
-                            "Stop the pool and run 'ledger verify'. Make no payments until the difference is explained.");
+                            "Stop the pool and run 'ledger verify'. Release the payouts only when the difference is explained.");
             errors.onError(NAME, e, false);
             return true;
         } catch (RuntimeException | Error e) {

@@ -14,6 +14,7 @@ import io.otedama.accounting.Accounting;
 import io.otedama.chain.Hash256;
 import io.otedama.history.FeedEntries;
 import io.otedama.history.StatementEntries;
+import io.otedama.ledger.Bucket;
 import io.otedama.ledger.LedgerPosition.Mark;
 import io.otedama.ledger.PostingListener;
 import io.otedama.operator.CorrectionAction;
@@ -333,6 +334,18 @@ class AmbiguousBookingsTest {
 
         accounts.apply(new CorrectionAction(new Correction("bob", "pool:reserve", 20_000L, "credited twice", false)));
         assertThat(doubledCredits()).isEmpty();
+    }
+
+    @Test
+    void aDoubledCreditOfAnAccountThatIsNotOnHoldStopsPayouts() throws Exception {
+        offsetARebateLate(to(1));
+        accounts.apply(rebate(true));
+
+        cancel(1);
+        rig.reboot();
+
+        assertThat(rig.dueRound().reason()).contains("credited twice", "payout release");
+        assertThat(rig.balance(1, Bucket.PAYING)).isZero();
     }
 
     private Map<String, Long> doubledCredits() {

@@ -3,11 +3,14 @@ package io.otedama.payment;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.otedama.accounting.CoinbaseClaims;
 import io.otedama.chain.Hash256;
 import io.otedama.chain.Sha256d;
 import io.otedama.coin.OfflineReplay;
 import io.otedama.coin.UnpaidCredits;
 import io.otedama.ledger.Bucket;
+import io.otedama.operator.IgnoreSendsAction;
+import io.otedama.operator.SettlementAction;
 import io.otedama.spi.BlockRecord;
 import io.otedama.spi.BlockRecord.Status;
 import io.otedama.spi.ChainView.BlockPosition;
@@ -170,5 +173,25 @@ class IgnoredBlockTest {
 
         assertThatThrownBy(() -> UnpaidCredits.of(new OfflineReplay(rig.journal, null), BLOCK))
                 .hasMessageContaining("payout ignore");
+    }
+
+    @Test
+    void withoutAWalletNoBalanceIsPaidUntilTheLossIsAccepted() throws Exception {
+        NamedAccounts accounts = new NamedAccounts(rig);
+        accounts.put(accounts.get("carol"));
+        rig.credit("carol", 50_000);
+        rig.credit(2, 50_000);
+        record(Status.LOST);
+
+        assertThat(rig.query(CoinbaseClaims::debts).claims()).isEmpty();
+        assertThatThrownBy(() -> accounts.apply(new SettlementAction("carol", 1)))
+                .hasMessageContaining("ledger reverse");
+
+        accounts.apply(new IgnoreSendsAction(List.of(BLOCK), "our loss"));
+
+        assertThat(rig.query(CoinbaseClaims::debts).claims())
+                .extracting(CoinbaseClaims.Claim::debt)
+                .containsExactly(50_000L, OUTPUT);
+        assertThat(accounts.apply(new SettlementAction("carol", 1)).amount()).isOne();
     }
 }

@@ -46,7 +46,7 @@ final class NamedAccounts {
         return Payout.to(address(first), basisPoints).and(address(second), Payout.WHOLE - basisPoints);
     }
 
-    private OperatorLedger ledger(boolean isRunning) {
+    OperatorLedger ledger(boolean isRunning) {
         AccountScope scope = new AccountScope(
                 List.of(new AccountScope.Coin(Network.BITCOIN_REGTEST, rig.pipeline, true, Set.of())), DELAY);
         return new OperatorLedger(new CoinLedger(

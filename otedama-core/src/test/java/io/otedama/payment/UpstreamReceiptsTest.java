@@ -1,22 +1,28 @@
 package io.otedama.payment;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.otedama.chain.Hash256;
 import io.otedama.chain.Sha256d;
+import io.otedama.error.NodeException;
 import io.otedama.ledger.Bucket;
+import io.otedama.operator.SettlementAction;
 import io.otedama.payment.PayoutStatus.State;
 import io.otedama.spi.BlockRecord;
 import io.otedama.spi.ChainView;
 import io.otedama.spi.ChainView.BlockPosition;
 import io.otedama.spi.EarningsRecord;
 import io.otedama.spi.WalletReceipt;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests when a payment from an upstream pool is recorded, and what happens when it leaves the chain. */
 class UpstreamReceiptsTest {
@@ -121,6 +127,40 @@ class UpstreamReceiptsTest {
         rig.chain = discardedUpTo(HEIGHT);
         assertThat(rig.dueRound().state()).isEqualTo(State.HELD);
         assertThat(rig.run.status().reason()).contains(TXID.toString());
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aReceiptThatCannotBeVerifiedForMinutesDegradesHealth(boolean fails) {
+        confirm(BLOCK, false, 3);
+        rig.chain = block -> {
+            if (fails) {
+                throw new NodeException("getblockheader is forbidden");
+            }
+            return BlockPosition.UNKNOWN;
+        };
+        rig.round();
+        assertThat(rig.run.health().code()).isEmpty();
+
+        rig.clock.advance(Duration.ofMinutes(5));
+        rig.round();
+        assertThat(rig.run.health().code()).isEqualTo("EARNINGS_UNVERIFIED");
+
+        rig.chain = block -> BlockPosition.inChain(100);
+        assertThat(recordedAfterRound()).isEqualTo(700);
+        assertThat(rig.run.health().code()).isEmpty();
+    }
+
+    @Test
+    void aLostReceiptStopsSettlements() throws Exception {
+        rig.bootWithNewestRules();
+        NamedAccounts accounts = new NamedAccounts(rig);
+        accounts.put(accounts.get("carol"));
+        rig.credit("carol", 50_000);
+        loseReceipt();
+
+        assertThatThrownBy(() -> accounts.ledger(true).apply(new SettlementAction("carol", 1)))
+                .hasMessageContaining(TXID.toString());
     }
 
     /** Returns a chain that knows none of the pool's blocks, and has others up to this height. */

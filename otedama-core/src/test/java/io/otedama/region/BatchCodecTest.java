@@ -12,6 +12,8 @@ import io.otedama.spi.RegionBatchRecord;
 import io.otedama.spi.RegionTransport;
 import io.otedama.spi.ShareRecord;
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -61,7 +63,11 @@ class BatchCodecTest {
                 new ServerMessage.Stamp(1, 1, 1),
                 1,
                 new AccountNames().digests(),
-                new ServerMessage.Batch(report, RANGE, encoder.toBytes()));
+                new ServerMessage.Batch(report, RANGE, encoder.toBytes()),
+                0,
+                LongStream.range(0, ReplySources.MAX_SOURCES)
+                        .boxed()
+                        .collect(Collectors.toMap(boot -> boot, boot -> 0L)));
 
         assertThat(Envelope.TO_MAIN.seal("n".repeat(24), SigningKey.generate(), message::write).length)
                 .isLessThanOrEqualTo(RegionTransport.MAX_MESSAGE_BYTES);

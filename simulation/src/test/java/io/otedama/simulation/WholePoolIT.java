@@ -203,6 +203,18 @@ class WholePoolIT {
     }
 
     @Test
+    void aSecondMainPoolHoldsBothCoinsUntilTheOperatorDecides() {
+        Result result = simulate(
+                1,
+                "scheme=pplns,merged=true,regions=true,regionalServers=1,miners=2",
+                "20:second-main-pool,22:kill,40:node-outage,70:node-outage");
+
+        assertThat(result.notes())
+                .filteredOn(note -> note.contains("ends the pool's hold"))
+                .hasSize(2);
+    }
+
+    @Test
     void aPauseOfPayoutsOutlastsAKill() {
         Result result = simulate(1, "scheme=pplns,miners=2,operatorSteps=6", "30:kill-while-paused");
 

@@ -58,6 +58,8 @@ final class RestoreRemedies implements Feature {
         // Its additional rebates are always new
         world.excuses().allowAfter("PAYMENT_INPUT_(SPENT|REORGANISED)", "CREDITS_DOUBLED");
         world.operator().waitsOn("^Hold the accounts that the log names");
+        // The hold comes with CREDITS_DOUBLED, which needs its own excuse
+        world.excuses().allowIf("PAYMENTS_HELD_BY_POOL", issue -> issue.detail().contains("credited twice"));
         world.operator().on("^Repeat the account changes that the backup lacks", issue -> {
             if (application.catchUp()) {
                 world.note("the operator resumes the payouts to named accounts");

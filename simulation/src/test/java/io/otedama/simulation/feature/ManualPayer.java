@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.otedama.OfflineLedger;
+import io.otedama.simulation.world.Issue;
 import io.otedama.simulation.world.World;
 import java.io.UncheckedIOException;
 import java.math.BigDecimal;
@@ -18,6 +19,9 @@ public final class ManualPayer {
     /** Allows for a shallow reorganisation while the backup's blocks mature. */
     private static final int SPARE_STEPS = 6;
 
+    /** The issues during which the pool makes no plan. */
+    private static final List<String> HOLDS = List.of("blocks: BLOCKS_LOST", "payments: PAYMENTS_HELD_BY_POOL");
+
     private final World world;
 
     /** The operator's own records of what the newest backup lacks. */
@@ -26,6 +30,8 @@ public final class ManualPayer {
     private final List<Sent> toRepeat = new ArrayList<>();
     /** Each step has a block, which the pool sees if it can reach its node. */
     private int stepsToMaturity;
+
+    private boolean isHeld;
 
     private record Sent(String txid, String address, long amount) {}
 
@@ -65,7 +71,10 @@ public final class ManualPayer {
 
     /** Only its running leader can write to a cluster's journal, and a restored plan lists balances that were paid. */
     boolean canPay() {
-        return toRepeat.isEmpty() && (world.host().isUp() || !isCluster());
+        if (world.host().isUp()) {
+            isHeld = Issue.of(world.host().health()).stream().map(Issue::key).anyMatch(HOLDS::contains);
+        }
+        return !isHeld && toRepeat.isEmpty() && (world.host().isUp() || !isCluster());
     }
 
     private boolean isCluster() {

@@ -1,5 +1,6 @@
 package io.otedama.simulation.feature;
 
+import io.otedama.operator.PayoutHoldAction;
 import io.otedama.payment.PayoutRun;
 import io.otedama.simulation.world.Coin;
 import io.otedama.simulation.world.Feature;
@@ -28,6 +29,16 @@ public final class PayoutHolds implements Feature {
             world.note("the operator resumes the payouts of " + coin.name());
             PayoutRun payouts = payouts(coin);
             if (world.operator().attempt(payouts::release)) {
+                held.remove(coin);
+            }
+        });
+        world.operator().on("^Follow the steps in the detail. Then end the hold", issue -> {
+            Coin coin = world.coinOf(issue);
+            world.note("the operator ends the pool's hold on " + coin.name());
+            PayoutHoldAction release = new PayoutHoldAction(false, "");
+            if (world.operator()
+                    .attempt(() ->
+                            world.poolCoin(coin).treasury().operatorLedger().apply(release))) {
                 held.remove(coin);
             }
         });

@@ -61,7 +61,7 @@ final class Exchange {
         time.runTasks(EXPORT_THREAD);
     }
 
-    private void roundTrip() {
+    void roundTrip() {
         send(world.time());
         world.time().runTasks(INTAKE_THREAD);
         world.time().skip(TICK);

@@ -49,6 +49,7 @@ public final class Regions implements Feature {
         assignMiners();
         world.on(World.Hook.STEP_BEGUN, this::exchangeAll);
         new RegionFaults(broker, List.copyOf(servers)).install(world);
+        new SecondMainPool(broker, servers.get(0)).install(world);
     }
 
     /** The operator keeps the keys outside the data directories, so that they survive the loss of one. */

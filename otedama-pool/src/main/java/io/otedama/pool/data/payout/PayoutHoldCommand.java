@@ -43,7 +43,7 @@ abstract class PayoutHoldCommand extends ActionCommand<Boolean> {
     }
 
     /** The {@code payout release} command. */
-    @Command(name = "release", description = "Ends your pause of one coin's payouts.")
+    @Command(name = "release", description = "Ends your pause of one coin's payouts, or the pool's own hold.")
     static final class Release extends PayoutHoldCommand {
         @Override
         protected OperatorAction<Boolean> action(Network chain) {

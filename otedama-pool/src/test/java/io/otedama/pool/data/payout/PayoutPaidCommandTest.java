@@ -13,6 +13,7 @@ import io.otedama.pool.testkit.DataCommands;
 import io.otedama.spi.BootRecord;
 import io.otedama.spi.CorrectionRecord;
 import io.otedama.spi.MergedRecord;
+import io.otedama.spi.PaymentNoteRecord;
 import io.otedama.storage.journal.FileJournal;
 import io.otedama.storage.journal.JournalConfig;
 import java.nio.ByteBuffer;
@@ -87,6 +88,22 @@ class PayoutPaidCommandTest {
         assertThat(again.exitCode()).isEqualTo(ExitCode.FAILURE);
         assertThat(again.err()).contains("is in the journal already");
         assertThat(balance(BOB)).isEqualTo("100000000 50000000");
+    }
+
+    @Test
+    void thePoolsOwnHoldStopsThePlanButNotTheBookingOfPayments() {
+        try (FileJournal journal = openJournal()) {
+            journal.append(PaymentNoteRecord.payoutsHeld(0, "[pool] a second main pool runs"));
+            journal.flush();
+        }
+
+        CommandRun plan = run("payout", "plan");
+        assertThat(plan.exitCode()).isEqualTo(ExitCode.FAILURE);
+        assertThat(plan.err()).contains("a second main pool", "payout release");
+        assertThat(run("payout", "paid", TRANSACTION, BOB + "=0.5").exitCode()).isZero();
+
+        run("payout", "release");
+        assertThat(run("payout", "plan").exitCode()).isZero();
     }
 
     /** The portions of this fee would round the other way if they were computed from the amounts received. */

@@ -1,0 +1,69 @@
+package io.otedama.accounting;
+
+import io.otedama.chain.Hash256;
+import io.otedama.ledger.BlockBook;
+import io.otedama.spi.BlockRecord;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * The reasons for which the pool stops a coin's payouts by itself, until the operator releases them. Such a hold is journaled
+ * as the operator's pause, with a mark before its reason, so every version that knows the pause stops its wallet. The pause
+ * exists for paying by other means, whereas this hold stops those too.
+ */
+public enum SafetyHold {
+    SECOND_MAIN_POOL(
+            "a second main pool has booked the same regional shares. Stop the copy that should not run, and book what it has paid with `payout paid` on the other"),
+    LEDGER_DIVERGED("the ledger has differed from the journal. Stop the pool, run `ledger verify`, and start it again"),
+    CREDITS_DOUBLED(
+            "the accounts that the log names may have been credited twice. Hold them, or take that credit back with `ledger correct`");
+
+    /** Stored in journals. */
+    private static final String MARK = "[pool] ";
+
+    private final String reason;
+
+    SafetyHold(String reason) {
+        this.reason = reason;
+    }
+
+    /** Returns the text of the pause that places this hold. It keeps an earlier reason, because one release ends both. */
+    public String addedTo(Optional<String> pause) {
+        return MARK
+                + reason
+                + pause.map(earlier -> ". Payouts were already paused"
+                                + (earlier.isBlank() ? "" : ": " + earlier.replace(MARK, "")))
+                        .orElse("");
+    }
+
+    public boolean isIn(Optional<String> pause) {
+        return pause.filter(text -> text.startsWith(MARK) && text.contains(reason))
+                .isPresent();
+    }
+
+    /** Describes a pause that the pool has placed; empty for the operator's own. */
+    public static Optional<String> describe(Optional<String> pause) {
+        return pause.filter(text -> text.startsWith(MARK))
+                .map(text -> "on hold until `payout release`: " + text.substring(MARK.length()));
+    }
+
+    /** Returns why no coinbase, settlement or manual payment may pay a balance now. Call on the ledger's thread. */
+    public static Optional<String> whyBalancesWait(Accounting accounting) {
+        return describe(accounting.payments().hold())
+                .or(() -> undecidedLosses(accounting).stream()
+                        .findFirst()
+                        .map(block -> "on hold: mature block " + block.hash()
+                                + " has left the chain. Run `ledger reverse BLOCK` or `payout ignore BLOCK`"))
+                .map(hold -> "payouts are " + hold);
+    }
+
+    /** Returns the lost blocks whose credits the operator has neither taken back nor accepted. */
+    public static List<BlockBook.Entry> undecidedLosses(Accounting accounting) {
+        List<BlockBook.Entry> lost = accounting.blocks().list().stream()
+                .filter(block -> block.status() == BlockRecord.Status.LOST)
+                .toList();
+        Set<Hash256> decided = lost.isEmpty() ? Set.of() : accounting.decidedLosses();
+        return lost.stream().filter(block -> !decided.contains(block.hash())).toList();
+    }
+}

@@ -1,0 +1,70 @@
+package io.otedama.payment;
+
+import io.otedama.accounting.SafetyHold;
+import io.otedama.annotation.Internal;
+import io.otedama.chain.Network;
+import io.otedama.ledger.BlockBook;
+import io.otedama.pipeline.BooksGate;
+import io.otedama.spi.ComponentHealth;
+import io.otedama.spi.PoolClock;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** The engine's access to the holds on one coin's payouts, with or without a wallet. Thread-safe. */
+@Internal
+@SuppressWarnings("exports") // only other packages of this module use it
+public final class PayoutHolds {
+    private final @Nullable PayoutRun payouts;
+    private final OperatorHold pause;
+
+    /** @param payouts null if the coin has no wallet */
+    public PayoutHolds(BooksGate gate, Network chain, PoolClock clock, @Nullable PayoutRun payouts) {
+        this.payouts = payouts;
+        this.pause = payouts == null
+                ? new OperatorHold(new PaymentLedger(gate, chain, clock, PaymentLedger.TIMEOUT_MS))
+                : payouts.rounds().operatorHold();
+    }
+
+    /** Stops the payouts, and blocks until that is durable. */
+    public void place(SafetyHold hold) {
+        if (pause.place(hold) && payouts != null) {
+            var unused = payouts.refresh();
+        }
+    }
+
+    /** Delays the wallet's runs while a main pool cannot yet tell whether it is the only one. */
+    public void waitWhile(BooleanSupplier isListening) {
+        if (payouts != null) {
+            payouts.rounds().waitWhile(isListening);
+        }
+    }
+
+    /** Returns the issue of a coin without a wallet, if the pool has placed this pause. */
+    public static Optional<ComponentHealth> health(Optional<String> pause) {
+        return SafetyHold.describe(pause)
+                .map(hold -> Obstacle.SAFETY_HOLD.explain(ComponentHealth.degraded(PayoutRun.NAME, hold)));
+    }
+
+    /** Describes the hold of a wallet that has seen credited income leave the chain. */
+    public static Optional<String> forLostIncome(PayoutRun payouts) {
+        return payouts.rounds().holdForLostIncome();
+    }
+
+    /**
+     * Records that a pool without a wallet pays the miners of a lost block anyway.
+     *
+     * @param oldestState loads the oldest ledger state from which a pruned journal can be replayed
+     */
+    public static void acceptLoss(
+            BooksGate gate,
+            Supplier<Optional<byte[]>> oldestState,
+            Network chain,
+            PoolClock clock,
+            BlockBook.Entry block,
+            String reason) {
+        LostBlocks.recordAccepted(
+                new PaymentLedger(gate, oldestState, chain, clock, PaymentLedger.TIMEOUT_MS), block, reason);
+    }
+}
