@@ -305,6 +305,12 @@ public final class OfflineLedger {
         return accounting.restores().gaps();
     }
 
+    /** Returns whether this is an old copy whose restore the operator has yet to close. */
+    @Internal
+    public boolean hasOpenRestore() {
+        return accounting.restores().openGap().isPresent();
+    }
+
     /** Returns the pending payments. */
     @Internal
     public List<PaymentBook.Payment> payments() {

@@ -43,6 +43,11 @@ public final class PayoutPlanCommand extends LedgerDataCommand {
             return fail(ExitCode.FAILURE, UNCHECKED_COINBASES);
         }
         awaitBackup(journal, ledger.sequence());
+        if (ledger.hasOpenRestore()) {
+            output().printMessage(
+                            "the ledger is an old copy, so this plan may list balances that you have already paid."
+                                    + " Repeat the bookings that it lacks, and run ledger close-restore, before you pay from it");
+        }
         Network chain = coin().network(ledger).orElse(null);
         PaymentPolicy policy = chain == null ? options.policy() : options.policy(location(), coin(), chain);
         long now = PoolClock.system().epochMillis();
