@@ -223,6 +223,7 @@ final class Simulation {
             health.onDown();
         }
         history.stream().filter(event -> event.step() == world.step()).forEach(this::inject);
+        world.fire(World.Hook.STEP_ENDED);
         money.onStep(health.lastUnhealthyStep());
         if (world.step() % AUDIT_STEPS == 0) {
             money.checkNobodyIsOverpaid();

@@ -120,6 +120,28 @@ class WholePoolIT {
     }
 
     @Test
+    void rolledBackAndDamagedTargetsAreRepairedBeforeTheDiskIsLost() {
+        Result result = simulate(
+                1, "scheme=pplns,continuousBackup=true,payoutHours=1", "14:rolled-back-target,60:damaged-target");
+
+        assertThat(result.notes()).anyMatch(note -> note.contains("the target is rolled back"));
+        assertThat(result.notes())
+                .filteredOn(note -> note.contains("restores the continuous backup"))
+                .hasSize(2);
+        assertThat(result.notes()).noneMatch(note -> note.matches(".*health: (restore|payments|outcomes).*"));
+    }
+
+    @Test
+    void staleTargetIsRestoredAsOldCopy() {
+        Result result = simulate(1, "scheme=pplns,continuousBackup=true", "14:stale-target,90:stale-target");
+
+        assertThat(result.notes()).anyMatch(note -> note.contains("shares a recovered reward"));
+        assertThat(result.notes())
+                .filteredOn(note -> note.contains("closes the restore"))
+                .hasSize(2);
+    }
+
+    @Test
     void outageOfBackupTargetOnlyDelaysPayments() {
         Result result = simulate(
                 1,

@@ -27,23 +27,8 @@ public final class Backups implements Feature {
                 backUp();
             }
         });
-        // The oracle's bounds allow for what such a deduction takes
-        world.operator().waitsOn("^Compare the deductions that the log lists");
-        world.operator().on("run ledger close-restore", issue -> {
-            if (world.poolCoin(world.coinOf(issue)).treasury().closeRestore()) {
-                world.note("the operator closes the restore of "
-                        + world.coinOf(issue).name());
-            }
-        });
-        world.on(World.Hook.BOOKED_BY_HAND, () -> {
-            // A coinbase could pay the balance before the booking is repeated, and a region could resend the work after
-            // it
-            if (world.choices().isChosen("direct") || world.choices().isChosen("regions")) {
-                backUp();
-            }
-        });
-        world.on(World.Hook.WALLET_ADDED, this::backUp);
-        world.on(World.Hook.BEFORE_REGION_LOSS, this::backUp);
+        teachRemedies(world);
+        onUnrepeatableChange(world, this::backUp);
         world.addFault("restore", fault -> restore());
         if (world.choices().chance("lateRestores", 40)) {
             // Just before the next backup, the newest one lacks the most credits and payments
@@ -63,18 +48,46 @@ public final class Backups implements Feature {
 
     private void restore() {
         if (rollback != null) {
-            world.fire(World.Hook.BEFORE_RESTORE);
-            world.host().stop();
-            world.host().restore(directory);
-            rollback.run();
-            world.excuses()
-                    .allow("RESTORE_OPEN|PAYMENTS_UNBOOKED|PAYMENT_PAYEES_UNKNOWN|^earnings", 2 * World.STEPS_PER_DAY);
-            if (world.choices().isChosen("direct") && !world.settings().has("wallet")) {
-                world.excuses().allow("RESTORE_COINBASES_ESTIMATED", World.STEPS_PER_DAY);
-            }
-            world.fire(World.Hook.RESTORED);
+            restoreOldCopy(world, rollback, () -> world.host().restore(directory));
         } else {
             world.note("there is no backup to restore yet");
         }
+    }
+
+    static void teachRemedies(World world) {
+        // The oracle's bounds allow for what such a deduction takes
+        world.operator().waitsOn("^Compare the deductions that the log lists");
+        world.operator().on("run ledger close-restore", issue -> {
+            if (world.poolCoin(world.coinOf(issue)).treasury().closeRestore()) {
+                world.note("the operator closes the restore of "
+                        + world.coinOf(issue).name());
+            }
+        });
+    }
+
+    /** Runs an action whenever an older copy could no longer be restored without a loss that the manual lists. */
+    static void onUnrepeatableChange(World world, Runnable action) {
+        world.on(World.Hook.BOOKED_BY_HAND, () -> {
+            // A coinbase could pay the balance before the booking is repeated, and a region could resend the work after
+            // it
+            if (world.choices().isChosen("direct") || world.choices().isChosen("regions")) {
+                action.run();
+            }
+        });
+        world.on(World.Hook.WALLET_ADDED, action);
+        world.on(World.Hook.BEFORE_REGION_LOSS, action);
+    }
+
+    static void restoreOldCopy(World world, Runnable rollback, Runnable restore) {
+        world.fire(World.Hook.BEFORE_RESTORE);
+        world.host().stop();
+        restore.run();
+        rollback.run();
+        world.excuses()
+                .allow("RESTORE_OPEN|PAYMENTS_UNBOOKED|PAYMENT_PAYEES_UNKNOWN|^earnings", 2 * World.STEPS_PER_DAY);
+        if (world.choices().isChosen("direct") && !world.settings().has("wallet")) {
+            world.excuses().allow("RESTORE_COINBASES_ESTIMATED", World.STEPS_PER_DAY);
+        }
+        world.fire(World.Hook.RESTORED);
     }
 }

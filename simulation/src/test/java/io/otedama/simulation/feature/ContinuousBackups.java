@@ -19,6 +19,7 @@ import java.util.stream.Stream;
  */
 public final class ContinuousBackups implements Feature {
     private World world;
+    private TargetFaults targetFaults;
     private Path target;
     private Path detached;
     private volatile boolean isDiskLost;
@@ -59,11 +60,13 @@ public final class ContinuousBackups implements Feature {
         world.on(World.Hook.STARTED, this::backUp);
         world.on(World.Hook.BEFORE_START, this::restoreIfLost);
 
+        targetFaults = new TargetFaults(world, this, target);
+        targetFaults.install();
         world.addFault("lost-disk", fault -> loseDisk());
         if (!world.choices().isChosen("cluster")) {
             world.addFault("lost-disk-while-paying", this::loseDiskWhilePaying);
         }
-        if (Stream.of("cluster", "regions", "upstreams", "merged", "family").noneMatch(world.choices()::isChosen)) {
+        if (findsLostBlocks()) {
             world.addFault("lost-disk-with-block", fault -> loseDiskWithBlock());
         }
         if (!world.choices().isChosen("cluster") && !hasRoutineRequests()) {
@@ -73,8 +76,33 @@ public final class ContinuousBackups implements Feature {
         }
     }
 
+    boolean findsLostBlocks() {
+        return Stream.of("cluster", "regions", "upstreams", "merged", "family").noneMatch(world.choices()::isChosen);
+    }
+
+    boolean isTargetDown() {
+        return isTargetDown;
+    }
+
+    /** A pool that starts more than an hour after its last record, by its own clock, is an old copy. */
+    boolean canRestartAtOnce() {
+        return world.isReachable(world.coin()) && world.fleet().hasWorkingSource() && hasTrueClock();
+    }
+
+    boolean hasTrueClock() {
+        return Math.abs(world.time().epochMillis() - world.time().trueMillis()) < World.STEP.toMillis();
+    }
+
+    private boolean mayLoseDisk() {
+        if (canRestartAtOnce() && !targetFaults.isDamaged()) {
+            return true;
+        }
+        world.note("the disk is not lost, because the target is damaged or would be stale at the next start");
+        return false;
+    }
+
     /** Neither the simulated application nor the manual payer repeats a request that is not backed up. */
-    private boolean hasRoutineRequests() {
+    boolean hasRoutineRequests() {
         return world.choices().isChosen("accounts") || world.settings().has("manualPayments");
     }
 
@@ -109,15 +137,17 @@ public final class ContinuousBackups implements Feature {
     }
 
     /** Simulated time must not jump while the first base is written, or the backup would look late. */
-    private void backUp() {
-        world.operator()
+    boolean backUp() {
+        return world.operator()
                 .attempt(() ->
                         world.poolCoin(world.coin()).treasury().operatorLedger().awaitBackup());
     }
 
     /** Loses the shares since the last upload too, unless an upstream pool would pay for them. */
-    private void loseDisk() {
-        backUp();
+    void loseDisk() {
+        if (!mayLoseDisk() || !backUp()) {
+            return;
+        }
         Runnable rollback = () -> {};
         if (!world.choices().isChosen("upstreams")) {
             rollback = world.oracle().backup();
@@ -142,7 +172,9 @@ public final class ContinuousBackups implements Feature {
 
     /** The application's journal survives, so even the shares that were not uploaded must be paid. */
     private void loseDataDirectory(OwnStorageHost host) {
-        backUp();
+        if (!mayLoseDisk() || !backUp()) {
+            return;
+        }
         setDetached(true);
         world.fleet().mine();
         host.kill();
@@ -162,7 +194,9 @@ public final class ContinuousBackups implements Feature {
             world.note("skipped because the reward depends on the lost finder, or nobody can mine");
             return;
         }
-        backUp();
+        if (!mayLoseDisk() || !backUp()) {
+            return;
+        }
         Runnable rollback = world.oracle().backup();
         String parent = world.coin().tip();
         setDetached(true);
@@ -178,11 +212,11 @@ public final class ContinuousBackups implements Feature {
         }
     }
 
-    private void loseDiskWhilePaying(SplittableRandom fault) {
+    void loseDiskWhilePaying(SplittableRandom fault) {
         PaymentStage stage = PaymentStage.values()[fault.nextInt(PaymentStage.values().length)];
         Coin coin = world.coins().get(fault.nextInt(world.coins().size()));
         coin.onNextPayment(stage, () -> {
-            if (world.host().isUp()) {
+            if (world.host().isUp() && mayLoseDisk()) {
                 isDiskLost = true;
                 world.host().kill();
                 world.note("the pool loses its disk at " + stage);

@@ -34,6 +34,7 @@ public final class Funds implements Feature {
     private static final int MARGINS_PER_SUBSIDY = 100;
 
     private World world;
+    private boolean isOldCopy;
 
     @Override
     public void install(World newWorld) {
@@ -48,6 +49,7 @@ public final class Funds implements Feature {
         world.excuses().allowAfter("FUNDS_SHORTFALL", "WALLET_INSUFFICIENT_FUNDS|WALLET_BUSY");
         world.excuses().allowAfter("FUNDS_REWARDS", "FUNDS_REWARDS");
         world.excuses().allowAfter("REGION_(LAGGING|JOURNAL_REPLACED|GAP)", "FUNDS_REWARDS");
+        world.on(World.Hook.RESTORED, () -> isOldCopy = true);
         world.on(World.Hook.RESTORED, () -> world.excuses().allow("FUNDS_REWARDS", World.STEPS_PER_DAY));
 
         world.excuses().allowIf("FUNDS_SHORTFALL", this::isExplained);
@@ -132,7 +134,7 @@ public final class Funds implements Feature {
                 .contains("LEDGER_NEW_BESIDE_USED_WALLET");
     }
 
-    private static void move(Path from, Path to) {
+    static void move(Path from, Path to) {
         try {
             Files.move(from, to);
         } catch (IOException e) {
@@ -143,7 +145,7 @@ public final class Funds implements Feature {
     /** Whether at least that much has left the wallet without a booking, or was lost by dividing blocks again after an old copy. */
     private boolean isExplained(Issue shortfall) {
         Coin coin = world.coinOf(shortfall);
-        long redivided = world.choices().isChosen("backups") ? world.oracle().costOfDividingAgain(coin) : 0;
+        long redivided = isOldCopy ? world.oracle().costOfDividingAgain(coin) : 0;
         return amountOf(shortfall) <= Math.max(redivided, coin.stolen() - world.outsideFunds(coin));
     }
 

@@ -89,6 +89,8 @@ public final class World implements AutoCloseable {
         BEFORE_INTERVENTION(false),
         /** The miners have submitted a step's shares. */
         AFTER_MINING(true),
+        /** The operator has acted, and the step's faults have been injected. */
+        STEP_ENDED(true),
         /** The operator has booked payments that the pool's wallet knows nothing about. */
         BOOKED_BY_HAND(false),
         /** The operator has given a wallet to a pool that had none. */
