@@ -10,10 +10,12 @@ import io.otedama.payment.PayoutRun;
 import io.otedama.payment.WalletAccess;
 import io.otedama.payment.WalletFunds;
 import io.otedama.pipeline.BooksGate;
+import io.otedama.spi.BlockRecord;
 import io.otedama.spi.ComponentHealth;
 import io.otedama.spi.Wallet;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -100,7 +102,9 @@ public final class FundsAudit implements SurplusSource {
         long funds = access.funds();
         boolean isLacking = Math.max(liabilities.uncoveredBy(funds), liabilities.missingFrom(funds))
                 > coin.policy().coldStorage();
-        boolean hasConflict = isLacking && WalletFunds.hasConflict(access.wallet(), coin.openPayments());
+        boolean awaitsDecision = isLacking
+                && (coin.ledger().ask(FundsAudit::hasUndecidedLoss)
+                        || WalletFunds.hasConflict(access.wallet(), coin.openPayments()));
         Map<String, Long> unspendable = isLacking ? access.wallet().unspendable() : Map.of();
         Scan scan = scanHistory(access, funds - liabilities.total());
         Map<Hash256, Long> unbooked = rewards.unbooked();
@@ -111,7 +115,7 @@ public final class FundsAudit implements SurplusSource {
                         funds,
                         liabilities,
                         !accounting.restoreStatus().isUnreconciled(),
-                        hasConflict,
+                        awaitsDecision,
                         unspendable,
                         missing,
                         unbooked,
@@ -119,6 +123,12 @@ public final class FundsAudit implements SurplusSource {
                                 .filter(Reward::isUnassigned)
                                 .collect(Collectors.toUnmodifiableMap(Reward::block, Reward::amount)),
                         scan));
+    }
+
+    private static boolean hasUndecidedLoss(Accounting accounting) {
+        Set<Hash256> decided = accounting.decidedLosses();
+        return accounting.blocks().list().stream()
+                .anyMatch(block -> block.status() == BlockRecord.Status.LOST && !decided.contains(block.hash()));
     }
 
     /** Returns a failure instead of throwing it, because it must not hide a shortfall. */

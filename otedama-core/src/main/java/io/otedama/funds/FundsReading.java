@@ -8,7 +8,7 @@ import java.util.Map;
  *
  * @param funds what the wallet can spend, including its own unconfirmed change
  * @param isReconciled false while a restored ledger may still owe what the wallet has paid
- * @param hasConflict whether the wallet holds too little while an open payment has lost an input
+ * @param awaitsDecision whether the wallet holds too little while a lost block or a conflicted payment is unresolved
  * @param unspendable see {@link io.otedama.spi.Wallet#unspendable}; read only if the wallet holds too little
  * @param missing the rewards of immature blocks that the ledger has and the wallet lacks, by block
  * @param unbooked the rewards of this pool that the ledger lacks and that cannot be booked yet, by block
@@ -18,7 +18,7 @@ public record FundsReading(
         long funds,
         Liabilities liabilities,
         boolean isReconciled,
-        boolean hasConflict,
+        boolean awaitsDecision,
         Map<String, Long> unspendable,
         Map<Hash256, Long> missing,
         Map<Hash256, Long> unbooked,
