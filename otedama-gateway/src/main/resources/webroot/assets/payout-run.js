@@ -70,7 +70,7 @@ function runStatus({ status, plan }, next, coin) {
 
 function runButtons({ status, plan }, next, coin, commandButton, refresh) {
   if (status.state === "HELD") {
-    return commandButton("Resume payouts", "release", () => ({ text: "Ends a pause that you set. Payouts that the pool itself is holding stay on hold until their cause is resolved." }));
+    return commandButton("Resume payouts", "release", () => ({ text: "Ends a pause that you set, or a hold that waits for your release. Any other hold stays until its cause is resolved." }));
   }
   const label = next.needsApproval || status.state === "AWAITING_APPROVAL" ? "Approve and pay" : "Pay now";
   return [

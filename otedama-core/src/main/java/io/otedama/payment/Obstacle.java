@@ -18,7 +18,7 @@ enum Obstacle {
     SAFETY_HOLD(
             "PAYMENTS_HELD_BY_POOL",
             "the pool has stopped its payouts, because they could pay too much",
-            "Follow the steps in the detail. Then end the hold with payout release, or POST admin/payout/release."),
+            "Follow the steps in the detail. Then end the hold with payout release."),
     UNKNOWN_SENDS(
             "PAYMENTS_UNBOOKED",
             "the wallet has sent transactions that may be payments and are not in the journal",
