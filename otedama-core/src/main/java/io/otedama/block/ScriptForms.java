@@ -39,7 +39,7 @@ public final class ScriptForms {
     private final List<BlockSubmitter> nodes;
     private final byte[] poolScript;
     private final long waitMs;
-    private final ThreadFactory threads = Threads.named("otedama-proposals");
+    private final ThreadFactory threads = Threads.expendables("otedama-proposals");
     private final Map<Integer, CompletableFuture<Verdict>> verdicts = new HashMap<>();
     private volatile @Nullable BlockTemplate template;
 

@@ -8,6 +8,7 @@ import io.otedama.error.ErrorHandler;
 import io.otedama.error.MemoryShortage;
 import io.otedama.event.EventBus;
 import io.otedama.event.PoolEvent;
+import io.otedama.internal.ThreadWatch;
 import io.otedama.internal.Threads;
 import io.otedama.spi.ComponentHealth;
 import io.otedama.upstream.SourceStatus;
@@ -65,13 +66,17 @@ public final class PoolLifecycle {
 
     private void startComponents() {
         moveTo(PoolState.STARTING);
+        ErrorHandler errors = failFast();
+        ThreadWatch.Scope threads = new ThreadWatch((name, cause) -> errors.onError(name, cause, true)).enter();
         try {
-            EngineAssembly created = new EngineAssembly(settings, events, failFast(), externalChecks);
+            EngineAssembly created = new EngineAssembly(settings, events, errors, externalChecks);
             assembly = created;
             running = created.start();
         } catch (RuntimeException | Error e) {
             end(PoolState.FAILED);
             throw e;
+        } finally {
+            threads.exit();
         }
         if (state == PoolState.STARTING) {
             moveTo(PoolState.RUNNING);
@@ -88,7 +93,7 @@ public final class PoolLifecycle {
                 LOG.error("The error handler threw an exception while handling an error in {}", where, e);
             }
             if (fatal) {
-                Threads.of("otedama-failing", () -> fail(where)).start();
+                Threads.expendable("otedama-failing", () -> fail(where)).start();
             }
         };
     }

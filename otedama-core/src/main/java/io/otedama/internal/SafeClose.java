@@ -10,7 +10,7 @@ import org.slf4j.LoggerFactory;
 /** Closes resources without throwing: a failure is logged, so that the remaining resources still get closed. */
 public final class SafeClose {
     private static final Logger LOG = LoggerFactory.getLogger(SafeClose.class);
-    private static final ThreadFactory THREADS = Threads.named("otedama-close");
+    private static final ThreadFactory THREADS = Threads.expendables("otedama-close");
     private static final long TIMEOUT_MS = 10_000;
 
     private SafeClose() {}

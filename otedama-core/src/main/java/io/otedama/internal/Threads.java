@@ -21,8 +21,13 @@ public final class Threads {
 
     private Threads() {}
 
-    /** Creates a daemon thread without starting it. */
+    /** Creates a daemon thread without starting it. If an error ends it, the caller's {@link ThreadWatch} is notified. */
     public static Thread of(String name, Runnable task) {
+        return expendable(name, ThreadWatch.current().watching(task));
+    }
+
+    /** Like {@link #of}, for a thread whose death does no lasting harm. */
+    public static Thread expendable(String name, Runnable task) {
         Thread thread = new Thread(task, name);
         thread.setDaemon(true);
         return thread;
@@ -30,18 +35,25 @@ public final class Threads {
 
     /** Returns a factory for threads named {@code prefix-1}, {@code prefix-2}, and so on. */
     public static ThreadFactory named(String prefix) {
+        ThreadWatch watch = ThreadWatch.current();
+        ThreadFactory threads = expendables(prefix);
+        return task -> threads.newThread(watch.watching(task));
+    }
+
+    /** Like {@link #named}, for {@link #expendable} threads, such as those that an executor replaces. */
+    public static ThreadFactory expendables(String prefix) {
         AtomicInteger counter = new AtomicInteger();
-        return task -> of(prefix + "-" + counter.incrementAndGet(), task);
+        return task -> expendable(prefix + "-" + counter.incrementAndGet(), task);
     }
 
     /** Creates a single-threaded scheduler for delayed and periodic tasks. */
     public static ScheduledExecutorService scheduler(String name) {
-        return Timeline.current().scheduler(named(name));
+        return Timeline.current().scheduler(expendables(name));
     }
 
     /** Like {@link #scheduler}, but needs no shutdown: its thread exits after one idle second. */
     static ScheduledExecutorService timer(String name) {
-        ScheduledThreadPoolExecutor timer = new ScheduledThreadPoolExecutor(1, named(name));
+        ScheduledThreadPoolExecutor timer = new ScheduledThreadPoolExecutor(1, expendables(name));
         timer.setKeepAliveTime(1, TimeUnit.SECONDS);
         timer.allowCoreThreadTimeOut(true);
         timer.setRemoveOnCancelPolicy(true);
@@ -61,7 +73,7 @@ public final class Threads {
                 IDLE_TIMEOUT_SECONDS,
                 TimeUnit.SECONDS,
                 new LinkedBlockingQueue<>(maxWaiting),
-                named(name));
+                expendables(name));
         pool.allowCoreThreadTimeOut(true);
         return pool;
     }

@@ -1,7 +1,6 @@
 package io.otedama.internal;
 
 import java.util.ServiceLoader;
-import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ThreadFactory;
 
@@ -34,7 +33,7 @@ public class Timeline {
 
     /** Returns a scheduler with one thread. */
     public ScheduledExecutorService scheduler(ThreadFactory threads) {
-        return Executors.newSingleThreadScheduledExecutor(threads);
+        return new WatchedScheduler(threads);
     }
 
     /**

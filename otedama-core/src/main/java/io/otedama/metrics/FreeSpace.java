@@ -52,7 +52,7 @@ public final class FreeSpace {
         long now = clock.nanoTime();
         boolean isStale = !hasReading || now - refreshedNs > TimeUnit.MILLISECONDS.toNanos(FRESH_MS);
         if (isStale && refreshing.compareAndSet(false, true)) {
-            Thread thread = Threads.of("otedama-free-space", () -> refresh(now));
+            Thread thread = Threads.expendable("otedama-free-space", () -> refresh(now));
             try {
                 thread.start();
             } catch (OutOfMemoryError e) { // No thread could be created; the next caller retries.

@@ -102,7 +102,8 @@ final class ValidateStage implements EventHandler<ShareEvent> {
         if (index == 0 && validated < SHARES_BEFORE_BENCHMARK) {
             validated += shares;
             if (validated >= SHARES_BEFORE_BENCHMARK) {
-                Threads.of("otedama-hash-trial", fastestHasher::runBenchmark).start();
+                Threads.expendable("otedama-hash-trial", fastestHasher::runBenchmark)
+                        .start();
             }
         } else if (!algorithm.equals(fastestHasher.algorithm)) {
             algorithm = fastestHasher.algorithm;

@@ -4,7 +4,9 @@ import io.netty.channel.Channel;
 import io.netty.channel.ChannelFactory;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.channel.EventLoopGroup;
 import io.netty.channel.ServerChannel;
+import io.netty.util.concurrent.EventExecutor;
 import io.otedama.gateway.http.ConnectionChannels;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
@@ -14,8 +16,11 @@ import io.vertx.core.spi.transport.Transport;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,6 +33,8 @@ final class AcceptedChannels implements ConnectionChannels, io.vertx.core.transp
 
     private final Transport nio = NIO.implementation();
     private final Map<Endpoints, Channel> open = new ConcurrentHashMap<>();
+    private final List<EventExecutor> loops = new CopyOnWriteArrayList<>();
+    private final List<ServerChannel> servers = new CopyOnWriteArrayList<>();
 
     /** Creates a Vert.x with this transport. It is here so that {@link Gateway} loads, and can report a missing Vert.x. */
     Vertx newVertx(VertxOptions options) {
@@ -37,6 +44,19 @@ final class AcceptedChannels implements ConnectionChannels, io.vertx.core.transp
     @Override
     public @Nullable Channel of(HttpConnection connection) {
         return open.get(new Endpoints(connection.localAddress(), connection.remoteAddress()));
+    }
+
+    /** Returns whether the port or an event loop is gone. Netty ends a loop after an error, and never replaces it. */
+    boolean isBroken() {
+        return loops.stream().anyMatch(EventExecutor::isShuttingDown)
+                || !servers.stream().allMatch(Channel::isOpen);
+    }
+
+    /** Ends the remaining loops, whose threads would keep the JVM alive while Vert.x waits for a dead one. */
+    void abort() {
+        for (EventExecutor loop : loops) {
+            var unused = loop.shutdownGracefully(0, 0, TimeUnit.SECONDS);
+        }
     }
 
     @Override
@@ -67,7 +87,11 @@ final class AcceptedChannels implements ConnectionChannels, io.vertx.core.transp
 
     private @Nullable Object forward(Method method, Object @Nullable [] arguments) throws Throwable {
         try {
-            return method.invoke(nio, arguments);
+            Object result = method.invoke(nio, arguments);
+            if (result instanceof EventLoopGroup group) {
+                group.forEach(loops::add);
+            }
+            return result;
         } catch (InvocationTargetException e) {
             throw e.getCause();
         }
@@ -77,6 +101,7 @@ final class AcceptedChannels implements ConnectionChannels, io.vertx.core.transp
         return () -> {
             ServerChannel server = factory.newChannel();
             server.pipeline().addFirst(new Recorder());
+            servers.add(server);
             return server;
         };
     }

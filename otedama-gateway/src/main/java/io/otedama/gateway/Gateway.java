@@ -18,6 +18,8 @@ import io.otedama.gateway.http.ReplyWriter;
 import io.otedama.gateway.view.PoolSource;
 import io.otedama.internal.HostPorts;
 import io.otedama.internal.SafeClose;
+import io.otedama.internal.ThreadWatch;
+import io.otedama.internal.Threads;
 import io.otedama.internal.VertxLibraries;
 import io.otedama.security.TlsKeeper;
 import io.otedama.spi.ComponentHealth;
@@ -38,6 +40,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
@@ -73,6 +76,8 @@ public final class Gateway implements PoolComponent {
 
     private final GatewayConfig config;
     private final GatewayParts parts;
+    private final ThreadWatch owner = ThreadWatch.current();
+    private final ScheduledExecutorService watchdog = Threads.scheduler("otedama-http-watch");
     private @Nullable Vertx vertx;
     private @Nullable GatewayAssembly assembly;
     private @Nullable ConnectionWatch watch;
@@ -140,6 +145,7 @@ public final class Gateway implements PoolComponent {
                         router.handle(request);
                     });
             listen(server);
+            var unused = watchdog.scheduleWithFixedDelay(() -> checkAlive(channels), 1, 1, TimeUnit.SECONDS);
             if (keeper != null) {
                 keeper.start();
             }
@@ -147,6 +153,24 @@ public final class Gateway implements PoolComponent {
         } catch (RuntimeException | Error e) {
             SafeClose.close(this); // Otherwise Vert.x's threads would keep the JVM alive.
             throw e;
+        }
+    }
+
+    /** Polls, because a thread that dies of a full heap may be unable to notify anybody. */
+    private synchronized void checkAlive(AcceptedChannels channels) {
+        Vertx broken = vertx;
+        if (broken == null || !channels.isBroken()) {
+            return;
+        }
+        boundAddress = null;
+        vertx = null;
+        try {
+            owner.report(
+                    "the HTTP server",
+                    new PoolException("Its port or one of its threads is gone; see the errors above"));
+            broken.close();
+        } finally {
+            channels.abort();
         }
     }
 
@@ -317,6 +341,7 @@ public final class Gateway implements PoolComponent {
 
     @Override
     public synchronized void close() {
+        watchdog.shutdown();
         boundAddress = null;
         mounted.forEach(Route::remove);
         mounted = List.of();

@@ -2,6 +2,7 @@ package io.otedama.pool;
 
 import io.otedama.error.StoreException;
 import io.otedama.gateway.remote.ReportedPool;
+import io.otedama.internal.ThreadWatch;
 import io.otedama.pool.console.ExitCode;
 import io.otedama.pool.console.PoolCommand;
 import io.otedama.pool.run.GatewayRun;
@@ -33,6 +34,8 @@ final class GatewayCommand extends PoolCommand {
     @Override
     public Integer call() {
         GatewayOptions.Settings settings = options.load();
+        FatalErrors fatalErrors = new FatalErrors(stopSignal());
+        ThreadWatch.Scope threads = fatalErrors.watch();
         try (PostgresStore store = settings.store().openReadOnly();
                 ReportedPool pool = new ReportedPool(store, store);
                 GatewayRun http = new GatewayRun(settings.http())) {
@@ -41,8 +44,10 @@ final class GatewayCommand extends PoolCommand {
             http.announce(output());
             warnIfUserCanWrite(store);
             stopSignal().requested().join();
+        } finally {
+            threads.exit();
         }
-        return ExitCode.OK;
+        return fatalErrors.exitCode(ExitCode.OK);
     }
 
     /**

@@ -7,6 +7,7 @@ import io.otedama.chain.CoinUnit;
 import io.otedama.chain.Network;
 import io.otedama.error.ConfigurationException;
 import io.otedama.error.PoolException;
+import io.otedama.internal.ThreadWatch;
 import io.otedama.pool.check.EarlierDataCheck;
 import io.otedama.pool.check.IgnoredLedger;
 import io.otedama.pool.check.StartCheck;
@@ -40,6 +41,7 @@ public final class PoolLife {
     private final PoolOptions options;
     private final CommandOutput output;
     private final StopSignal stop;
+    private final FatalErrors fatalErrors;
     private final @Nullable RegionalServer regionalServer;
     private boolean isNewLedger;
     private @Nullable ServerPorts heldPorts;
@@ -57,6 +59,7 @@ public final class PoolLife {
         this.options = options;
         this.output = output;
         this.stop = stop;
+        this.fatalErrors = new FatalErrors(stop);
         LOG.info(
                 "Starting with nodes {} and payout address {}",
                 settings.coin().nodeNames(),
@@ -65,9 +68,14 @@ public final class PoolLife {
         if (regionalServer == null && (settings.replica() == null || settings.data() == null)) {
             isNewLedger = EarlierDataCheck.startsNewLedger(settings);
             Optional<ComponentHealth> ignoredLedger = IgnoredLedger.health(settings);
-            PoolAssembly assembly = PoolAssembly.of(settings);
-            ignoredLedger.ifPresent(issue -> assembly.pool().addHealth(() -> issue));
-            current = new PoolRun(assembly, output, stop);
+            ThreadWatch.Scope threads = fatalErrors.watch();
+            try {
+                PoolAssembly assembly = PoolAssembly.of(settings);
+                ignoredLedger.ifPresent(issue -> assembly.pool().addHealth(() -> issue));
+                current = new PoolRun(assembly, output, stop);
+            } finally {
+                threads.exit();
+            }
         }
     }
 
@@ -106,6 +114,15 @@ public final class PoolLife {
      * @param onStarted called when miners can connect or this node becomes a follower; possibly more than once
      */
     public int run(Runnable onStarted) throws InterruptedException {
+        ThreadWatch.Scope threads = fatalErrors.watch();
+        try {
+            return fatalErrors.exitCode(runInRole(onStarted));
+        } finally {
+            threads.exit();
+        }
+    }
+
+    private int runInRole(Runnable onStarted) throws InterruptedException {
         if (regionalServer != null) {
             return runRegionalServer(regionalServer, onStarted);
         }

@@ -1,5 +1,6 @@
 package io.otedama.pool;
 
+import io.otedama.internal.ThreadWatch;
 import io.otedama.pool.console.ExitCode;
 import io.otedama.pool.console.PoolCommand;
 import io.otedama.pool.settings.PoolOptions;
@@ -43,13 +44,18 @@ final class RunCommand extends PoolCommand {
         if (!replace) {
             return new PoolLife(settings, options, output(), stopSignal()).run(() -> {});
         }
+        FatalErrors fatalErrors =
+                new FatalErrors(stopSignal()); // The replacement creates the event loops of the ports.
+        ThreadWatch.Scope threads = fatalErrors.watch();
         try (Replacement replacement = new Replacement(settings, stopSignal(), Replacement.MAX_WAIT)) {
             if (!replacement.takeOver(options::written)) {
                 return ExitCode.OK;
             }
             PoolLife life = new PoolLife(settings, options, output(), stopSignal());
             replacement.ports().ifPresent(life::adopt);
-            return life.run(replacement::onStarted);
+            return fatalErrors.exitCode(life.run(replacement::onStarted));
+        } finally {
+            threads.exit();
         }
     }
 }

@@ -182,7 +182,7 @@ public record PoolAssembly(
                 LOG.debug("No node has reported its chain yet: {}", e.toString());
             }
         };
-        Threads.of("otedama-ask-ahead", query).start();
+        Threads.expendable("otedama-ask-ahead", query).start();
     }
 
     /**

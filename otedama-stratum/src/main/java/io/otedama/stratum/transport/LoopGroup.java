@@ -9,6 +9,7 @@ import io.netty.channel.SingleThreadIoEventLoop;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import io.netty.util.concurrent.RejectedExecutionHandlers;
 import io.otedama.annotation.Internal;
+import io.otedama.internal.ThreadWatch;
 import io.otedama.internal.Threads;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -42,6 +43,7 @@ public final class LoopGroup extends MultiThreadIoEventLoopGroup {
 
     @Override
     protected IoEventLoop newChild(Executor executor, IoHandlerFactory io, Object... args) {
+        ThreadWatch watch = ThreadWatch.current();
         return new SingleThreadIoEventLoop(
                 this, executor, io, Integer.MAX_VALUE, RejectedExecutionHandlers.reject(), MAX_TASKS_MS) {
             private final RegistrationQueue accepted = new RegistrationQueue(this);
@@ -57,7 +59,7 @@ public final class LoopGroup extends MultiThreadIoEventLoopGroup {
 
             @Override
             protected void run() {
-                super.run();
+                watch.watching(super::run).run();
                 ioHandler().prepareToDestroy(); // Netty leaves the sockets open if shutdown starts during a task.
             }
         };
