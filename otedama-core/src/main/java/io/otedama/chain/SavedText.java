@@ -22,14 +22,17 @@ public final class SavedText {
 
     /** Returns the text without its byte order mark. Text in another encoding yields U+FFFD or NUL characters. */
     public static String decode(byte[] bytes) {
-        Charset charset = StandardCharsets.UTF_8;
-        if (startsWith(bytes, 0xff, 0xfe)) { // Windows calls this encoding "Unicode".
-            charset = StandardCharsets.UTF_16LE;
-        } else if (startsWith(bytes, 0xfe, 0xff)) {
-            charset = StandardCharsets.UTF_16BE;
-        }
-        String text = new String(bytes, charset);
+        String text = new String(bytes, charsetOf(bytes));
         return text.startsWith(BYTE_ORDER_MARK) ? text.substring(1) : text;
+    }
+
+    /** Returns the encoding that a byte order mark names, or else UTF-8. */
+    @Internal
+    public static Charset charsetOf(byte[] bytes) {
+        if (startsWith(bytes, 0xff, 0xfe)) { // Windows calls this encoding "Unicode".
+            return StandardCharsets.UTF_16LE;
+        }
+        return startsWith(bytes, 0xfe, 0xff) ? StandardCharsets.UTF_16BE : StandardCharsets.UTF_8;
     }
 
     private static boolean startsWith(byte[] bytes, int first, int second) {

@@ -6,6 +6,7 @@ import io.otedama.chain.Hash256;
 import io.otedama.chain.Sha256d;
 import io.otedama.chain.Target;
 import io.otedama.chain.TemplateTransaction;
+import io.otedama.internal.MemoryBudget;
 import io.otedama.internal.RecentMap;
 import io.otedama.p2p.OwnNodes.SubmitResponse;
 import io.otedama.p2p.link.Link;
@@ -74,7 +75,7 @@ final class BlockExchange {
      */
     private static final int MAX_CACHED_BLOCKS = 64;
 
-    private static final long MAX_CACHED_BYTES = 64L * 1024 * 1024;
+    private static final long MAX_CACHED_BYTES = MemoryBudget.partOfHeap(8, 64L * 1024 * 1024);
     private static final int BLOCKS_PER_SECOND = 4;
     private static final int MAX_UNDELIVERED = 16;
     private static final int MAX_TEMPLATES = 4;

@@ -3,6 +3,7 @@ package io.otedama.p2p;
 import io.otedama.block.NodeSubmitter;
 import io.otedama.chain.Hash256;
 import io.otedama.error.NodeException;
+import io.otedama.internal.MemoryBudget;
 import io.otedama.internal.Threads;
 import io.otedama.p2p.OwnNodes.SubmitResponse;
 import io.otedama.spi.BlockHolding;
@@ -39,7 +40,7 @@ final class OwnDaemons implements OwnNodes, AutoCloseable {
     static final int MAX_QUEUED = 64;
 
     /** The maximum total size of the queued blocks. */
-    static final long MAX_QUEUED_BYTES = 64L * 1024 * 1024;
+    static final long MAX_QUEUED_BYTES = MemoryBudget.partOfHeap(8, 64L * 1024 * 1024);
 
     /**
      * The maximum number of queued reads for peers. They have their own queue, so that they neither delay nor displace

@@ -1,5 +1,6 @@
 package io.otedama.p2p;
 
+import io.otedama.internal.MemoryBudget;
 import io.otedama.internal.Threads;
 import java.util.HashMap;
 import java.util.Map;
@@ -17,7 +18,7 @@ final class WorkQueue implements Executor, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Federation.class);
 
     /** The memory limit for queued peer messages. */
-    static final long MAX_BYTES = 64L * 1024 * 1024;
+    static final long MAX_BYTES = MemoryBudget.partOfHeap(8, 64L * 1024 * 1024);
 
     /**
      * Each peer is guaranteed the limits divided by this number, whatever the others send, so that a flooding peer

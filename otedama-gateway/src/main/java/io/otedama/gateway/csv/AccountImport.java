@@ -3,8 +3,10 @@ package io.otedama.gateway.csv;
 import io.otedama.chain.CoinUnit;
 import io.otedama.error.ConfigProblem;
 import io.otedama.error.ConfigurationException;
+import io.otedama.error.MemoryShortage;
 import io.otedama.gateway.csv.CsvFile.Column;
 import io.otedama.gateway.csv.CsvFile.Row;
+import io.otedama.internal.MemoryBudget;
 import io.otedama.operator.AccountEdit;
 import io.otedama.operator.ImportAccountsAction;
 import io.otedama.security.RepeatLog;
@@ -27,6 +29,9 @@ import org.jspecify.annotations.Nullable;
 public final class AccountImport {
     /** The most accounts in one file. */
     public static final int MAX_ROWS = 100_000;
+
+    /** A row, its planned change and its account in the ledger take up to 4 kB together. */
+    private static final int ROWS_THAT_FIT = (int) Math.min(MAX_ROWS, MemoryBudget.SPARE_BYTES / 4_096);
 
     /** The most changes that a report lists. It counts all of them. */
     public static final int MAX_LISTED = 10_000;
@@ -58,7 +63,11 @@ public final class AccountImport {
      * @param primaryTicker the coin of the columns whose heading names none
      */
     public AccountImport(String file, byte[] content, String primaryTicker) {
-        this.csv = CsvFile.read(file, content, MAX_ROWS, "Split it, and import each part");
+        this.csv = CsvFile.read(
+                file,
+                content,
+                ROWS_THAT_FIT,
+                "Split it, and import each part" + (ROWS_THAT_FIT < MAX_ROWS ? ". " + MemoryShortage.advice() : ""));
         this.primaryTicker = primaryTicker.toUpperCase(Locale.ROOT);
         coins.put(this.primaryTicker, AccountCells.unitOf(primaryTicker));
         if (csv.columns().stream()
@@ -142,7 +151,12 @@ public final class AccountImport {
             Long version = cell(AccountField.VERSION, "", AccountCells::version);
             Boolean adopt = cell(AccountField.ADOPT, "", AccountCells::flag);
             List<AccountEdit> edits = new ArrayList<>();
-            coins.forEach((ticker, unit) -> edits.add(edit(ticker, unit)));
+            coins.forEach((ticker, unit) -> {
+                AccountEdit edit = edit(ticker, unit);
+                if (ticker.equals(primaryTicker) || edit.payTo() != null || edit.threshold() != null) {
+                    edits.add(edit);
+                }
+            });
             if (name == null || !problems.isEmpty()) {
                 throw new ConfigurationException(problems);
             }

@@ -3,18 +3,16 @@ package io.otedama.gateway.csv;
 import de.siegmar.fastcsv.reader.CommentStrategy;
 import de.siegmar.fastcsv.reader.CsvParseException;
 import de.siegmar.fastcsv.reader.CsvReader;
-import de.siegmar.fastcsv.reader.CsvRecord;
 import io.otedama.chain.SavedText;
 import io.otedama.error.ConfigProblem;
 import io.otedama.error.ConfigurationException;
+import io.otedama.error.MemoryShortage;
 import io.otedama.internal.BoundedFile;
 import io.otedama.security.RepeatLog;
 import java.io.IOException;
-import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Locale;
@@ -23,7 +21,6 @@ import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /**
  * A CSV file with a heading row, as a spreadsheet saves it: in UTF-8, UTF-16 or Windows-1252, separated by commas, semicolons or
@@ -34,10 +31,7 @@ public final class CsvFile {
     /** The size of the largest file. */
     public static final int MAX_BYTES = 16 * BoundedFile.MIB;
 
-    private static final Pattern EXCEL_SEPARATOR_LINE = Pattern.compile("(?i)\\A\"?sep=.\"?");
     private static final Pattern HEADING = Pattern.compile("([^(\\[]*)(?:[(\\[](.*)[)\\]])?", Pattern.DOTALL);
-    private static final Pattern BLANK_EDGES =
-            Pattern.compile("^[\\h\u200b\ufeff]++|(?<![\\h\u200b\ufeff])[\\h\u200b\ufeff]++$");
 
     private final String file;
     private final char separator;
@@ -76,35 +70,43 @@ public final class CsvFile {
      * @param sizeRemedy what to do about more than {@code maxRows} rows
      */
     public static CsvFile read(String file, byte[] content, int maxRows, String sizeRemedy) {
-        String text = EXCEL_SEPARATOR_LINE.matcher(decode(file, content)).replaceFirst("");
-        char separator = separator(text);
         List<Row> rows = new ArrayList<>();
-        List<Long> commentLines = new ArrayList<>();
+        CsvRows collector = new CsvRows();
+        char separator;
         try {
-            Iterator<CsvRecord> records = CsvReader.builder()
+            CsvText text = new CsvText(content);
+            if (text.isBinary()) {
+                throw problem(file, "is not a text file", "Save the sheet as CSV");
+            }
+            separator = text.separator();
+            Iterator<Row> records = CsvReader.builder()
                     .fieldSeparator(separator)
                     .commentStrategy(CommentStrategy.READ)
                     .allowExtraFields(true)
                     .allowMissingFields(true)
                     .trimWhitespacesAroundQuotes(true)
-                    .ofCsvRecord(text)
+                    .maxBufferSize(CsvText.BUFFER_CHARS)
+                    .build(collector, text.reader())
                     .iterator();
             while (records.hasNext() && rows.size() <= maxRows + 1) {
-                CsvRecord record = records.next();
-                if (record.isComment()) {
-                    if (!rows.isEmpty() && commentLines.size() < SavedText.MAX_PROBLEMS) {
-                        commentLines.add(record.getStartingLineNumber());
-                    }
-                    continue;
+                Row row = records.next();
+                if (collector.isTooWide()) {
+                    throw problem(
+                            file,
+                            "line " + row.line() + " has a value beyond column " + CsvRows.MAX_COLUMNS,
+                            "Delete those columns");
                 }
-                List<String> cells = record.getFields().stream()
-                        .map(cell -> BLANK_EDGES.matcher(cell).replaceAll(""))
-                        .toList();
-                if (cells.stream().anyMatch(cell -> !cell.isEmpty())) {
-                    rows.add(new Row(record.getStartingLineNumber(), cells));
+                if (collector.isTooLarge()) {
+                    throw problem(
+                            file,
+                            "is too large for the heap from line " + row.line() + " on",
+                            "Use a smaller file. " + MemoryShortage.advice());
+                }
+                if (!row.cells().isEmpty()) {
+                    rows.add(row);
                 }
             }
-        } catch (CsvParseException e) {
+        } catch (CsvParseException | IOException e) {
             String place = rows.isEmpty()
                     ? ""
                     : " after line " + rows.get(rows.size() - 1).line();
@@ -116,7 +118,7 @@ public final class CsvFile {
         if (rows.size() > maxRows + 1) {
             throw problem(file, "has more than " + maxRows + " rows", sizeRemedy);
         }
-        return new CsvFile(file, separator, rows, commentLines);
+        return new CsvFile(file, separator, rows, collector.commentLines());
     }
 
     /** Returns the bytes of a file of at most {@link #MAX_BYTES}. */
@@ -128,26 +130,6 @@ public final class CsvFile {
         } catch (IOException e) {
             throw problem(file.toString(), Files.exists(file) ? "cannot be read" : "does not exist", "Name a CSV file");
         }
-    }
-
-    private static String decode(String file, byte[] bytes) {
-        String text = SavedText.decode(bytes);
-        if (text.indexOf('\0') >= 0) {
-            throw problem(file, "is not a text file", "Save the sheet as CSV");
-        }
-        return text.indexOf('\ufffd') < 0 ? text : new String(bytes, Charset.forName("windows-1252"));
-    }
-
-    /** A heading row without a separator has one column, in which a comma is then part of a number. */
-    private static char separator(String text) {
-        String first = text.lines()
-                .filter(line -> !line.isBlank() && !line.startsWith("#"))
-                .findFirst()
-                .orElse("");
-        return Stream.of('\t', ';', ',')
-                .max(Comparator.comparingLong(
-                        candidate -> first.chars().filter(c -> c == candidate).count()))
-                .orElseThrow();
     }
 
     /** Returns the columns that have a heading. Their names are in lower case. */

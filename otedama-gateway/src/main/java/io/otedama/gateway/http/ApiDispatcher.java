@@ -17,11 +17,12 @@ import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.ext.web.RoutingContext;
 import java.net.InetAddress;
-import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -31,7 +32,6 @@ final class ApiDispatcher {
     /** The path parameters that name an account or worker. The guard's routes also use the name as it was typed. */
     private static final List<String> NAME_PARAMETERS = List.of("account", "name");
 
-    private static final byte[] EMPTY_OBJECT = "{}".getBytes(StandardCharsets.US_ASCII);
     private static final Logger LOG = LoggerFactory.getLogger(ApiDispatcher.class);
     private static final String BEARER = "Bearer ";
 
@@ -65,7 +65,7 @@ final class ApiDispatcher {
             if (!route.isRead()) {
                 apiContext.origins().requireForChange(request);
             }
-            byte[] body = readBody(context, route);
+            Buffer body = readBody(context, route);
             Map<String, String> path = new HashMap<>(context.pathParams());
             List<Map.Entry<String, String>> query = context.queryParams().entries();
             ClientRequest clientRequest = new ClientRequest(
@@ -77,10 +77,16 @@ final class ApiDispatcher {
             Context loop = Vertx.currentContext();
             // Watcher links are handed to every customer, so they share the visitors' threads and rate limit.
             boolean hasOwnThreads = credential != null && !Watchers.isWatcher(credential);
-            boolean queued = apiContext.pools().offer(route, hasOwnThreads, () -> {
-                ReplyWriter.Rendered rendered = process(clientRequest, route, path, query, body);
-                loop.runOnContext(ignored -> ReplyWriter.write(context, rendered));
-            });
+            // The response follows the release of the body's memory, so that the client's next upload finds room.
+            AtomicReference<ReplyWriter.Rendered> rendered = new AtomicReference<>();
+            boolean queued = Uploads.leaseOf(context)
+                    .offer(
+                            work -> apiContext.pools().offer(route, hasOwnThreads, () -> {
+                                work.run();
+                                loop.runOnContext(
+                                        ignored -> ReplyWriter.write(context, Objects.requireNonNull(rendered.get())));
+                            }),
+                            () -> rendered.set(process(clientRequest, route, path, query, body)));
             if (!queued) {
                 throw new ProblemException(
                         ProblemType.UNAVAILABLE,
@@ -114,18 +120,18 @@ final class ApiDispatcher {
      * @return null for a read-only route
      * @throws ProblemException if the content type is not JSON
      */
-    private static byte @Nullable [] readBody(RoutingContext context, ApiRoute route) {
+    private static @Nullable Buffer readBody(RoutingContext context, ApiRoute route) {
         if (route.isRead()) {
             return null;
         }
         Buffer buffer = context.body().buffer();
         if (buffer == null || buffer.length() == 0) {
-            return EMPTY_OBJECT;
+            return Buffer.buffer("{}");
         }
         if (route.takesBody() && !isJson(context.request().getHeader("Content-Type"))) {
             throw new ProblemException(ProblemType.NOT_JSON, "Send Content-Type: application/json");
         }
-        return buffer.getBytes();
+        return buffer;
     }
 
     private static boolean isJson(@Nullable String type) {
@@ -163,7 +169,7 @@ final class ApiDispatcher {
             ApiRoute route,
             Map<String, String> path,
             List<Map.Entry<String, String>> queryEntries,
-            byte @Nullable [] body) {
+            @Nullable Buffer body) {
         String requestPath = clientRequest.request.path();
         try {
             Caller caller = authenticate(clientRequest, route);
@@ -171,7 +177,7 @@ final class ApiDispatcher {
                     name, (n, spelling) -> apiContext.access().canonicalName(restoreDots(spelling))));
             clientRequest.access.require(route.permission(), caller, path.get("account"));
             path.computeIfPresent("account", (n, account) -> clientRequest.access.accountToRead(caller, account));
-            JsonNode json = body == null ? null : Json.object(body);
+            JsonNode json = body == null ? null : RequestBody.parse(body);
             RequestKeyValidator.validate(route, queryEntries, json);
             Map<String, String> query = new HashMap<>();
             queryEntries.forEach(entry -> query.putIfAbsent(entry.getKey(), entry.getValue()));

@@ -1,6 +1,7 @@
 package io.otedama.gateway.http;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.BinaryNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.otedama.gateway.auth.Caller;
 import io.otedama.gateway.auth.Scope;
@@ -268,11 +269,13 @@ public record ApiRequest(
     /** Returns the uploaded file, and removes it from the body, which is logged afterwards. */
     public byte[] takeBodyFile() {
         JsonNode file = body instanceof ObjectNode fields ? fields.remove(ApiRoute.FILE) : null;
-        byte[] content = Optional.ofNullable(file)
-                .filter(JsonNode::isTextual)
-                .flatMap(text -> Calls.parsed(() -> Base64.getDecoder().decode(text.textValue())))
-                .orElseThrow(() -> badRequest(
-                        "the body needs '" + ApiRoute.FILE + "': the file's bytes in Base64, without line breaks"));
+        byte[] content = file instanceof BinaryNode decoded
+                ? decoded.binaryValue()
+                : Optional.ofNullable(file)
+                        .filter(JsonNode::isTextual)
+                        .flatMap(text -> Calls.parsed(() -> Base64.getDecoder().decode(text.textValue())))
+                        .orElseThrow(() -> badRequest("the body needs '" + ApiRoute.FILE
+                                + "': the file's bytes in Base64, without line breaks"));
         if (content.length > Uploads.MAX_FILE_BYTES) {
             throw new ProblemException(ProblemType.BODY_TOO_LARGE, Uploads.TOO_LARGE);
         }

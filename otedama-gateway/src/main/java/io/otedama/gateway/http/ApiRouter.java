@@ -46,7 +46,7 @@ public final class ApiRouter {
         Uploads uploads = new Uploads(apiContext);
         for (ApiRoute route : routes) {
             boolean takesFile = route.keys().contains(ApiRoute.FILE);
-            if (takesFile) {
+            if (!route.isRead()) {
                 router.route(HttpMethod.valueOf(route.method()), route.routerPath())
                         .handler(context -> uploads.admit(context, route));
             }
@@ -120,7 +120,7 @@ public final class ApiRouter {
     /** Sends the error and closes the connection, without reading the rest of the request. */
     private static void rejectAndClose(RoutingContext context, ProblemException problem) {
         context.response().putHeader("Connection", "close");
-        context.response().endHandler(ended -> context.request().connection().close());
+        context.addEndHandler(ended -> context.request().connection().close());
         ReplyWriter.sendProblem(context, problem);
     }
 }

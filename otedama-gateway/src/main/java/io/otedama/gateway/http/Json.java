@@ -25,7 +25,7 @@ public final class Json {
     private static final ObjectMapper MAPPER = new ObjectMapper(JsonFactory.builder()
                     .streamReadConstraints(StreamReadConstraints.builder()
                             .maxNestingDepth(MAX_DEPTH)
-                            .maxStringLength(Uploads.MAX_BODY_BYTES)
+                            .maxStringLength(HttpLimits.MAX_BODY_BYTES)
                             .maxNumberLength(40)
                             .build())
                     .build())

@@ -3,16 +3,16 @@ package io.otedama.gateway.http;
 import io.otedama.gateway.csv.CsvFile;
 import io.otedama.internal.BoundedFile;
 import io.otedama.internal.Calls;
+import io.otedama.internal.MemoryBudget;
 import io.vertx.core.Context;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.ext.web.RoutingContext;
 import java.net.InetAddress;
-import java.util.concurrent.Semaphore;
 
 /**
- * Admits the large bodies of routes that take a file. Other bodies are read before their credential is verified, which at
- * this size would let anybody fill the heap. Thread-safe.
+ * Admits request bodies while the heap has room for them. A file also needs a valid credential first; other bodies are read
+ * before theirs is verified. Thread-safe.
  */
 final class Uploads {
     static final int MAX_FILE_BYTES = CsvFile.MAX_BYTES;
@@ -23,10 +23,18 @@ final class Uploads {
     static final String TOO_LARGE =
             "The file must not exceed " + MAX_FILE_BYTES / BoundedFile.MIB + " MiB. Split it, and send each part";
 
-    private static final int MAX_CONCURRENT = 2;
+    /** A file takes twice the size of its body, so a small heap has room for one. */
+    private static final int MAX_CONCURRENT = MemoryBudget.SPARE_BYTES < 8L * MAX_BODY_BYTES ? 1 : 2;
+
+    private static final long SMALL_BODIES_BYTES = MemoryBudget.partOfHeap(32, 64L * BoundedFile.MIB);
+    private static final String LEASE = Uploads.class.getName();
 
     private final ApiContext apiContext;
-    private final Semaphore slots = new Semaphore(MAX_CONCURRENT);
+    private final MemoryBudget files = new MemoryBudget((long) MAX_CONCURRENT * MAX_BODY_BYTES);
+    private final MemoryBudget smallBodies = new MemoryBudget(SMALL_BODIES_BYTES);
+
+    /** Keeps visitors from locking the operator out. */
+    private final MemoryBudget reservedForKeys = new MemoryBudget(SMALL_BODIES_BYTES);
 
     Uploads(ApiContext apiContext) {
         this.apiContext = apiContext;
@@ -37,8 +45,9 @@ final class Uploads {
         HttpServerRequest request = context.request();
         long length = Calls.parsed(() -> Long.valueOf(request.getHeader("Content-Length")))
                 .orElse(0L);
-        if (length <= HttpLimits.MAX_BODY_BYTES && request.getHeader("Transfer-Encoding") == null) {
-            context.next();
+        boolean isSmall = length <= HttpLimits.MAX_BODY_BYTES && request.getHeader("Transfer-Encoding") == null;
+        if (isSmall || !route.keys().contains(ApiRoute.FILE)) {
+            admitSmall(context, isSmall ? length : HttpLimits.MAX_BODY_BYTES);
             return;
         }
         request.pause();
@@ -66,14 +75,42 @@ final class Uploads {
         }
     }
 
+    private void admitSmall(RoutingContext context, long bytes) {
+        if (reserve(context, smallBodies, bytes)
+                || (hasListedCredential(context.request()) && reserve(context, reservedForKeys, bytes))) {
+            context.next();
+        } else {
+            reject(context, busy());
+        }
+    }
+
+    private boolean hasListedCredential(HttpServerRequest request) {
+        String credential = ApiDispatcher.credential(request, true);
+        return credential != null && apiContext.authenticator().isListed(credential);
+    }
+
+    private static boolean reserve(RoutingContext context, MemoryBudget budget, long bytes) {
+        MemoryBudget.Lease lease = budget.lease();
+        if (context.response().closed() || !lease.resize(bytes)) {
+            return false;
+        }
+        context.put(LEASE, lease).addEndHandler(ended -> lease.release());
+        return true;
+    }
+
+    /** Returns the memory of a request's body, which is none on a route that reads. */
+    static MemoryBudget.Lease leaseOf(RoutingContext context) {
+        MemoryBudget.Lease lease = context.get(LEASE);
+        return lease == null ? new MemoryBudget(0).lease() : lease;
+    }
+
     private void proceed(RoutingContext context, long length) {
         if (context.response().closed()) {
             return;
         }
         if (length > MAX_BODY_BYTES) {
             reject(context, new ProblemException(ProblemType.BODY_TOO_LARGE, TOO_LARGE));
-        } else if (slots.tryAcquire()) {
-            context.addEndHandler(ended -> slots.release());
+        } else if (reserve(context, files, MAX_BODY_BYTES)) {
             context.next();
         } else {
             reject(context, busy());

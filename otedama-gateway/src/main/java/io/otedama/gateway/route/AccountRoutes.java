@@ -128,7 +128,8 @@ public final class AccountRoutes {
                         .anyMatch(coin -> coin.miner(plan.account().name()).isPresent());
     }
 
-    private Reply importFile(ApiRequest request) {
+    /** One at a time, because each may take the memory that its limits allow. */
+    private synchronized Reply importFile(ApiRequest request) {
         OperatorLedger ledger = ledger(pool);
         boolean isDryRun = request.bodyFlag("dryRun");
         try {

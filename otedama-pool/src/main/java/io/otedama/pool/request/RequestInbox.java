@@ -3,9 +3,11 @@ package io.otedama.pool.request;
 import io.otedama.Pool;
 import io.otedama.PoolCoin;
 import io.otedama.activity.Actor;
+import io.otedama.error.MemoryShortage;
 import io.otedama.error.PoolException;
 import io.otedama.internal.BoundedFile;
 import io.otedama.internal.Directories;
+import io.otedama.internal.MemoryBudget;
 import io.otedama.internal.Threads;
 import io.otedama.internal.WholeFile;
 import io.otedama.pool.request.RequestCodec.Request;
@@ -28,6 +30,10 @@ import org.slf4j.LoggerFactory;
 /** Applies the operator actions that commands send to a running pool, one at a time and on its own thread. */
 public final class RequestInbox implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(RequestInbox.class);
+
+    /** A request takes about ten times its size while it is parsed. */
+    private static final int MAX_REQUEST_BYTES = (int) Math.min(RequestCodec.MAX_BYTES, MemoryBudget.SPARE_BYTES / 16);
+
     private static final long POLL_MS = 500;
     private static final long CLOSE_MS = 5_000;
 
@@ -129,7 +135,12 @@ public final class RequestInbox implements AutoCloseable {
 
     private static Request read(Path file) {
         try {
-            return RequestCodec.decodeRequest(BoundedFile.read(file, RequestCodec.MAX_BYTES));
+            return RequestCodec.decodeRequest(BoundedFile.read(file, MAX_REQUEST_BYTES));
+        } catch (BoundedFile.TooLargeException e) {
+            throw new PoolException(
+                    "the request is too large for the running pool, and nothing was written. Split the file. The pool's "
+                            + MemoryShortage.advice(),
+                    e);
         } catch (IOException e) {
             throw new PoolException(
                     "the running pool cannot read the request, and nothing was written. Run the command"

@@ -12,6 +12,7 @@ import io.otedama.gateway.view.PoolCard;
 import io.otedama.gateway.view.PoolSite;
 import io.otedama.gateway.view.PoolSource;
 import io.otedama.gateway.view.StratumEndpoint;
+import io.otedama.internal.MemoryBudget;
 import io.otedama.internal.WholeFile;
 import io.otedama.payout.PayoutTerms;
 import io.otedama.pool.console.CommandOutput;
@@ -149,6 +150,7 @@ public final class GatewayRun implements AutoCloseable {
                 .proxies(httpPort.proxies())
                 .metrics(Objects.requireNonNull(exposition)::scrape)
                 .access(httpPort.access())
+                .limits(limitsForHeap())
                 .requestLimit(requestLimit())
                 .oneTimeKey(key -> deliverAdminKey(key, output));
         if (data != null) {
@@ -161,6 +163,14 @@ public final class GatewayRun implements AutoCloseable {
         Gateway created = builder.build();
         created.start();
         return created;
+    }
+
+    /** A connection with the largest headers takes 48 kB, and all of them together get a quarter of the spare heap. */
+    private static HttpLimits limitsForHeap() {
+        HttpLimits usual = HttpLimits.DEFAULT;
+        int total = (int) Math.min(usual.maxConnections(), MemoryBudget.SPARE_BYTES / 4 / 48_000);
+        return usual.withConnections(
+                total, Math.min(usual.maxConnectionsPerAddress(), total), Math.min(usual.maxLiveClients(), total / 2));
     }
 
     /**
@@ -278,8 +288,7 @@ public final class GatewayRun implements AutoCloseable {
     }
 
     /**
-     * Returns the gateway's health, or null without TLS: the certificate is the only part of a running gateway that can
-     * fail.
+     * Returns the gateway's health, or null without TLS: any failure other than the certificate's stops the pool.
      */
     @Nullable
     ComponentHealth health() {

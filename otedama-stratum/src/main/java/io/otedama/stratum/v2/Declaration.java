@@ -5,6 +5,7 @@ import io.otedama.chain.Hash256;
 import io.otedama.chain.RawTransaction;
 import io.otedama.chain.Sha256d;
 import io.otedama.chain.TemplateTransaction;
+import io.otedama.internal.MemoryBudget;
 import io.otedama.job.CustomWorkException;
 import io.otedama.job.DeclaredCoinbase;
 import io.otedama.job.DeclaredJob;
@@ -30,6 +31,11 @@ final class Declaration {
     /** The number of minimum-size transactions that fill a block. */
     static final int MAX_TRANSACTIONS = 16_666;
 
+    // The approximate memory of a declared ID, and of a transaction without its data.
+    private static final int ID_BYTES = 80;
+    private static final int TRANSACTION_BYTES = 200;
+
+    final MemoryBudget.Lease memory;
     final long requestId;
     private final DeclareMiningJob request;
     private final List<Hash256> wtxids;
@@ -40,6 +46,8 @@ final class Declaration {
 
     /** The total size of the transactions that the pool has only from this miner. Written by the worker thread. */
     long providedBytes;
+
+    private int providedCount;
 
     /** The current state. Event loop only. */
     State state = State.READING;
@@ -77,12 +85,32 @@ final class Declaration {
         }
     }
 
-    Declaration(DeclareMiningJob request, long nowNs) {
+    Declaration(DeclareMiningJob request, long nowNs, MemoryBudget budget) {
+        memory = budget.lease();
         requestId = request.requestId();
         this.request = request;
         wtxids = request.wtxidList();
         found = new @Nullable TemplateTransaction[wtxids.size()];
         sinceNs = nowNs;
+    }
+
+    /** Reserves the memory for this declaration and the transactions that have just arrived. Returns false if there is none. */
+    boolean reserve(List<byte[]> arrived) {
+        return memory.resize(jobBytes()
+                + request.excessData().length
+                + (long) ID_BYTES * wtxids.size()
+                + arrived.stream()
+                        .mapToLong(data -> TRANSACTION_BYTES + data.length)
+                        .sum());
+    }
+
+    /** Returns the memory that its job needs beyond the pool's own template. */
+    long jobBytes() {
+        return providedBytes
+                + (long) TRANSACTION_BYTES * providedCount
+                + (long) Integer.BYTES * found.length
+                + request.coinbaseTxPrefix().length
+                + request.coinbaseTxSuffix().length;
     }
 
     /**
@@ -109,6 +137,7 @@ final class Declaration {
                 transaction = declared.get(wtxids.get(i));
                 // Count it again, because this job may outlive the previous one.
                 providedBytes += transaction == null ? 0 : transaction.data().length;
+                providedCount += transaction == null ? 0 : 1;
             }
             found[i] = transaction;
         }
@@ -142,6 +171,7 @@ final class Declaration {
             }
             found[position] = transaction;
             providedBytes += data.length;
+            providedCount++;
         }
         return buildJob(coinbase());
     }

@@ -1,5 +1,6 @@
 package io.otedama.stratum.v2;
 
+import io.otedama.internal.MemoryBudget;
 import io.otedama.internal.Threads;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.locks.LockSupport;
@@ -21,6 +22,18 @@ final class DeclarationWorkers {
     private final ThreadPoolExecutor parser = Threads.pool("otedama-declared-jobs", 1, MAX_QUEUED_PARSES);
     private final ThreadPoolExecutor validator = Threads.pool("otedama-declared-blocks", 1, MAX_QUEUED_VALIDATIONS);
     private final DeclaredJobTable jobs = new DeclaredJobTable();
+    private final MemoryBudget frameMemory = new MemoryBudget(MemoryBudget.partOfHeap(12, Long.MAX_VALUE));
+    private final MemoryBudget pendingMemory = new MemoryBudget(MemoryBudget.partOfHeap(8, Long.MAX_VALUE));
+
+    /** Returns the memory for the large messages that all connections are still receiving. */
+    MemoryBudget frameMemory() {
+        return frameMemory;
+    }
+
+    /** Returns the memory for all declarations that await a response. */
+    MemoryBudget pendingMemory() {
+        return pendingMemory;
+    }
 
     /** Returns the accepted declarations, which may be mined. */
     DeclaredJobTable jobs() {

@@ -1,5 +1,6 @@
 package io.otedama.stratum.v2;
 
+import io.otedama.internal.MemoryBudget;
 import io.otedama.job.DeclaredJob;
 import java.nio.ByteBuffer;
 import java.util.Iterator;
@@ -21,7 +22,7 @@ final class DeclaredJobTable {
      * The size limit for transactions that only miners have provided. Those in the pool's own templates are in memory
      * anyway.
      */
-    static final long MAX_BYTES = 64L << 20;
+    static final long MAX_BYTES = MemoryBudget.partOfHeap(8, 64L << 20);
 
     private final Map<ByteBuffer, Entry> jobs = new LinkedHashMap<>();
     private long bytes;
@@ -36,7 +37,7 @@ final class DeclaredJobTable {
     /**
      * Stores a declaration and evicts old ones.
      *
-     * @param providedBytes the size of the transactions that only the miner has provided
+     * @param providedBytes the memory that only this job needs
      * @param height the height at which the pool is mining
      */
     synchronized void add(byte[] token, DeclaredJob job, long providedBytes, int height) {

@@ -3,6 +3,7 @@ package io.otedama.stratum.v2;
 import io.otedama.chain.BlockHeader;
 import io.otedama.chain.BlockTemplate;
 import io.otedama.chain.Hash256;
+import io.otedama.error.MemoryShortage;
 import io.otedama.error.NodeException;
 import io.otedama.job.CoinbaseVerdict;
 import io.otedama.job.CustomJobs;
@@ -111,7 +112,7 @@ final class FullTemplateDialog extends DeclarationDialog {
 
     @Override
     void onDeclareJob(DeclareMiningJob request) {
-        Declaration declaration = new Declaration(request, nowNs.getAsLong());
+        Declaration declaration = new Declaration(request, nowNs.getAsLong(), workers.pendingMemory());
         if (!tokens.isValid(request.miningJobToken())) {
             reject(declaration, ErrorCodes.INVALID_MINING_JOB_TOKEN, "");
             return;
@@ -123,7 +124,7 @@ final class FullTemplateDialog extends DeclarationDialog {
         pending.put(declaration.requestId, declaration);
         BlockTemplate template = customJobs.template();
         DeclaredJob previousJob = accepted.isEmpty() ? null : accepted.getFirst().job;
-        parseAsync(declaration, () -> declaration.resolveTransactions(template, previousJob));
+        parseAsync(declaration, List.of(), () -> declaration.resolveTransactions(template, previousJob));
     }
 
     @Override
@@ -133,11 +134,14 @@ final class FullTemplateDialog extends DeclarationDialog {
             return; // The response came too late.
         }
         declaration.state = State.READING;
-        parseAsync(declaration, () -> declaration.provide(response.transactionList()));
+        parseAsync(declaration, response.transactionList(), () -> declaration.provide(response.transactionList()));
     }
 
-    private void parseAsync(Declaration declaration, Callable<@Nullable DeclaredJob> task) {
-        boolean queued = workers.submitParse(() -> {
+    private void parseAsync(Declaration declaration, List<byte[]> arrived, Callable<@Nullable DeclaredJob> task) {
+        if (!reserveOrReject(declaration, arrived)) {
+            return;
+        }
+        boolean queued = declaration.memory.offer(workers::submitParse, () -> {
             try {
                 DeclaredJob job = task.call();
                 resumeOnLoop(declaration, d -> onParsed(d, job));
@@ -153,6 +157,16 @@ final class FullTemplateDialog extends DeclarationDialog {
         }
     }
 
+    /** Uses {@code stale-chain-tip}, so that the client retries. */
+    private boolean reserveOrReject(Declaration declaration, List<byte[]> arrived) {
+        if (declaration.reserve(arrived)) {
+            return true;
+        }
+        log.warn("declared jobs", "too many job declarations are in progress. " + MemoryShortage.advice());
+        reject(declaration, ErrorCodes.STALE_CHAIN_TIP, "too many job declarations are in progress");
+        return false;
+    }
+
     /**
      * Continues on the event loop after a worker thread has finished. Does nothing if the miner has received a response
      * in the meantime.
@@ -166,6 +180,9 @@ final class FullTemplateDialog extends DeclarationDialog {
     }
 
     private void onParsed(Declaration declaration, @Nullable DeclaredJob job) {
+        if (!reserveOrReject(declaration, List.of())) {
+            return;
+        }
         declaration.sinceNs = nowNs.getAsLong();
         if (job == null) {
             declaration.state = State.MISSING;
@@ -202,7 +219,8 @@ final class FullTemplateDialog extends DeclarationDialog {
             declaration.requiresValidation = verdict == CoinbaseVerdict.HIGHER_FEES;
             declaration.validationRequested = true;
             if (!validationLimiter.tryTake(1, nowNs.getAsLong())
-                    || !workers.submitValidation(() -> validateWithNode(declaration, job, tip))) {
+                    || !declaration.memory.offer(
+                            workers::submitValidation, () -> validateWithNode(declaration, job, tip))) {
                 decideWithoutNode(declaration, job);
             }
         }
@@ -259,7 +277,7 @@ final class FullTemplateDialog extends DeclarationDialog {
         complete(declaration);
         byte[] token = tokens.issue();
         BlockTemplate tip = customJobs.template();
-        workers.jobs().add(token, job, declaration.providedBytes, tip == null ? 0 : tip.height());
+        workers.jobs().add(token, job, declaration.jobBytes(), tip == null ? 0 : tip.height());
         accepted.addFirst(new Accepted(ByteBuffer.wrap(token), job));
         if (accepted.size() > MAX_ACCEPTED) {
             workers.jobs().remove(accepted.removeLast().token);
@@ -288,8 +306,16 @@ final class FullTemplateDialog extends DeclarationDialog {
     }
 
     private void complete(Declaration declaration) {
+        if (!declaration.responded) {
+            declaration.memory.release();
+        }
         declaration.responded = true;
         pending.remove(declaration.requestId, declaration);
+    }
+
+    @Override
+    public void closeAll() {
+        List.copyOf(pending.values()).forEach(this::complete);
     }
 
     /** Validates the declarations that were waiting for the pool to reach their height. */

@@ -3,6 +3,8 @@ package io.otedama.stratum.v2;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
+import io.otedama.error.MemoryShortage;
+import io.otedama.internal.MemoryBudget;
 import io.otedama.job.CustomJobs;
 import io.otedama.job.DeclaredBlocks;
 import io.otedama.security.GuardedWorker;
@@ -56,6 +58,7 @@ final class V2Connection extends LoopConnection<LoopJob> implements FrameSink {
     final ChannelJobs jobs;
 
     private final FrameDecoder decoder;
+    private final MemoryBudget.Lease frameMemory;
     private final MessageReader reader = new MessageReader();
     private Dialog dialog;
     private boolean awaitingFirstMessage;
@@ -68,6 +71,7 @@ final class V2Connection extends LoopConnection<LoopJob> implements FrameSink {
         this.port = port;
         this.loop = loop;
         this.out = out;
+        this.frameMemory = loop.shared.declarations().frameMemory().lease();
         this.decoder = new FrameDecoder(in, Sv2Settings.MAX_PAYLOAD_BYTES, loop.buffers, this);
         this.channels = new ChannelTable(loop.shared.settings().maxChannels());
         this.shares = new ChannelShares(this);
@@ -142,6 +146,17 @@ final class V2Connection extends LoopConnection<LoopJob> implements FrameSink {
         // Garbage sent in place of a handshake is detected only at the first frame.
         guard().reportMisbehaviour(isStarted() ? Misbehaviour.MALFORMED : Misbehaviour.FAILED_HANDSHAKE);
         drop();
+    }
+
+    /** A shortage is not this miner's fault, so it has no penalty. */
+    @Override
+    public boolean reserve(int bytes) {
+        if (frameMemory.resize(bytes)) {
+            return true;
+        }
+        guard().logRejection("too many large Stratum V2 messages are arriving at once. " + MemoryShortage.advice());
+        drop();
+        return false;
     }
 
     private void strike(String problem) {
@@ -286,6 +301,7 @@ final class V2Connection extends LoopConnection<LoopJob> implements FrameSink {
     protected void release() {
         dialog.closeAll();
         decoder.close();
+        frameMemory.release();
     }
 
     /**

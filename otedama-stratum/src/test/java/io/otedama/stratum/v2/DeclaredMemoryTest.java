@@ -8,6 +8,7 @@ import io.otedama.chain.Hex;
 import io.otedama.chain.RawTransaction;
 import io.otedama.chain.Sha256d;
 import io.otedama.chain.TemplateTransaction;
+import io.otedama.internal.MemoryBudget;
 import io.otedama.job.DeclaredCoinbase;
 import io.otedama.job.DeclaredJob;
 import io.otedama.stratum.v2.message.DeclarationMessages.DeclareMiningJob;
@@ -30,7 +31,9 @@ class DeclaredMemoryTest {
     private static Declaration declaration() throws Exception {
         byte[] none = {};
         return new Declaration(
-                new DeclareMiningJob(1, none, 2, PREFIX, SUFFIX, List.of(UNKNOWN_TRANSACTION.wtxid()), none), 0);
+                new DeclareMiningJob(1, none, 2, PREFIX, SUFFIX, List.of(UNKNOWN_TRANSACTION.wtxid()), none),
+                0,
+                new MemoryBudget(0));
     }
 
     @Test

@@ -175,7 +175,12 @@ public final class FrameDecoder extends ChannelInboundHandlerAdapter {
 
     private void onChunk(int sealedBytes, int chunk) throws FrameException {
         if (payload.length < decryptedBytes + chunk) {
-            payload = Arrays.copyOf(payload, Math.min(length, 2 * decryptedBytes + chunk));
+            int capacity = Math.min(length, 2 * decryptedBytes + chunk);
+            if (!sink.reserve(capacity)) {
+                closed = true;
+                return;
+            }
+            payload = Arrays.copyOf(payload, capacity);
         }
         decrypt(sealedBytes, payload, decryptedBytes, chunk);
         decryptedBytes += chunk;
@@ -183,6 +188,7 @@ public final class FrameDecoder extends ChannelInboundHandlerAdapter {
             byte[] framePayload = payload;
             payload = EMPTY;
             decryptedBytes = 0;
+            sink.reserve(0);
             deliver(framePayload);
         }
     }

@@ -1,0 +1,83 @@
+package io.otedama.gateway.csv;
+
+import de.siegmar.fastcsv.reader.AbstractBaseCsvCallbackHandler;
+import io.otedama.chain.SavedText;
+import io.otedama.gateway.csv.CsvFile.Row;
+import io.otedama.internal.MemoryBudget;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+
+/**
+ * Collects the rows of a CSV file in bounded memory. Empty rows and trailing empty cells, of which a spreadsheet may save
+ * millions, take none. Not thread-safe.
+ */
+final class CsvRows extends AbstractBaseCsvCallbackHandler<Row> {
+    static final int MAX_COLUMNS = 1_024;
+
+    private static final long MAX_BYTES = MemoryBudget.SPARE_BYTES / 4;
+
+    /** The approximate size of a string or a row without its content. */
+    private static final int OBJECT_BYTES = 48;
+
+    private final List<String> cells = new ArrayList<>();
+    private final List<Long> commentLines = new ArrayList<>();
+    private long bytes;
+    private boolean isTooWide;
+
+    @Override
+    protected void handleField(int index, char[] buffer, int offset, int length, boolean isQuoted) {
+        int start = offset;
+        int end = offset + length;
+        while (start < end && isBlank(buffer[start])) {
+            start++;
+        }
+        while (start < end && isBlank(buffer[end - 1])) {
+            end--;
+        }
+        if (start == end) {
+            return;
+        }
+        isTooWide |= index >= MAX_COLUMNS;
+        bytes += OBJECT_BYTES + (long) Character.BYTES * (end - start);
+        if (!isTooWide && !isTooLarge()) {
+            cells.addAll(Collections.nCopies(index - cells.size(), ""));
+            cells.add(new String(buffer, start, end - start));
+        }
+    }
+
+    private static boolean isBlank(char c) {
+        return Character.getType(c) == Character.SPACE_SEPARATOR || "\t\u180e\u200b\ufeff".indexOf(c) >= 0;
+    }
+
+    @Override
+    protected void handleComment(char[] buffer, int offset, int length) {
+        if (bytes > 0 && commentLines.size() < SavedText.MAX_PROBLEMS) {
+            commentLines.add(getStartingLineNumber());
+        }
+    }
+
+    /** Returns a row without cells for a comment or an empty row. */
+    @Override
+    protected Row buildRecord() {
+        Row row = new Row(getStartingLineNumber(), List.copyOf(cells));
+        bytes += cells.isEmpty() ? 0 : OBJECT_BYTES + (long) Integer.BYTES * cells.size();
+        cells.clear();
+        return row;
+    }
+
+    /** Returns the first comments below the heading. */
+    List<Long> commentLines() {
+        return commentLines;
+    }
+
+    /** Returns whether a value beyond {@link #MAX_COLUMNS} was dropped. */
+    boolean isTooWide() {
+        return isTooWide;
+    }
+
+    /** Returns whether values are being dropped for lack of memory. */
+    boolean isTooLarge() {
+        return bytes > MAX_BYTES;
+    }
+}
