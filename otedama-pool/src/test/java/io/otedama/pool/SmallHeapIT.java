@@ -44,6 +44,8 @@ import org.junit.jupiter.api.io.TempDir;
 /** Input at its limits, in a pool with the smallest heap that the manual allows. The JVM exits if that is ever exhausted. */
 @Tag(Tags.LONG)
 class SmallHeapIT {
+    private static final Map<String, String> SMALL_HEAP =
+            Map.of("_JAVA_OPTIONS", "-Xmx128m -XX:+ExitOnOutOfMemoryError");
     private static final String IMPORT = "admin/accounts/import";
 
     private final ApiClient api = new ApiClient(FreePort.find());
@@ -70,12 +72,7 @@ class SmallHeapIT {
                 data: %s
                 """.formatted(
                         node.url(), sv2Port, api.port(), directory.resolve("data")));
-        pool = PoolProcess.start(
-                PoolMain.class,
-                Map.of("_JAVA_OPTIONS", "-Xmx128m -XX:+ExitOnOutOfMemoryError"),
-                "run",
-                "--config",
-                settings.toString());
+        pool = PoolProcess.start(PoolMain.class, SMALL_HEAP, "run", "--config", settings.toString());
         pool.awaitLine(line -> line.startsWith("http: listening"));
         pool.awaitErr("otk_");
         key = pool.err().replaceFirst("(?s).*(otk_\\S+).*", "$1");
@@ -134,6 +131,11 @@ class SmallHeapIT {
             assertThat(status.get()).isIn(200, 503);
         }
 
+        Path values = Files.writeString(directory.resolve("values.yaml"), "a: [" + "a,".repeat(520_000) + "]");
+        try (PoolProcess check = PoolProcess.start(PoolMain.class, SMALL_HEAP, "run", "--config", values.toString())) {
+            check.awaitErr("has more than");
+        }
+
         Path many = Files.writeString(directory.resolve("many.csv"), sheet(100_000, "\n"));
         assertThat(CommandRun.of(
                                 "account",
@@ -170,10 +172,10 @@ class SmallHeapIT {
                             .getBytes(StandardCharsets.US_ASCII));
             assertThat(socket.getInputStream().read()).isEqualTo(-1);
         }
-        assertThat(api.status("pool?" + "a&".repeat(64), key)).isEqualTo(414);
         assertThat(api.request("POST", IMPORT, "{" + "\n".repeat(5_000) + "'file':'bmFtZQpib2I='}", key)
                         .statusCode())
                 .isEqualTo(200);
+        assertThat(api.status("pool?" + "a&".repeat(64), key)).isEqualTo(414);
     }
 
     @Test

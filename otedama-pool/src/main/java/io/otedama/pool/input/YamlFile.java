@@ -2,8 +2,11 @@ package io.otedama.pool.input;
 
 import io.otedama.chain.SavedText;
 import io.otedama.error.ConfigurationException;
+import io.otedama.error.MemoryShortage;
 import io.otedama.internal.BoundedFile;
+import io.otedama.internal.MemoryBudget;
 import java.io.IOException;
+import java.io.StringReader;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -15,6 +18,7 @@ import java.util.OptionalInt;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import java.util.stream.StreamSupport;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -39,6 +43,9 @@ import org.yaml.snakeyaml.scanner.ScannerException;
  */
 public final class YamlFile {
     public static final int MAX_BYTES = BoundedFile.MAX_CONFIG_BYTES;
+
+    /** A parsed value takes hundreds of bytes, however short it is. */
+    private static final long MAX_VALUES = MemoryBudget.SPARE_BYTES / 512;
 
     private static final Logger LOG = LoggerFactory.getLogger(YamlFile.class);
     private static final int MAX_DEPTH = 10;
@@ -164,13 +171,22 @@ public final class YamlFile {
         DumperOptions unused = new DumperOptions();
         Object root;
         try {
-            root = new Yaml(
-                            new TrimmingConstructor(options),
-                            new Representer(unused),
-                            unused,
-                            options,
-                            new StringOnlyResolver())
-                    .load(text);
+            Yaml yaml = new Yaml(
+                    new TrimmingConstructor(options),
+                    new Representer(unused),
+                    unused,
+                    options,
+                    new StringOnlyResolver());
+            if (StreamSupport.stream(yaml.parse(new StringReader(text)).spliterator(), false)
+                            .limit(MAX_VALUES + 1)
+                            .count()
+                    > MAX_VALUES) {
+                throw problem(
+                        file,
+                        "has more than " + MAX_VALUES + " values",
+                        "Check that this is the right file. " + MemoryShortage.advice());
+            }
+            root = yaml.load(text);
         } catch (MarkedYAMLException e) {
             throw syntaxError(file, text, e);
         } catch (YAMLException e) { // The cause is a character that YAML does not allow, or one of the limits above.
