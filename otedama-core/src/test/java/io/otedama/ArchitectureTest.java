@@ -99,7 +99,7 @@ class ArchitectureTest {
     private static final Map<String, String> UNBOUNDED_ALLOWED = Map.of(
             "io.otedama.internal.Threads",
             "its timer holds one task for each call that is in progress",
-            "io.otedama.internal.Timeline",
+            "io.otedama.internal.WatchedScheduler",
             "schedulers have a few periodic tasks, and at most one look at a waiting template");
 
     /** Events return these released enums, which cannot move to a lower package. */
