@@ -83,6 +83,10 @@ public final class ContinuousBackup implements JournalBackup {
     private final RepeatLog failures = new RepeatLog(LOG);
     private final Thread thread = Threads.named("otedama-backup").newThread(this::runLoop);
     private final ExecutorService upkeepThread = Threads.scheduler("otedama-backup-base");
+
+    /** An upload can fail although each of its requests succeeds, as it does in a target that was emptied. */
+    private final FailureBudget uploadFailures;
+
     private final Semaphore wakeUps = new Semaphore(0);
     private final CompletableFuture<Void> claimed = new CompletableFuture<>();
 
@@ -116,6 +120,7 @@ public final class ContinuousBackup implements JournalBackup {
         this.interval = options.interval;
         this.writer = options.writer;
         this.clock = options.clock;
+        this.uploadFailures = new FailureBudget(clock);
         this.log = new LogWriter(store, journal, data);
         BackedUpMark mark = BackedUpMark.read(journalDirectory);
         boolean isValid =
@@ -186,13 +191,17 @@ public final class ContinuousBackup implements JournalBackup {
     private void runLoop() {
         try (log) {
             while (ending == null) {
+                uploadFailures.begin();
                 wakeUps.drainPermits();
                 uploadStartNs = clock.nanoTime();
                 currentUpload = nextUpload;
                 nextUpload = new CompletableFuture<>(); // Whoever got the old one has written before this upload reads.
                 uploadOnce(currentUpload);
+                uploadFailures.end(currentUpload.isCompletedExceptionally());
                 pause();
             }
+        } catch (InterruptedException e) {
+            end(new PoolException("the backup's thread was interrupted"));
         }
     }
 

@@ -132,7 +132,7 @@ public final class RestoreCommand extends PoolCommand implements ReadingCommand,
 
     private static boolean hasContinuousBackup(Path directory) throws IOException {
         try (BackupStore store = new BackupStore(new DirectoryTarget(directory), null)) {
-            return Files.isDirectory(directory) && store.hasBackup();
+            return BackupStore.isDirectory(directory) && store.hasBackup();
         }
     }
 }

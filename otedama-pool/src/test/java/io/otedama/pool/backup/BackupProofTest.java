@@ -4,6 +4,7 @@ import static io.otedama.pool.backup.JournalWriter.KEY;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.otedama.internal.Directories;
 import io.otedama.internal.LittleEndian;
 import io.otedama.spi.ComponentHealth;
 import io.otedama.spi.RecordView;
@@ -20,6 +21,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -219,6 +221,23 @@ class BackupProofTest {
         assertThat(count(request)).isBetween(1L, 7L);
         assertThat(writer.backup.health().detail()).contains("cap exceeded");
         assertThat(writer.backup.backedUpSequence()).isZero();
+    }
+
+    @Test
+    void emptiedTargetIsAskedAtALimitedRateHoweverManyWait() throws IOException {
+        start();
+        Directories.delete(target.resolve("claims"));
+        requests.clear();
+
+        for (int waiter = 0; waiter < 2 * FailureBudget.BURST; waiter++) {
+            writer.backup
+                    .backUp()
+                    .handle((done, failure) -> true)
+                    .completeOnTimeout(false, 100, TimeUnit.MILLISECONDS)
+                    .join();
+        }
+
+        assertThat(count("list claims/")).isLessThanOrEqualTo(FailureBudget.BURST);
     }
 
     @Test
