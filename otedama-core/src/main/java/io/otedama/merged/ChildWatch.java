@@ -85,8 +85,8 @@ final class ChildWatch implements AutoCloseable {
                 MergedWork next = chain.node().work(chain.address());
                 falseAlarms = wasWaitShort && next.previousBlock().equals(tip) ? falseAlarms + 1 : 0;
                 updateWork(next);
-                if (falseAlarms > MAX_FALSE_ALARMS) {
-                    Thread.sleep(RETRY_MS);
+                if (falseAlarms > MAX_FALSE_ALARMS && !Threads.sleep(RETRY_MS)) {
+                    return;
                 }
                 long startNs = System.nanoTime();
                 chain.node().awaitChange(next.previousBlock(), MAX_POLL_WAIT);
