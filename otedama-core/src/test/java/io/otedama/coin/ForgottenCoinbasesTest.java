@@ -310,7 +310,7 @@ class ForgottenCoinbasesTest {
         return LittleEndian.bytes(1_024);
     }
 
-    /** A chain whose blocks hold only a coinbase, with a boot number as its script. */
+    /** A chain whose blocks hold only a coinbase, with a boot number and a job number as its script. */
     private static final class FakeChain implements ChainView {
         private static final int OUTPOINT_BYTES = 36;
 
@@ -322,7 +322,10 @@ class ForgottenCoinbasesTest {
             BlockHeader header = new BlockHeader(1, tip, Hash256.ZERO, 1_700_000_000, 0x1d00ffff, ++height);
             ByteBuffer block = bytes().put(header.toBytes()).put((byte) 1);
             block.putInt(2).put((byte) 1).put(new byte[OUTPOINT_BYTES]);
-            block.put((byte) Long.BYTES).putLong(Long.reverseBytes(boot)).putInt(-2);
+            block.put((byte) (Long.BYTES + Integer.BYTES))
+                    .putLong(Long.reverseBytes(boot))
+                    .putInt(0)
+                    .putInt(-2);
             block.put((byte) outputs.length);
             for (PaymentOutput output : outputs) {
                 block.putLong(output.amount())
