@@ -51,6 +51,7 @@ public final class WalletFunds {
     }
 
     /** Returns whether a receipt of an earnings account has yet to be booked. */
+    @SuppressWarnings("exports") // for Otedama's own modules, to which that package is exported
     public static boolean isUnbookedEarning(Accounting accounting, WalletReceipt receipt) {
         return UpstreamReceipts.isNew(accounting, receipt);
     }
