@@ -562,6 +562,21 @@ class TrialBlocksTest {
     }
 
     @Test
+    void anApplicationsNodeThatDoesNotImplementProposalsStaysUp() {
+        start(builder -> {
+            rig.node.isSubmitter = false;
+            rig.node.backups.add(new WithoutProposals());
+            return builder;
+        });
+        addMiner(1);
+
+        mineFor(INTERVAL.multipliedBy(4));
+
+        rig.assertPasses();
+        assertThat(check().detail()).contains("own does not support block proposals");
+    }
+
+    @Test
     void aPoolWhoseOnlyNodeTakesNoProposalsIsNotVerified() {
         start("pplns");
         addMiner(1);
@@ -648,6 +663,18 @@ class TrialBlocksTest {
         @Override
         public Optional<SubmitResult> propose(byte[] rawBlock) {
             return judge.apply(rawBlock);
+        }
+    }
+
+    private record WithoutProposals() implements BlockSubmitter {
+        @Override
+        public String name() {
+            return "own";
+        }
+
+        @Override
+        public SubmitResult submit(byte[] rawBlock, Hash256 blockHash) {
+            return SubmitResult.ACCEPTED;
         }
     }
 }

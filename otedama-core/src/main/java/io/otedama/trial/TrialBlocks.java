@@ -166,7 +166,7 @@ public final class TrialBlocks implements AutoCloseable {
         if (trial.verdict() == Verdict.INCONCLUSIVE || trial.verdict() == Verdict.UNANSWERED) {
             return onNoVerdict(trial);
         }
-        if (trial.verdict() == Verdict.UNSUPPORTED) {
+        if (trial.verdict() == Verdict.UNSUPPORTED && sources.nodes().stream().anyMatch(TrialBlocks::canPropose)) {
             results.addMiss(
                     String.join(", ", trial.nodesWith(Verdict.UNSUPPORTED)) + " does not support block proposals");
         }
@@ -180,6 +180,15 @@ public final class TrialBlocks implements AutoCloseable {
             sources.files().markAccepted();
         }
         return awaitsConfirmation || results.awaitsConfirmation();
+    }
+
+    /** Returns false for an application's own node that lacks the optional method, which no operator can repair. */
+    private static boolean canPropose(BlockSubmitter node) {
+        try {
+            return node.getClass().getMethod("propose", byte[].class).getDeclaringClass() != BlockSubmitter.class;
+        } catch (NoSuchMethodException e) {
+            throw new IllegalStateException(e);
+        }
     }
 
     private Trial judge(Sample sample) {

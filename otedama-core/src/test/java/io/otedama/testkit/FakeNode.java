@@ -47,6 +47,9 @@ public final class FakeNode implements CoinNode, TemplateSource, BlockSubmitter,
     public volatile Function<byte[], Optional<SubmitResult>> judge =
             block -> Optional.of(new SubmitResult(SubmitResult.Outcome.ACCEPTED, ""));
 
+    /** Whether this node receives blocks itself. */
+    public volatile boolean isSubmitter = true;
+
     /** Further nodes that receive blocks. */
     public final List<BlockSubmitter> backups = new CopyOnWriteArrayList<>();
 
@@ -144,7 +147,8 @@ public final class FakeNode implements CoinNode, TemplateSource, BlockSubmitter,
 
     @Override
     public List<BlockSubmitter> submitters() {
-        return Stream.concat(Stream.of(this), backups.stream()).toList();
+        return Stream.concat(isSubmitter ? Stream.of(this) : Stream.empty(), backups.stream())
+                .toList();
     }
 
     @Override
