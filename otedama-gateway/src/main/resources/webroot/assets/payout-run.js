@@ -64,7 +64,7 @@ function planTotal(plan, coin) {
 function runStatus({ status, plan }, next, coin) {
   return [
     h("p", null, "Next payout: ", h("strong", null, withFullStop(nextRun(next))), " ",
-      plan.payees > 0 ? "It would send " + planTotal(plan, coin) + "." : "No balance is due. The pool's minimum payout is " + amount(next.threshold, coin) + "."),
+      plan.payees > 0 ? "It would send " + planTotal(plan, coin) + "." : status.state === "HELD" ? "" : "No balance is due. The pool's minimum payout is " + amount(next.threshold, coin) + "."),
     status.reason ? h("p", { class: "trouble decision" }, sanitize(status.reason)) : null];
 }
 

@@ -246,9 +246,14 @@ public final class PayoutRun implements PoolComponent {
         busySinceNs = null;
     }
 
-    /** Returns who would be paid at the current balances. Blocks on the ledger and makes no wallet call. */
+    /**
+     * Returns who would be paid at the current balances. That is nobody while the pool holds its payouts because they could
+     * pay too much. Blocks on the ledger and makes no wallet call.
+     */
     public PayoutPlan plan() {
-        return rounds.plan();
+        boolean isHeld = rounds.holdForLostIncome().isPresent()
+                || context.ledger().query(SafetyHold::whyBalancesWait).isPresent();
+        return isHeld ? new PayoutPlan(List.of(), List.of()) : rounds.plan();
     }
 
     /** Returns who was paid by the last run, as far as it got; empty before the first run. */
@@ -340,7 +345,7 @@ public final class PayoutRun implements PoolComponent {
     }
 
     PayoutPreview makePreview() {
-        return rounds.previews().make(rounds.plan());
+        return rounds.previews().make(plan());
     }
 
     /** Returns a preview of this service; empty once a run has started or newer previews have displaced it. Does not block. */

@@ -194,4 +194,15 @@ class IgnoredBlockTest {
                 .containsExactly(50_000L, OUTPUT);
         assertThat(accounts.apply(new SettlementAction("carol", 1)).amount()).isOne();
     }
+
+    @Test
+    void planAndPreviewListNobodyWhileThePoolHoldsItsPayouts() throws Exception {
+        rig.credit(2, 50_000);
+        assertThat(rig.run.plan().payees()).isOne();
+
+        record(Status.LOST);
+
+        assertThat(rig.run.plan().payees()).isZero();
+        assertThat(rig.run.makePreview().plan().payees()).isZero();
+    }
 }
