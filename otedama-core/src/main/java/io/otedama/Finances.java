@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param paying owed to miners and in payments that are not confirmed yet
  * @param wallet what the wallet can spend now, plus its own change that is not spendable yet; null if there is no
  *     wallet or it did not respond
+ * @param settled what the application has settled, less the withdrawals from {@code pool:settled}
  */
 @Internal
 public record Finances(
@@ -28,11 +29,27 @@ public record Finances(
         long immature,
         long payable,
         long paying,
-        @Nullable Long wallet) {
+        @Nullable Long wallet,
+        long settled) {
+
+    /** Creates the finances of a pool without settled coins. */
+    public Finances(
+            long feesEarned,
+            long fees,
+            long reserve,
+            long rounding,
+            long withdrawn,
+            long immature,
+            long payable,
+            long paying,
+            @Nullable Long wallet) {
+        this(feesEarned, fees, reserve, rounding, withdrawn, immature, payable, paying, wallet, 0);
+    }
 
     /** Returns a copy with the wallet's {@link io.otedama.spi.Wallet#funds funds}. */
     public Finances withWallet(@Nullable Long spendable) {
-        return new Finances(feesEarned, fees, reserve, rounding, withdrawn, immature, payable, paying, spendable);
+        return new Finances(
+                feesEarned, fees, reserve, rounding, withdrawn, immature, payable, paying, spendable, settled);
     }
 
     /** Everything that is owed to miners now. */

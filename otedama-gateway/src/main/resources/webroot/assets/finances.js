@@ -35,7 +35,8 @@ function balanceChange({ account, before, after }, coin) {
 }
 
 function withdrawButton(balances, coin, refresh) {
-  const sources = [["pool:fee", "Fees", balances.fees], ["pool:reserve", "Reserve", balances.reserve], ["pool:rounding", "Rounding", balances.rounding]]
+  const sources = [["pool:fee", "Fees", balances.fees], ["pool:reserve", "Reserve", balances.reserve], ["pool:rounding", "Rounding", balances.rounding],
+    ["pool:settled", "Settled coins", balances.settled]]
     .filter(([, , balance]) => isPositive(balance))
     .map(([account, label, balance]) => [account, label + " (" + amount(balance, coin) + ")"]);
   return sources.length > 0 && actionButton("Record a withdrawal", "withdraw", () => {

@@ -37,7 +37,8 @@ public final class LedgerReports {
                         - accounting.earnings().unassigned()
                         - accounting.recoveredRewards().unassigned(),
                 sum(ledger, AccountTable.FIRST_MINER, accounts, Bucket.PAYING),
-                null);
+                null,
+                accounting.transfers().settledInWallet());
     }
 
     private static long sum(Ledger ledger, int firstAccount, int endAccount, Bucket bucket) {

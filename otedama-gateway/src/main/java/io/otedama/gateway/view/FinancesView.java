@@ -17,7 +17,8 @@ public record FinancesView(
         long owed,
         @Nullable Long wallet,
         @Nullable Long surplus,
-        @Nullable Double solvency) {
+        @Nullable Double solvency,
+        long settled) {
 
     public static FinancesView of(String ticker, Finances f) {
         return new FinancesView(
@@ -33,6 +34,7 @@ public record FinancesView(
                 f.owed(),
                 f.wallet(),
                 f.surplus(),
-                f.solvency());
+                f.solvency(),
+                f.settled());
     }
 }
