@@ -18,11 +18,15 @@ import io.otedama.payout.PayoutTerms;
 import io.otedama.spi.BlockRecord;
 import io.otedama.spi.ChainView.BlockPosition;
 import io.otedama.spi.CorrectionRecord;
+import io.otedama.spi.PaymentOutput;
+import io.otedama.spi.Wallet;
 import io.otedama.spi.WalletReceipt;
 import io.otedama.testkit.FakeAddresses;
 import io.otedama.testkit.FakeMergedNode;
 import io.otedama.testkit.FakeNode;
 import io.otedama.testkit.FakeWallet;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Proxy;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.List;
@@ -509,6 +513,7 @@ class FundsOutcomeTest {
         rig.credit("carol", 4 * COIN);
         rig.credit("pool:fee", COIN);
         rig.pool.accounts().settle("carol", "BTC", 4 * COIN).join();
+        assertThat(treasury().finances().join().settled()).isEqualTo(4 * COIN);
         check();
         rig.assertPasses();
 
@@ -595,5 +600,78 @@ class FundsOutcomeTest {
         correct("pool:reserve", COIN);
         rig.pool.corrections().orElseThrow().write(new Correction("pool:reserve", "pool:fee", COIN, "detour"));
         assertThatThrownBy(() -> correct("pool:fee", 1)).hasMessageContaining("only 0 BTC");
+    }
+
+    @Test
+    void outflowThatUnbookedCoinsCoverIsNamedForADay() {
+        wallet.reportsOrigins = true;
+        wallet.now = rig.clock::epochMillis;
+        wallet.fund(10 * COIN);
+        start("pplns");
+        rig.credit(ALICE, COIN);
+        check();
+
+        Hash256 txid = wallet.pay(List.of(), List.of(new PaymentOutput(new byte[] {0x52, 0x53}, COIN)));
+        wallet.sweep();
+        wallet.fund(9 * COIN);
+        check();
+        rig.assertPasses();
+        assertThat(rig.check("funds").detail()).contains(txid.toString(), "1.00000000 BTC");
+
+        rig.advance(Duration.ofDays(1));
+        check();
+        assertThat(rig.check("funds").detail()).doesNotContain(txid.toString());
+    }
+
+    @Test
+    void walletWithoutOptionalMethodsRaisesNoIssueWhileItsChangeIsPending() {
+        Wallet minimal = (Wallet) Proxy.newProxyInstance(
+                getClass().getClassLoader(),
+                new Class<?>[] {Wallet.class},
+                (proxy, method, arguments) -> method.isDefault()
+                        ? InvocationHandler.invokeDefault(proxy, method, arguments)
+                        : method.invoke(wallet, arguments));
+        wallet.fund(3 * COIN);
+        rig.start(builder ->
+                builder.payoutAddress(POOL).payout(PayoutTerms.parse("pplns")).payments(minimal, ON_REQUEST));
+        findBlock();
+        rig.credit(ALICE, 2 * COIN);
+        rig.credit("pool:fee", COIN);
+        rig.pool.payouts().orElseThrow().runNow().join();
+        assertThat(wallet.transactions()).hasSize(1);
+
+        for (int i = 0; i < 3; i++) {
+            check();
+            rig.assertPasses();
+        }
+    }
+
+    @Test
+    void mergedCoinIsComparedWithItsOwnWallet() {
+        Network namecoin = Network.named("namecoin").orElseThrow();
+        String owner = Address.ofScript(Hex.decode("76a914" + "22".repeat(20) + "88ac"), namecoin)
+                .orElseThrow()
+                .canonical();
+        FakeWallet own = new FakeWallet();
+        own.foreignAddress = owner;
+        own.fund(COIN);
+        wallet.fund(REWARD);
+        rig.start(builder -> builder.payout(PayoutTerms.parse("pplns"))
+                .payments(wallet, ON_REQUEST)
+                .merge(MergedCoin.of(namecoin, new FakeMergedNode(1, FakeNode.HARD_BITS), owner)
+                        .paidFrom(own, ON_REQUEST)));
+        PoolCoin merged = rig.pool.coins().get(1);
+
+        assertThatThrownBy(() -> merged.treasury().deposit(new Deposit("pool:fee", COIN + 1, "too much")))
+                .hasMessageContaining("only 1 NMC");
+        merged.treasury().deposit(new Deposit("pool:fee", COIN, "own coins"));
+        own.sweep();
+        for (int i = 0; i < 3; i++) {
+            merged.payouts().orElseThrow().inspect(access -> true).join();
+            check();
+        }
+
+        assertThat(issueCodes()).contains("FUNDS_ADDRESS_FOREIGN", "FUNDS_OUTFLOW_UNBOOKED");
+        assertThat(code()).as("the primary coin").isEmpty();
     }
 }

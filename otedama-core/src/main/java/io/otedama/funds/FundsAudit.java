@@ -2,20 +2,22 @@ package io.otedama.funds;
 
 import io.otedama.accounting.Accounting;
 import io.otedama.accounting.RecoveredRewards.Reward;
+import io.otedama.accounting.SafetyHold;
 import io.otedama.chain.Hash256;
 import io.otedama.error.PoolException;
 import io.otedama.funds.FundsReading.Scan;
 import io.otedama.internal.FutureResults;
+import io.otedama.ledger.PaymentBook.Payment;
+import io.otedama.payment.PayoutHolds;
 import io.otedama.payment.PayoutRun;
 import io.otedama.payment.WalletAccess;
 import io.otedama.payment.WalletFunds;
 import io.otedama.pipeline.BooksGate;
-import io.otedama.spi.BlockRecord;
 import io.otedama.spi.ComponentHealth;
 import io.otedama.spi.Wallet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -31,6 +33,7 @@ public final class FundsAudit implements SurplusSource {
     private final NewLedgerCheck newLedger;
     private final RewardScan rewards;
     private final RewardArrivals arrivals;
+    private final OutsideSends outsideSends;
     private volatile @Nullable ComponentHealth addressHealth;
     private volatile Map<Hash256, Long> unbookedRewards = Map.of();
 
@@ -43,6 +46,7 @@ public final class FundsAudit implements SurplusSource {
         this.newLedger = new NewLedgerCheck(coin);
         this.rewards = new RewardScan(coin, newLedger);
         this.arrivals = new RewardArrivals(coin);
+        this.outsideSends = new OutsideSends(coin);
     }
 
     /** Queues an audit for the payment thread. The future fails if the wallet is unreachable or still syncing. */
@@ -102,20 +106,20 @@ public final class FundsAudit implements SurplusSource {
         long funds = access.funds();
         boolean isLacking = Math.max(liabilities.uncoveredBy(funds), liabilities.missingFrom(funds))
                 > coin.policy().coldStorage();
-        boolean awaitsDecision = isLacking
-                && (coin.ledger().ask(FundsAudit::hasUndecidedLoss)
-                        || WalletFunds.hasConflict(access.wallet(), coin.openPayments()));
+        boolean hasOtherCause = isLacking && hasOtherCause(access.wallet());
         Map<String, Long> unspendable = isLacking ? access.wallet().unspendable() : Map.of();
-        Scan scan = scanHistory(access, funds - liabilities.total());
+        Scan scan = scanHistory(access, funds, funds - liabilities.total());
         Map<Hash256, Long> unbooked = rewards.unbooked();
         unbookedRewards = unbooked;
         Map<Hash256, Long> missing = missingRewards;
+        String outsideSend = outsideSends.latest();
         return coin.ledger()
                 .ask(accounting -> new FundsReading(
                         funds,
                         liabilities,
                         !accounting.restoreStatus().isUnreconciled(),
-                        awaitsDecision,
+                        hasOtherCause,
+                        outsideSend,
                         unspendable,
                         missing,
                         unbooked,
@@ -125,14 +129,17 @@ public final class FundsAudit implements SurplusSource {
                         scan));
     }
 
-    private static boolean hasUndecidedLoss(Accounting accounting) {
-        Set<Hash256> decided = accounting.decidedLosses();
-        return accounting.blocks().list().stream()
-                .anyMatch(block -> block.status() == BlockRecord.Status.LOST && !decided.contains(block.hash()));
+    /** An application's own wallet need not count the change of a pending payment. */
+    private boolean hasOtherCause(Wallet wallet) {
+        List<Payment> open = coin.openPayments();
+        return !coin.ledger().ask(SafetyHold::undecidedLosses).isEmpty()
+                || PayoutHolds.forLostIncome(payouts).isPresent()
+                || WalletFunds.hasConflict(wallet, open)
+                || (!open.isEmpty() && !hasHistory(wallet));
     }
 
     /** Returns a failure instead of throwing it, because it must not hide a shortfall. */
-    private Scan scanHistory(WalletAccess access, long surplus) {
+    private Scan scanHistory(WalletAccess access, long funds, long surplus) {
         try {
             missingRewards = coin.policy().externalAddress() ? Map.of() : arrivals.missing(access.wallet());
             if (!coin.ledger().ask(Accounting::tracksFunds)) {
@@ -140,6 +147,7 @@ public final class FundsAudit implements SurplusSource {
             }
             newLedger.checkPayments(access.wallet());
             rewards.run(access, surplus);
+            outsideSends.update(access, funds, surplus);
             return Scan.COMPLETE;
         } catch (PoolException e) {
             return new Scan(String.valueOf(e.getMessage()), hasHistory(access.wallet()));

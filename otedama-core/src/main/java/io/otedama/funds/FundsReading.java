@@ -8,7 +8,8 @@ import java.util.Map;
  *
  * @param funds what the wallet can spend, including its own unconfirmed change
  * @param isReconciled false while a restored ledger may still owe what the wallet has paid
- * @param awaitsDecision whether the wallet holds too little while a lost block or a conflicted payment is unresolved
+ * @param hasOtherCause whether lost income or an open payment may be why the wallet holds too little
+ * @param outsideSend describes a recent transaction of the wallet that the pool did not make; empty if there is none
  * @param unspendable see {@link io.otedama.spi.Wallet#unspendable}; read only if the wallet holds too little
  * @param missing the rewards of immature blocks that the ledger has and the wallet lacks, by block
  * @param unbooked the rewards of this pool that the ledger lacks and that cannot be booked yet, by block
@@ -18,7 +19,8 @@ public record FundsReading(
         long funds,
         Liabilities liabilities,
         boolean isReconciled,
-        boolean awaitsDecision,
+        boolean hasOtherCause,
+        String outsideSend,
         Map<String, Long> unspendable,
         Map<Hash256, Long> missing,
         Map<Hash256, Long> unbooked,

@@ -77,7 +77,7 @@ final class FundsCheck {
             if (!reading.scan().hasFailed()) {
                 unverifiedChecks = 0;
             }
-            return summarize(reading);
+            return summarize(reading) + (reading.outsideSend().isEmpty() ? "" : "; " + reading.outsideSend());
         } catch (TimeoutException e) {
             pending = request;
             return "not verified, because the wallet is busy";

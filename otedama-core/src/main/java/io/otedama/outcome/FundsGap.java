@@ -52,7 +52,7 @@ final class FundsGap {
         }
         long outflow = reading.liabilities().missingFrom(funds) - cold;
         // The fees of rewards that go to an external address need never reach the wallet.
-        return outflow > 0 && !coin.policy().externalAddress() && !reading.awaitsDecision()
+        return outflow > 0 && !coin.policy().externalAddress() && !reading.hasOtherCause()
                 ? finding(Problem.OUTFLOW_UNBOOKED, outflow, reading, describeBookings(reading.liabilities()))
                 : null;
     }

@@ -161,8 +161,8 @@ enum Problem {
             Kind.UNPAYABLE,
             "FUNDS_OUTFLOW_UNBOOKED",
             "coins have left the wallet without a booking, although it still covers the miners' balances",
-            "If blocks or payments reports an issue, or you have paid miners by hand, resolve or book that first. If you did not send the"
-                    + " coins, secure the wallet. Then book the amount with ledger withdraw, and add --from pool:settled for settled coins."),
+            "If blocks or payments reports an issue, or you have paid miners by hand, resolve or book that first. Unless you sent the"
+                    + " coins or a reorganisation removed them, secure the wallet. Then book the amount with ledger withdraw, and add --from pool:settled for settled coins."),
     REWARDS_MISSING(
             Kind.UNPAYABLE,
             "FUNDS_REWARDS_MISSING",

@@ -197,6 +197,11 @@ final class UnbookedTransactions {
         sends.removeIf(send -> journaled.contains(send.txid()));
     }
 
+    /** Lists the sends without judging them. It reads as far as {@link #find}, because {@link Wallet#abandoned} depends on that. */
+    List<WalletSend> recent() {
+        return context.wallet().sentSince(checkpoints::contains);
+    }
+
     /** Returns every transaction that the wallet listed in the last {@link #find}. */
     Set<Hash256> listed() {
         return listed;

@@ -2,6 +2,8 @@ package io.otedama.payment;
 
 import io.otedama.annotation.Internal;
 import io.otedama.spi.Wallet;
+import io.otedama.spi.WalletSend;
+import java.util.List;
 
 /**
  * The wallet between two rounds of the payout service, when no payment is being made. Valid only during {@link
@@ -44,5 +46,10 @@ public final class WalletAccess {
     /** Returns whether the wallet has made payments to known payees that the journal lacks. Reads the wallet's history. */
     public boolean hasBookablePayments() {
         return sends.find().stream().anyMatch(send -> !send.payeesUnknown());
+    }
+
+    /** Returns at least the wallet's sends since it was last compared with the journal. Reads the wallet's history. */
+    public List<WalletSend> recentSends() {
+        return sends.recent();
     }
 }
