@@ -40,6 +40,8 @@ public final class ContinuousBackup implements JournalBackup {
     private static final String NAME = "backup";
     private static final Duration LAST_UPLOAD_WAIT = Duration.ofSeconds(3);
     private static final long CLOSE_WAIT_MS = 1_000;
+    private static final Duration STEP_DOWN_WAIT = Duration.ofSeconds(10);
+    private static final long STEP_DOWN_POLL_NS = 50_000_000;
 
     /** Who writes the journal, which decides how long the start waits for the claim. */
     public enum Writer {
@@ -317,9 +319,18 @@ public final class ContinuousBackup implements JournalBackup {
         nextUpload.completeExceptionally(reason);
         currentUpload.completeExceptionally(reason);
         ended.completeExceptionally(reason);
-        if (handler != null) {
+        if (handler != null && !awaitStepDown()) {
             handler.onError(NAME, reason, true);
         }
+    }
+
+    /** A leader that was paused finds its successor in the target before it hears of the election, and must become a follower. */
+    private boolean awaitStepDown() {
+        if (writer == Writer.LEADER) {
+            var unused = Threads.poll(isStopping::get, STEP_DOWN_WAIT, STEP_DOWN_POLL_NS);
+            return isStopping.get();
+        }
+        return false;
     }
 
     /** Returns whether the target was on the data directory's device when it was claimed. */
