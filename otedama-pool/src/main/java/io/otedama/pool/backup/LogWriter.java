@@ -145,7 +145,15 @@ final class LogWriter implements AutoCloseable {
         if (name.isEmpty()) {
             return null;
         }
-        LogLink end = store.log(name.get()).link();
+        LogLink end;
+        try {
+            end = store.log(name.get()).link();
+        } catch (DamagedObjectException e) { // No base repairs this, because the object may be a newer copy's.
+            throw new IOException(
+                    e.getMessage() + ". Check backup.key. If it is right, and this is the pool's newest data directory,"
+                            + " set backup.to to a new folder or prefix, and restart",
+                    e);
+        }
         long sequence = end.last().sequence();
         if (sequence < journal.firstSequence()) {
             throw new ConfigurationException(

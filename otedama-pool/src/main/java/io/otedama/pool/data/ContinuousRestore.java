@@ -42,7 +42,8 @@ record ContinuousRestore(BackupStore store, boolean allowsPartial, CommandOutput
                 + (result.damage() == null) + (isStale ? " stale=true" : ""));
         output.printMessage(age.describe() + (isStale ? ". " + BackupAge.ADVICE : ""));
         if (result.damage() != null) {
-            output.printMessage("this is an old copy, because " + result.damage());
+            output.printMessage("this is an old copy, because " + result.damage()
+                    + ". Before you start it, set backup.to to a new, empty target");
         }
         return new RestoreCommand.Outcome(
                 result.damage() != null || age.isStale(),

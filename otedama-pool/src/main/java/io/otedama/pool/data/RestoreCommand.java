@@ -102,7 +102,7 @@ public final class RestoreCommand extends PoolCommand implements ReadingCommand,
         if (!restoreAnyKind(data).isOldCopy()) {
             output().printMessage("start the pool on " + data
                     + " within an hour of that record, or it counts as an old copy"
-                    + ". It takes the backup over, which stops the original pool if that is still running");
+                    + ". It takes the backup over, so make sure that the original pool has stopped");
         } else {
             OldCopySteps.print(data, output());
         }

@@ -727,8 +727,8 @@ public final class OtedamaBuilder implements PoolLauncher {
 
     /**
      * Restores the pool from its continuous backup, and verifies the ledger. Configure this builder as for a start, with a
-     * new or empty {@link #data} directory, and call {@link #start()} afterwards. That start takes the backup over, which
-     * stops the original pool if it is still running.
+     * new or empty {@link #data} directory, and call {@link #start()} afterwards. That start takes the backup over, or
+     * fails if the original pool is still uploading.
      *
      * <p>Your {@linkplain #journal(ShareJournal) own journal} gets the records that it lacks, and no pool may be using it.
      * Your other stores are not part of the backup. This call changes nothing in the backup, closes none of your

@@ -140,6 +140,9 @@ class DamagedBackupTest {
         Path aside = Files.move(object, directory.resolve("aside"));
         assertRejected(CommandRun.of(restore), "--partial");
 
+        CommandRun partial =
+                CommandRun.of("restore", target.toString(), "--data=" + newCopy(), "--key=" + keyFile, "--partial");
+        assertThat(partial.err()).contains("backup.to to a new, empty target");
         Files.move(aside, object);
         CommandRun complete = CommandRun.of(restore);
         assertThat(complete.exitCode()).as(complete.err()).isZero();

@@ -138,6 +138,17 @@ class UnreliableTargetTest {
     }
 
     @Test
+    void startThatCannotReadTheEndOfTheLogNamesTheRemedy() throws IOException {
+        startWithHistory();
+        writer.close();
+        open();
+        Files.write(target.resolve(writer.target.list("log/", 1).get(0)), new byte[0]);
+        var unused = writer.backup.start(true, (where, error, fatal) -> {});
+
+        assertThatThrownBy(() -> writer.backup.backUp().join()).hasMessageContainingAll("backup.key", "new folder");
+    }
+
+    @Test
     void chunkWhoseReadBackFailedIsReadAgain() throws IOException {
         writer.target.before = request -> {
             if (request.startsWith("get chunks/")) {
