@@ -24,13 +24,16 @@ import io.otedama.testkit.FakeMiner;
 import io.otedama.testkit.FakeNode;
 import io.otedama.testkit.FaultyJournal;
 import io.otedama.testkit.PlainPool;
+import io.otedama.testkit.Tags;
 import io.otedama.testkit.VirtualClock;
 import io.otedama.watch.WorkWatch;
 import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.DoubleSupplier;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests the health that a pool reports to orchestrators and monitors, in normal operation and under failures. */
@@ -191,6 +194,23 @@ class PoolHealthTest {
             clock.advance(Duration.ofSeconds(11));
 
             assertThat(watch.work(node.health(), 0).cause()).isEqualTo("miners have no work");
+        }
+    }
+
+    @Test
+    @Tag(Tags.LONG)
+    void errorInAnApplicationsCheckIsNotFatal() {
+        CompletableFuture<Boolean> isFatal = new CompletableFuture<>();
+        try (Pool pool = PlainPool.builder(node, frontEnd)
+                .errorHandler((where, error, fatal) -> isFatal.complete(fatal))
+                .build()) {
+            pool.start();
+
+            pool.addHealth(() -> {
+                throw new NoClassDefFoundError("com/example/Missing");
+            });
+
+            assertThat(isFatal).succeedsWithin(Duration.ofMinutes(2)).isEqualTo(false);
         }
     }
 

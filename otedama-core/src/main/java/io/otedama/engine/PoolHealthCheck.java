@@ -96,9 +96,9 @@ final class PoolHealthCheck implements AutoCloseable {
     private void check(ErrorHandler errors) {
         try {
             components();
-        } catch (RuntimeException e) {
+        } catch (RuntimeException | Error e) { // An application's check must not stop the pool.
             errors.onError("health", e, false);
-            throw e; // cancels the schedule, so that the error is reported only once
+            thread.shutdown(); // The error is reported only once.
         }
     }
 

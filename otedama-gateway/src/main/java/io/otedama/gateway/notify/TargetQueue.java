@@ -177,12 +177,12 @@ final class TargetQueue implements AutoCloseable {
             } else {
                 scheduleRetry(e.scope() == Scope.EVERYTHING ? serverRetry : kindRetry, e);
             }
-        } catch (IOException | RuntimeException e) {
+        } catch (IOException | RuntimeException | Error e) {
             scheduleRetry(serverRetry, e);
         }
     }
 
-    private void scheduleRetry(RetryState retry, Exception cause) {
+    private void scheduleRetry(RetryState retry, Throwable cause) {
         String message =
                 "Cannot deliver notifications to " + target.name() + "; they will be retried: " + cause.getMessage();
         retry.failed(message);

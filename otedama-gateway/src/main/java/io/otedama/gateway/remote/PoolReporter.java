@@ -101,7 +101,7 @@ public final class PoolReporter implements PoolListener, AutoCloseable {
                     "store",
                     "Cannot publish the pool's state to the store, so separate gateways show stale data: "
                             + e.getMessage());
-        } catch (RuntimeException e) {
+        } catch (RuntimeException | Error e) {
             log.error("report", "Failed to publish the pool's state for separate gateways", e);
         }
     }
