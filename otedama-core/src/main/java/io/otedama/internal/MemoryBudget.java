@@ -9,6 +9,9 @@ public final class MemoryBudget {
     /** The heap beyond what a small pool needs for itself. */
     public static final long SPARE_BYTES = Math.max(HEAP_BYTES - 64L * BoundedFile.MIB, HEAP_BYTES / 4);
 
+    /** How many accounts one change may list. A row, its planned change and its account take up to 4 kB together. */
+    public static final long MAX_LISTED_ACCOUNTS = SPARE_BYTES / 4_096;
+
     private long freeBytes;
 
     public MemoryBudget(long bytes) {

@@ -15,6 +15,8 @@ import io.otedama.stratum.v2.message.CommonMessages.SetupConnectionSuccess;
 import io.otedama.stratum.v2.message.DeclarationMessages.AllocateMiningJobToken;
 import io.otedama.stratum.v2.message.DeclarationMessages.AllocateMiningJobTokenSuccess;
 import io.otedama.stratum.v2.message.DeclarationMessages.DeclareMiningJob;
+import io.otedama.stratum.v2.message.DeclarationMessages.ProvideMissingTransactions;
+import io.otedama.stratum.v2.message.DeclarationMessages.ProvideMissingTransactionsSuccess;
 import io.otedama.testkit.FreePort;
 import io.otedama.testkit.Tags;
 import java.io.IOException;
@@ -136,7 +138,7 @@ class SmallHeapIT {
             check.awaitErr("has more than");
         }
 
-        Path many = Files.writeString(directory.resolve("many.csv"), sheet(100_000, "\n"));
+        Path many = Files.writeString(directory.resolve("many.csv"), sheet(20_000, "\n"));
         assertThat(CommandRun.of(
                                 "account",
                                 "import",
@@ -180,21 +182,98 @@ class SmallHeapIT {
 
     @Test
     void everyDeclarationOfAFullBlockGetsAResponse() throws Exception {
-        byte[] prefix = Hex.decode("0200000001" + "00".repeat(32) + "ffffffff1551");
-        byte[] suffix = Hex.decode("ffffffff010100000000000000015100000000");
-        List<Hash256> unknown = Collections.nCopies(16_666, Hash256.ZERO);
         for (int i = 0; i < 20; i++) {
             V2Peer peer = new V2Peer(new InetSocketAddress("127.0.0.1", sv2Port));
             clients.add(peer);
-            peer.setup(1, 2, 2, 1).expect(SetupConnectionSuccess.class);
-            peer.send(new AllocateMiningJobToken("declarator", 1));
-            byte[] token = peer.expect(AllocateMiningJobTokenSuccess.class).miningJobToken();
+            byte[] token = allocateToken(peer);
             for (int id = 0; id < 8; id++) {
-                peer.send(new DeclareMiningJob(id, token, 0x20000000, prefix, suffix, unknown, new byte[0]));
+                declareFullBlock(peer, token, id);
                 assertThat(peer.read()).isNotNull();
             }
         }
 
         assertThat(preview(sheet(1, "\n")).statusCode()).isEqualTo(200);
+    }
+
+    @Test
+    void aCommandImportsAsManyRowsAsAnUpload() throws Exception {
+        Path file = Files.writeString(
+                directory.resolve("export.csv"),
+                IntStream.range(0, 15_000)
+                        .mapToObj(i -> "customer-" + i + ",3.5%,every-run,no,no,none,0.005 BTC\n")
+                        .collect(Collectors.joining("", "name,fee,schedule,held,closed,pay to,threshold\n", "")));
+
+        CommandRun run = CommandRun.of(
+                "account",
+                "import",
+                file.toString(),
+                "--dry-run",
+                "--data",
+                directory.resolve("data").toString());
+
+        assertThat(run.exitCode()).as(run.err()).isZero();
+    }
+
+    @Test
+    void commandsReadOrRejectTheirLongestLists() throws Exception {
+        Path fees = Files.writeString(
+                directory.resolve("fees.csv"), "date,fees\n" + "2026-01-01,0.05123456\n".repeat(110_001));
+        assertThat(errorOf(
+                        "payout",
+                        "simulate",
+                        "--payout",
+                        "pplns",
+                        "--hashrate",
+                        "50P",
+                        "--difficulty",
+                        "150T",
+                        "--fees",
+                        fees.toString()))
+                .contains("has more than 110000 rows");
+
+        for (String list : List.of(
+                "{\"accounts\":[" + "{},".repeat(5_000_000) + "{}]}", ("a".repeat(42) + "=0.001\n").repeat(330_000))) {
+            Path file = Files.writeString(directory.resolve("paid.txt"), list);
+            assertThat(errorOf(
+                            "payout",
+                            "paid",
+                            "ab".repeat(32),
+                            "@" + file,
+                            "--data",
+                            directory.resolve("data").toString()))
+                    .contains("split the list");
+        }
+    }
+
+    private static String errorOf(String... arguments) throws Exception {
+        try (PoolProcess command = PoolProcess.start(PoolMain.class, SMALL_HEAP, arguments)) {
+            assertThat(command.awaitExit()).as(command.err()).isEqualTo(2);
+            return command.err();
+        }
+    }
+
+    @Test
+    void abandonedMessagesAndDeclarationsReturnTheirMemory() throws Exception {
+        var transactions = new ProvideMissingTransactionsSuccess(0, List.of(new byte[2_000_000]));
+        for (int i = 0; i < 15; i++) {
+            try (V2Peer peer = new V2Peer(new InetSocketAddress("127.0.0.1", sv2Port))) {
+                declareFullBlock(peer, allocateToken(peer), 0).expect(ProvideMissingTransactions.class);
+                peer.sendAllButLastByte(transactions).socket.shutdownOutput();
+                assertThat(peer.read()).isNull();
+            }
+        }
+    }
+
+    private static byte[] allocateToken(V2Peer peer) throws IOException {
+        peer.setup(1, 2, 2, 1).expect(SetupConnectionSuccess.class);
+        peer.send(new AllocateMiningJobToken("declarator", 1));
+        return peer.expect(AllocateMiningJobTokenSuccess.class).miningJobToken();
+    }
+
+    private static V2Peer declareFullBlock(V2Peer peer, byte[] token, int id) throws IOException {
+        byte[] prefix = Hex.decode("0200000001" + "00".repeat(32) + "ffffffff1551");
+        byte[] suffix = Hex.decode("ffffffff010100000000000000015100000000");
+        List<Hash256> unknown = Collections.nCopies(16_666, Hash256.ZERO);
+        return peer.send(new DeclareMiningJob(id, token, 0x20000000, prefix, suffix, unknown, new byte[0]));
     }
 }

@@ -97,6 +97,13 @@ public final class V2Peer implements AutoCloseable {
         return sendRaw(encrypt(writer.toBytes()));
     }
 
+    public V2Peer sendAllButLastByte(Message message) throws IOException {
+        writer.reset();
+        message.encode(writer);
+        byte[] sealed = encrypt(writer.toBytes());
+        return sendRaw(Arrays.copyOf(sealed, sealed.length - 1));
+    }
+
     private byte[] encrypt(byte[] frames) {
         byte[] out = new byte[frames.length + (frames.length / FrameHeader.BYTES + 1) * 2 * sealer.overheadBytes()];
         int length = 0;

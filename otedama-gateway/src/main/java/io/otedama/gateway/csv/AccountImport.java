@@ -30,8 +30,7 @@ public final class AccountImport {
     /** The most accounts in one file. */
     public static final int MAX_ROWS = 100_000;
 
-    /** A row, its planned change and its account in the ledger take up to 4 kB together. */
-    private static final int ROWS_THAT_FIT = (int) Math.min(MAX_ROWS, MemoryBudget.SPARE_BYTES / 4_096);
+    private static final int ROWS_THAT_FIT = (int) Math.min(MAX_ROWS, MemoryBudget.MAX_LISTED_ACCOUNTS);
 
     /** The most changes that a report lists. It counts all of them. */
     public static final int MAX_LISTED = 10_000;

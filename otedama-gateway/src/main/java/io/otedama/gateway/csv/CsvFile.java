@@ -8,6 +8,7 @@ import io.otedama.error.ConfigProblem;
 import io.otedama.error.ConfigurationException;
 import io.otedama.error.MemoryShortage;
 import io.otedama.internal.BoundedFile;
+import io.otedama.internal.MemoryBudget;
 import io.otedama.security.RepeatLog;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -58,9 +59,13 @@ public final class CsvFile {
         this.rows = allRows.subList(1, allRows.size());
     }
 
-    /** @param maxRows besides the heading */
+    /**
+     * Reads a command's input, which shares the heap with no pool.
+     *
+     * @param maxRows besides the heading
+     */
     public static CsvFile read(Path file, int maxRows) {
-        return read(file.toString(), content(file), maxRows, "Combine some of them");
+        return read(file.toString(), content(file), maxRows, "Combine some of them", MemoryBudget.SPARE_BYTES);
     }
 
     /**
@@ -70,8 +75,12 @@ public final class CsvFile {
      * @param sizeRemedy what to do about more than {@code maxRows} rows
      */
     public static CsvFile read(String file, byte[] content, int maxRows, String sizeRemedy) {
+        return read(file, content, maxRows, sizeRemedy, MemoryBudget.SPARE_BYTES / 4);
+    }
+
+    private static CsvFile read(String file, byte[] content, int maxRows, String sizeRemedy, long maxHeapBytes) {
         List<Row> rows = new ArrayList<>();
-        CsvRows collector = new CsvRows();
+        CsvRows collector = new CsvRows(maxHeapBytes);
         char separator;
         try {
             CsvText text = new CsvText(content);

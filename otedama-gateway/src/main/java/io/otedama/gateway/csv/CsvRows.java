@@ -3,7 +3,6 @@ package io.otedama.gateway.csv;
 import de.siegmar.fastcsv.reader.AbstractBaseCsvCallbackHandler;
 import io.otedama.chain.SavedText;
 import io.otedama.gateway.csv.CsvFile.Row;
-import io.otedama.internal.MemoryBudget;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -15,15 +14,18 @@ import java.util.List;
 final class CsvRows extends AbstractBaseCsvCallbackHandler<Row> {
     static final int MAX_COLUMNS = 1_024;
 
-    private static final long MAX_BYTES = MemoryBudget.SPARE_BYTES / 4;
-
     /** The approximate size of a string or a row without its content. */
     private static final int OBJECT_BYTES = 48;
 
     private final List<String> cells = new ArrayList<>();
     private final List<Long> commentLines = new ArrayList<>();
+    private final long maxBytes;
     private long bytes;
     private boolean isTooWide;
+
+    CsvRows(long maxBytes) {
+        this.maxBytes = maxBytes;
+    }
 
     @Override
     protected void handleField(int index, char[] buffer, int offset, int length, boolean isQuoted) {
@@ -78,6 +80,6 @@ final class CsvRows extends AbstractBaseCsvCallbackHandler<Row> {
 
     /** Returns whether values are being dropped for lack of memory. */
     boolean isTooLarge() {
-        return bytes > MAX_BYTES;
+        return bytes > maxBytes;
     }
 }

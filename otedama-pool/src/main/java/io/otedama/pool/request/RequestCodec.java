@@ -1,28 +1,32 @@
 package io.otedama.pool.request;
 
 import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.type.TypeReference;
 import com.fasterxml.jackson.databind.DeserializationContext;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonDeserializer;
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.module.SimpleModule;
 import com.fasterxml.jackson.databind.ser.std.ToStringSerializer;
+import com.fasterxml.jackson.databind.util.TokenBuffer;
 import io.otedama.chain.Hash256;
 import io.otedama.error.ConfigProblem;
 import io.otedama.error.ConfigurationException;
 import io.otedama.error.PoolException;
 import io.otedama.internal.BoundedFile;
+import io.otedama.internal.Calls;
 import io.otedama.operator.OperatorAction;
 import java.io.IOException;
 import java.time.LocalDate;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The JSON form of requests and responses. Unknown and missing fields are errors, so that a command and a pool of
- * different versions never apply a part of an action. Thread-safe.
+ * different versions never apply a part of an action. It builds no JSON trees, which take ten times the size of their text.
+ * Thread-safe.
  */
 final class RequestCodec {
     /** Enough for the longest lists that {@code payout paid} and {@code account import} read. */
@@ -49,26 +53,41 @@ final class RequestCodec {
         }
     }
 
-    private record RequestJson(String chain, String action, JsonNode arguments) {}
+    private record RequestJson<A>(String chain, String action, A arguments) {}
 
     /** Holds a report, or else the invalid arguments, or else another error. */
-    private record ResponseJson(
-            @Nullable JsonNode report,
+    private record ResponseJson<R>(
+            @Nullable R report,
             List<ConfigProblem> problems,
             @Nullable String error) {}
 
     static String encode(Request request) {
         OperatorAction<?> action = request.action();
         String name = (request.isPreview() ? PREVIEW : "") + action.getClass().getSimpleName();
-        return write(new RequestJson(request.chain(), name, JSON.valueToTree(action)));
+        return write(new RequestJson<>(request.chain(), name, action));
     }
 
     /** @throws IOException if the request is malformed or names an action that this version lacks */
     static Request decodeRequest(byte[] bytes) throws IOException {
-        RequestJson json = JSON.readValue(bytes, RequestJson.class);
+        RequestJson<TokenBuffer> json = JSON.readValue(bytes, new TypeReference<>() {});
         boolean isPreview = json.action().startsWith(PREVIEW);
         Class<?> type = actionType(json.action().substring(isPreview ? PREVIEW.length() : 0));
-        return new Request(json.chain(), (OperatorAction<?>) JSON.treeToValue(json.arguments(), type), isPreview);
+        return new Request(
+                json.chain(),
+                (OperatorAction<?>) JSON.readValue(json.arguments().asParser(JSON), type),
+                isPreview);
+    }
+
+    /** Returns whether a list or map in a request has more than so many entries, without collecting them. */
+    static boolean hasListAbove(byte[] request, long maxEntries) throws IOException {
+        try (JsonParser parser = JSON.createParser(request)) {
+            while (parser.nextToken() != null) {
+                if (parser.getParsingContext().getEntryCount() > maxEntries) {
+                    return true;
+                }
+            }
+            return false;
+        }
     }
 
     private static Class<?> actionType(String name) throws IOException {
@@ -84,13 +103,13 @@ final class RequestCodec {
     }
 
     static String encodeReport(Object report) {
-        return write(new ResponseJson(JSON.valueToTree(report), List.of(), null));
+        return write(new ResponseJson<>(report, List.of(), null));
     }
 
     static String encodeFailure(PoolException failure) {
         List<ConfigProblem> problems =
                 failure instanceof ConfigurationException invalid ? invalid.problems() : List.of();
-        return write(new ResponseJson(null, problems, String.valueOf(failure.getMessage())));
+        return write(new ResponseJson<Object>(null, problems, String.valueOf(failure.getMessage())));
     }
 
     /**
@@ -99,18 +118,19 @@ final class RequestCodec {
      * @throws PoolException the failure that the pool reported instead
      */
     static <R> R decodeResponse(byte[] bytes, Class<R> reportType) throws IOException {
-        ResponseJson json = JSON.readValue(bytes, ResponseJson.class);
+        ResponseJson<R> json =
+                JSON.readValue(bytes, JSON.getTypeFactory().constructParametricType(ResponseJson.class, reportType));
         if (!json.problems().isEmpty()) {
             throw new ConfigurationException(json.problems());
         }
         if (json.error() != null) {
             throw new PoolException(json.error());
         }
-        return JSON.treeToValue(json.report(), reportType);
+        return Objects.requireNonNull(json.report());
     }
 
     private static String write(Object message) {
-        return JSON.valueToTree(message).toString();
+        return Calls.withoutCheckedException(() -> JSON.writeValueAsString(message), "Failed to serialize a message");
     }
 
     private static <T> SimpleModule asText(Class<T> type, Function<String, T> parser) {

@@ -31,8 +31,8 @@ import org.slf4j.LoggerFactory;
 public final class RequestInbox implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(RequestInbox.class);
 
-    /** A request takes about ten times its size while it is parsed. */
-    private static final int MAX_REQUEST_BYTES = (int) Math.min(RequestCodec.MAX_BYTES, MemoryBudget.SPARE_BYTES / 16);
+    /** A request takes several times its size while it is parsed. */
+    private static final int MAX_REQUEST_BYTES = (int) Math.min(RequestCodec.MAX_BYTES, MemoryBudget.SPARE_BYTES / 6);
 
     private static final long POLL_MS = 500;
     private static final long CLOSE_MS = 5_000;
@@ -92,7 +92,7 @@ public final class RequestInbox implements AutoCloseable {
                     respond(files);
                 }
             }
-        } catch (IOException | RuntimeException e) {
+        } catch (IOException | RuntimeException | Error e) {
             repeats.warn("requests", "Cannot process a command's request in " + directory + ": " + e);
         }
     }
@@ -135,18 +135,24 @@ public final class RequestInbox implements AutoCloseable {
 
     private static Request read(Path file) {
         try {
-            return RequestCodec.decodeRequest(BoundedFile.read(file, MAX_REQUEST_BYTES));
+            byte[] bytes = BoundedFile.read(file, MAX_REQUEST_BYTES);
+            if (RequestCodec.hasListAbove(bytes, MemoryBudget.MAX_LISTED_ACCOUNTS)) {
+                throw new PoolException(tooLarge());
+            }
+            return RequestCodec.decodeRequest(bytes);
         } catch (BoundedFile.TooLargeException e) {
-            throw new PoolException(
-                    "the request is too large for the running pool, and nothing was written. Split the file. The pool's "
-                            + MemoryShortage.advice(),
-                    e);
+            throw new PoolException(tooLarge(), e);
         } catch (IOException e) {
             throw new PoolException(
                     "the running pool cannot read the request, and nothing was written. Run the command"
                             + " as the pool's user and with the pool's version: " + e,
                     e);
         }
+    }
+
+    private static String tooLarge() {
+        return "the request is too large for the running pool, and nothing was written. Split the file. The pool's "
+                + MemoryShortage.advice();
     }
 
     private Object apply(Request request) {

@@ -1,11 +1,16 @@
 package io.otedama.pool.data.amounts;
 
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.StreamReadConstraints;
+import com.fasterxml.jackson.core.exc.StreamConstraintsException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import de.siegmar.fastcsv.reader.CsvParseException;
 import io.otedama.chain.SavedText;
 import io.otedama.error.ConfigurationException;
+import io.otedama.error.MemoryShortage;
 import io.otedama.internal.BoundedFile;
+import io.otedama.internal.MemoryBudget;
 import io.otedama.internal.WrittenDecimals;
 import io.otedama.pool.data.amounts.PaymentTable.InvalidLine;
 import io.otedama.pool.data.amounts.PaymentTable.Line;
@@ -31,6 +36,9 @@ public final class PaidAmounts {
 
     /** Enough for about 300,000 miners in a list, or 100,000 in the JSON of a plan. */
     private static final int MAX_LIST_BYTES = 16 * BoundedFile.MIB;
+
+    /** Bounds the memory of a parsed plan. */
+    private static final long MAX_PLAN_TOKENS = MemoryBudget.SPARE_BYTES / 96;
 
     private static final Pattern PAYEE = Pattern.compile("([^\\s=,;]+)\\s*[=,;\\s]\\s*([0-9.]+)");
     static final String FORMAT_HINT =
@@ -102,6 +110,9 @@ public final class PaidAmounts {
         } catch (BoundedFile.TooLargeException e) {
             problems.add(argument, e.problem(), SPLIT_HINT);
             return;
+        } catch (StreamConstraintsException e) {
+            problems.add(argument, "is too large to read as a plan", SPLIT_HINT + ". " + MemoryShortage.advice());
+            return;
         } catch (IOException | ConfigurationException e) {
             problems.add(argument, "cannot be read as a list", "Put the name of an existing list or plan after the @");
             return;
@@ -148,7 +159,12 @@ public final class PaidAmounts {
             return text;
         }
         List<String> lines = new ArrayList<>();
-        for (JsonNode account : new ObjectMapper().readTree(text).path("accounts")) {
+        JsonFactory parsers = JsonFactory.builder()
+                .streamReadConstraints(StreamReadConstraints.builder()
+                        .maxTokenCount(MAX_PLAN_TOKENS)
+                        .build())
+                .build();
+        for (JsonNode account : new ObjectMapper(parsers).readTree(text).path("accounts")) {
             if (account.path("paid-now").asBoolean()) {
                 lines.add(account.path("address").asText() + "="
                         + amounts.format(account.path("payable").asLong()));
