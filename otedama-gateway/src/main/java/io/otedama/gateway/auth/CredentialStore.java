@@ -151,7 +151,9 @@ final class CredentialStore {
     synchronized void sync() {
         boolean isRunning = cluster.is(Role.LEADER) || cluster.is(Role.ALONE);
         merge();
-        cluster.publish(entries, clock.epochMillis());
+        if (!deleted) { // Only the next start can tell the operator's reset from the loss of the whole directory.
+            cluster.publish(entries, clock.epochMillis());
+        }
         merge();
         if (isRunning && resetAt != null) {
             resetAt = null;

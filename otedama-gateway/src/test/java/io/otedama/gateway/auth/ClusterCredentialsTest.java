@@ -7,6 +7,7 @@ import io.otedama.accounting.CredentialBook;
 import io.otedama.error.PoolException;
 import io.otedama.gateway.auth.ApiKeys.CreatedKey;
 import io.otedama.gateway.auth.Tokens.IssuedToken;
+import io.otedama.internal.Directories;
 import io.otedama.spi.CredentialRecord;
 import io.otedama.spi.PoolClock;
 import io.otedama.spi.SharedCredentials;
@@ -129,6 +130,18 @@ class ClusterCredentialsTest {
             assertThatThrownBy(() -> key(host, shared.id())).isInstanceOf(PoolException.class);
         }
         assertThat(open("b", Role.FOLLOWER).keys().delete(own.id(), "")).containsExactly(own.id());
+    }
+
+    @Test
+    void leaderThatLosesItsDirectoryRevokesNothingElsewhere() throws IOException {
+        CreatedKey shared = key(open("a"), null);
+        Authenticator leader = open("a", Role.LEADER);
+
+        Directories.delete(directory.resolve("a"));
+        assertThatThrownBy(() -> key(leader, null)).hasMessageContaining("was deleted");
+        leader.sync();
+
+        assertThat(accepts(open("b", Role.LEADER), shared.key())).isTrue();
     }
 
     @Test
