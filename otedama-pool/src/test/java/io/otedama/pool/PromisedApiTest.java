@@ -253,7 +253,21 @@ class PromisedApiTest {
         String text = report.toString();
         boolean done = test.isPassed() || BROKEN.matcher(text).find();
         assertThat(done).as(text).isTrue();
-        return BROKEN.matcher(text).results().map(line -> line.group().strip()).collect(Collectors.joining("\n"));
+        return BROKEN.matcher(text)
+                .results()
+                .map(line -> line.group().strip())
+                .filter(line -> !removesExistingDefault(line))
+                .collect(Collectors.joining("\n"));
+    }
+
+    /** SigTest reports an interface's default method as removed when a class that has inherited it begins to override it. */
+    private static boolean removesExistingDefault(String finding) {
+        return MainClasses.ALL.stream()
+                .filter(type -> type.isInterface() && finding.contains(type.getName() + "."))
+                .flatMap(type -> Stream.of(type.reflect().getDeclaredMethods()))
+                .filter(method -> method.isDefault())
+                .anyMatch(method -> finding.endsWith("API type removed\" : method "
+                        + method.toGenericString().replace("default ", "")));
     }
 
     private static List<String> currentSignatures(Module module, Path scratch) throws IOException {
