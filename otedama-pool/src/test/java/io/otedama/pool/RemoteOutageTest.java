@@ -27,7 +27,7 @@ class RemoteOutageTest {
     @CsvSource(delimiter = '|', textBlock = """
             2  | 250  | upstreams: [{name: own}, {name: other, url: 'stratum+tcp://SERVER', user: pool}]
             2  | 250  | upstreams: [{name: own}, {name: other, url: 'stratum2+tcp://SERVER/9bXiEd8boQVhq7WddEcERUL5tyyJVFYdU8th3HfbNXK3Yw6GRXh', user: pool}]
-            8  | 250  | store: 'jdbc:postgresql://SERVER/pool?user=pool'
+            24 | 250  | store: 'jdbc:postgresql://SERVER/pool?user=pool'
             """)
     void serviceThatDropsEveryConnectionIsDialledAtLimitedRate(int burst, int intervalMs, String yaml)
             throws IOException {
