@@ -2,6 +2,7 @@ package io.otedama.node.wallet;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
+import io.otedama.annotation.Internal;
 import io.otedama.chain.ChainRules.Landmark;
 import io.otedama.chain.CoinUnit;
 import io.otedama.chain.Hash256;
@@ -144,6 +145,7 @@ public final class CoreWallet implements Wallet, AutoCloseable {
                 .sum());
     }
 
+    @Internal
     @Override
     public Map<String, Long> unspendable() {
         return execute(() -> UnspendableCoins.read(rpc, locks.lockedByOthers()));
