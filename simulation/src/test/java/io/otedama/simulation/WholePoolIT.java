@@ -322,6 +322,18 @@ class WholePoolIT {
         assertThat(result.notes()).anyMatch(note -> note.contains("for the lost shares of miner-1"));
     }
 
+    @Test
+    @Tag(Tags.LONG)
+    void aSettlementOfRegionalBlocksThatWereDividedAgainCanBeRepeated() {
+        Result result = simulate(
+                1,
+                "scheme=tides,fee=0,miners=3,accounts=true,names=true,miner-1=settled,miner-2=settled,miner-3=settled,"
+                        + "regions=true,regionalServers=1,backups=true,backupHours=24",
+                "130:restore");
+
+        assertThat(result.notes()).anyMatch(note -> note.contains("for the regional blocks of"));
+    }
+
     /** The upstream stands in for one outage only, so its unassigned money never reaches the payout threshold. */
     @Test
     @Tag(Tags.LONG)

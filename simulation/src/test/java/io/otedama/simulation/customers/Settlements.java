@@ -1,16 +1,20 @@
 package io.otedama.simulation.customers;
 
 import io.otedama.Correction;
+import io.otedama.Deposit;
+import io.otedama.Treasury;
 import io.otedama.simulation.world.Coin;
 import io.otedama.simulation.world.Feature;
 import io.otedama.simulation.world.Issue;
 import io.otedama.simulation.world.World;
+import java.util.HashMap;
 import java.util.Map;
 
 /** Once an hour, the application credits some customers in its own ledger with what its mirror shows as payable. */
 final class Settlements implements Feature {
     private final Application application;
     private final Map<Coin, LedgerMirror> mirrors;
+    private final Map<Coin, Deposit> sentDeposits = new HashMap<>();
     private World world;
     private boolean isRestored;
 
@@ -25,18 +29,18 @@ final class Settlements implements Feature {
         world.on(World.Hook.RESTORED, () -> isRestored = true);
         world.on(World.Hook.AFTER_MINING, () -> {
             if (world.step() % World.STEPS_PER_HOUR == 0) {
-                application.customers().forEach(this::creditLostShares);
+                world.coins().forEach(coin -> application.customers().forEach(customer -> creditLoss(customer, coin)));
                 world.coins().forEach(coin -> application.customers().forEach(customer -> settle(customer, coin)));
             }
         });
     }
 
     /**
-     * A restore can lose shares that the application has settled. Later shares usually make up for them. If they have not when
-     * mining ends, the operator credits the rest from the reserve, so that the settlement can be repeated.
+     * A restore can lose shares that the application has settled, or divide a settled regional block differently. Later shares
+     * usually make up for that. If they have not when mining ends, the operator credits the rest, so that the settlement can be
+     * repeated.
      */
-    private void creditLostShares(Customer customer) {
-        Coin coin = world.coin();
+    private void creditLoss(Customer customer, Coin coin) {
         if (!isRestored
                 || !world.fleet().isStopped()
                 || !world.host().isUp()
@@ -48,14 +52,42 @@ final class Settlements implements Feature {
                 .map(balance -> balance.immature() + balance.payable() + balance.paid())
                 .orElse(0L);
         long missing = world.oracle().destinations(coin).settled().getOrDefault(customer.miner, 0L) - booked;
-        boolean lacksOnlyLostShares =
-                booked >= world.oracle().earned(coin, customer.miner).least()
-                        && missing <= world.oracle().lostPerShareCredit(customer.miner);
-        if (missing > 0 && lacksOnlyLostShares) {
-            world.note("the operator credits " + missing + " for the lost shares of " + customer.miner);
-            Correction credit = new Correction("pool:reserve", customer.miner, missing, "shares lost in a restore");
-            world.operator().attempt(() -> world.poolCoin(coin).corrections().write(credit));
+        if (missing <= 0 || booked < world.oracle().earned(coin, customer.miner).least()) {
+            return;
         }
+        if (coin.equals(world.coin()) && missing <= world.oracle().lostPerShareCredit(customer.miner)) {
+            credit(coin, new Correction("pool:reserve", customer.miner, missing, "lost shares"));
+        } else if (missing <= world.oracle().costOfDividingAgain(coin, customer.miner)) {
+            world.after(2 * World.STEPS_PER_HOUR, () -> {}); // The run must not end before the settlement.
+            if (fundFeeAccount(coin, missing)) {
+                credit(coin, new Correction("pool:fee", customer.miner, missing, "regional blocks"));
+            }
+        }
+    }
+
+    private void credit(Coin coin, Correction credit) {
+        world.note("the operator credits " + credit.amount() + " for the " + credit.reason() + " of " + credit.to());
+        world.operator().attempt(() -> world.poolCoin(coin).corrections().write(credit));
+    }
+
+    /** Returns whether {@code pool:fee} covers the amount. Coins are booked once the pool sees them in its wallet. */
+    private boolean fundFeeAccount(Coin coin, long amount) {
+        Treasury treasury = world.poolCoin(coin).treasury();
+        Deposit sent = sentDeposits.get(coin);
+        if (sent != null) {
+            if (!world.operator().attempt(() -> treasury.deposit(sent))) {
+                return false;
+            }
+            sentDeposits.remove(coin);
+            world.addOutsideFunds(coin, -sent.amount());
+        }
+        long lacking = amount - treasury.finances().join().fees();
+        if (lacking > 0) {
+            long sum = Math.max(lacking, coin.subsidy());
+            world.fundWallet(coin, sum);
+            sentDeposits.put(coin, new Deposit("pool:fee", sum, "regional blocks", "settlement-" + world.step()));
+        }
+        return lacking <= 0;
     }
 
     private void settle(Customer customer, Coin coin) {

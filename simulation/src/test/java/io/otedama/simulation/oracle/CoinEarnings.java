@@ -195,8 +195,8 @@ final class CoinEarnings {
     }
 
     /** See {@link Oracle#costOfDividingAgain}. */
-    long costOfDividingAgain() {
-        long cost = 0;
+    Map<String, Long> costOfDividingAgain() {
+        Map<String, Long> cost = new HashMap<>();
         for (List<Block> bookings : blocks.stream()
                 .collect(Collectors.groupingBy(block -> block.id))
                 .values()) {
@@ -207,10 +207,8 @@ final class CoinEarnings {
                     earlier.finalParts.forEach((miner, part) -> paid.merge(miner, part.most() + ROUNDING, Math::max));
                 }
             }
-            for (Map.Entry<String, Long> part : paid.entrySet()) {
-                cost += Math.max(
-                        0, part.getValue() - earned(latest, part.getKey()).least());
-            }
+            paid.forEach((miner, part) ->
+                    cost.merge(miner, Math.max(0, part - earned(latest, miner).least()), Long::sum));
         }
         return cost;
     }

@@ -204,7 +204,14 @@ public final class Oracle implements ShareLog {
 
     /** Returns the most that the pool can have paid beyond its new division of the regional blocks that it has booked again. */
     public long costOfDividingAgain(ObservedChain chain) {
-        return coins.get(chain).costOfDividingAgain();
+        return coins.get(chain).costOfDividingAgain().values().stream()
+                .mapToLong(Long::longValue)
+                .sum();
+    }
+
+    /** Returns one miner's part of that cost. */
+    public long costOfDividingAgain(ObservedChain chain, String miner) {
+        return coins.get(chain).costOfDividingAgain().getOrDefault(miner, 0L);
     }
 
     /** Returns the most that one miner has lost because the lists of {@link #recover} round down. */
