@@ -5,6 +5,9 @@ import org.jspecify.annotations.Nullable;
 
 /** A query store failure with a known cause and remedy, both as fixed texts that the health check can show publicly. */
 public final class StoreFailure extends StoreException {
+    /** The problem of a server that is down, as opposed to one that rejects the pool. */
+    public static final String UNREACHABLE = "cannot be reached";
+
     private static final long serialVersionUID = 1L;
 
     private final String problem;
@@ -31,6 +34,10 @@ public final class StoreFailure extends StoreException {
     /** Returns the problem without the location. */
     public String problem() {
         return "the query store " + problem;
+    }
+
+    public boolean isUnreachable() {
+        return problem.equals(UNREACHABLE);
     }
 
     /** Returns the remedy as a sentence. */

@@ -58,20 +58,14 @@ record BackupCheck(PoolSettings settings, Problems problems, Problems hints) {
         }
     }
 
-    /** @param lines receives the result for scripts */
-    void checkTarget(Consumer<String> lines) {
-        BackupSettings backup = settings.backup();
-        Path data = settings.data();
-        if (data == null || !backup.hasTarget()) {
-            return;
-        }
-        try (BackupStore store = BackupStore.forProbe(backup.openTarget(), backup.keyBytes())) {
-            checkTarget(store, data, lines);
-        }
-    }
-
-    private void checkTarget(BackupStore store, Path data, Consumer<String> lines) {
-        try {
+    /**
+     * Tests that the target can be written, and that its backup is this ledger's.
+     *
+     * @param outages receives a target that cannot be used now
+     * @param lines receives the result for scripts
+     */
+    void checkTarget(Problems outages, Consumer<String> lines) {
+        withTarget(outages, (store, data) -> {
             TargetProbe.requireUsable(store);
             if (!settings.backup().acceptsSameDevice() && store.sharesDeviceWith(data)) {
                 hints.add(
@@ -79,30 +73,57 @@ record BackupCheck(PoolSettings settings, Problems problems, Problems hints) {
                         "is on the same file system or disk as the data directory, so one failure would lose both",
                         "Mount or choose another disk, use S3, or accept that with backup.sameDevice: true");
             }
-            Optional<StorePosition> last = TargetProbe.lastRecord(store);
-            lines.accept("backup " + store.location() + " records="
-                    + last.map(StorePosition::sequence).orElse(0L));
-            if (last.isPresent() && settings.replica() == null && !contains(data, last.get())) {
-                problems.add(
-                        "data",
-                        "is out of date, or is another pool's: it lacks the last record of the backup",
-                        "Run restore into an empty directory. If this is another pool, give it a backup.to of its own");
-            }
+            compare(store, data, lines);
+        });
+    }
+
+    /** Like {@link #checkTarget}, but writes nothing. */
+    void readTarget(Problems outages) {
+        withTarget(outages, (store, data) -> compare(store, data, line -> {}));
+    }
+
+    private interface TargetTest {
+        void run(BackupStore store, Path data) throws IOException;
+    }
+
+    private void withTarget(Problems outages, TargetTest test) {
+        BackupSettings backup = settings.backup();
+        Path data = settings.data();
+        if (data == null || !backup.hasTarget()) {
+            return;
+        }
+        try (BackupStore store = BackupStore.forProbe(backup.openTarget(), backup.keyBytes())) {
+            test.run(store, data);
         } catch (DamagedObjectException e) {
             problems.add(
                     TO,
                     String.valueOf(e.getMessage()),
                     "Set the backup.key that it was made with, or name an empty target");
         } catch (IOException e) {
-            problems.add(TO, "cannot be used: " + BackupStore.explain(e), "Payouts wait until it can");
+            outages.add(TO, "cannot be used: " + BackupStore.explain(e), "Payouts wait until it can");
         }
     }
 
-    private static boolean contains(Path data, StorePosition record) {
+    private void compare(BackupStore store, Path data, Consumer<String> lines) throws IOException {
+        Optional<StorePosition> last = TargetProbe.lastRecord(store);
+        lines.accept("backup " + store.location() + " records="
+                + last.map(StorePosition::sequence).orElse(0L));
+        if (last.isPresent() && lacks(data, last.get())) {
+            problems.add(
+                    "data",
+                    "is out of date, or is another pool's: it lacks the last record of the backup",
+                    "Run restore into an empty directory. If this is another pool, give it a backup.to of its own");
+        }
+    }
+
+    private boolean lacks(Path data, StorePosition record) {
+        boolean isStandalone = settings.replica() == null;
         try (JournalReader journal = JournalReader.open(DataDirectory.JOURNAL.in(data))) {
-            return TargetProbe.isIn(journal, record);
+            // A cluster node may still get the record from the leader.
+            boolean mustHaveIt = isStandalone || (journal.isLive() && record.sequence() >= journal.firstSequence() && record.sequence() <= journal.lastSequence());
+            return mustHaveIt && !TargetProbe.isIn(journal, record);
         } catch (JournalException e) {
-            return false;
+            return isStandalone;
         }
     }
 }

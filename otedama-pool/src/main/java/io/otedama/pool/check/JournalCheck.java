@@ -8,6 +8,7 @@ import io.otedama.error.ConfigurationException;
 import io.otedama.error.JournalException;
 import io.otedama.error.StoreException;
 import io.otedama.internal.Directories;
+import io.otedama.internal.StoreFailure;
 import io.otedama.payout.PayoutTerms;
 import io.otedama.pool.input.Problems;
 import io.otedama.pool.settings.DataDirectory;
@@ -43,7 +44,7 @@ final class JournalCheck {
 
     /**
      * @param problems receives errors that prevent a start
-     * @param hints receives findings that may be caused by a pool that is running meanwhile
+     * @param hints receives what works but may be unintended
      */
     JournalCheck(PoolSettings settings, Problems problems, Problems hints) {
         this.settings = settings;
@@ -66,9 +67,15 @@ final class JournalCheck {
         if (!hasSegments(DataDirectory.JOURNAL.in(data))) {
             return Optional.empty();
         }
-        Problems findings = problems;
+        // A running pool may archive or delete a segment under the reader, so only a repeated failure counts.
+        Problems firstFailure = new Problems(key -> key);
+        Optional<String> change = replay(data, network, FilesCheck.isInUse(data) ? firstFailure : problems);
+        return firstFailure.isEmpty() ? change : replay(data, network, problems);
+    }
+
+    /** @param findings receives a journal that cannot be read */
+    private Optional<String> replay(Path data, @Nullable Network network, Problems findings) {
         try (JournalReader journal = JournalReader.open(DataDirectory.JOURNAL.in(data))) {
-            findings = journal.isLive() ? hints : problems;
             LedgerStore snapshots = FileLedgerStore.open(DataDirectory.SNAPSHOTS.in(data));
             Optional<Network> journalChain = OfflineCoin.OWN.network(journal, snapshots);
             if (network != null
@@ -132,15 +139,20 @@ final class JournalCheck {
         }
     }
 
-    /** Checks that this pool could write to its schema on a PostgreSQL server. */
-    void checkStore() {
+    /**
+     * Checks that this pool could write to its schema on a PostgreSQL server.
+     *
+     * @param outages receives a server that cannot be reached
+     */
+    void checkStore(Problems outages) {
         if (settings.store() == null || settings.data() == null) {
             return;
         }
         try (PostgresStore store = settings.store().open()) {
             tryToWrite(store, DataDirectory.JOURNAL.in(settings.data()));
         } catch (StoreException e) {
-            problems.add(
+            Problems findings = e instanceof StoreFailure failure && failure.isUnreachable() ? outages : problems;
+            findings.add(
                     "store",
                     String.valueOf(e.getMessage()),
                     "Until this is fixed the pool mines, but the dashboard shows no history");

@@ -42,34 +42,21 @@ public final class PoolCheck {
      * @throws ConfigurationException listing every problem
      */
     public void run() {
-        Problems problems = new Problems(options::written);
-        // The ports may be held by the program that this pool is going to replace.
-        Problems portsInUse = new Problems(options::written);
+        CheckList checks = new CheckList(CheckList.Purpose.COMMAND, options::written, output);
+        Problems problems = checks.problems;
+        Problems hints = checks.hints;
+        Problems portsInUse = checks.portsInUse;
         try {
-            Problems hints = new Problems(options::written);
-            RegionCheck regionCheck = new RegionCheck(load(), problems, hints);
-            regionCheck.checkOnline(this::print);
-            PoolSettings settings = regionCheck.effectiveSettings();
-            StartCheck startCheck = new StartCheck(settings, problems, hints, this::print);
-            startCheck.checkHost(portsInUse);
-            JournalCheck journalCheck = new JournalCheck(settings, problems, hints);
-            journalCheck.checkStore();
-            Network network = startCheck.ofEveryNode();
-            regionCheck.compare(network);
-            startCheck.ofNotifications();
+            CheckList.Result result = checks.run(load(), null);
+            // The rest only advises. Whatever can reject the settings belongs in the list, which reloads run too.
+            PoolSettings settings = result.settings();
+            Network network = result.network();
             if (network != null) {
                 settings.warnings(network)
                         .forEach(warning -> hints.add(warning.key(), warning.problem(), warning.remedy()));
-                new UpstreamCheck(settings, problems, hints)
-                        .check(network, output::printMessage)
-                        .forEach(line -> output.printResult("check: upstream " + line));
             }
-
-            BackupCheck backupCheck = new BackupCheck(settings, problems, hints);
-            backupCheck.checkSettings();
-            backupCheck.checkTarget(this::print);
             contactPeers(settings.federation(), network);
-            journalCheck.check(network).ifPresent(change -> output.printResult("check: payout: " + change));
+            result.payoutChange().ifPresent(change -> print("payout: " + change));
             if (network != null && problems.isEmpty()) {
                 EarlierDataCheck.warnOfUsedWallet(settings, network, hints);
                 new BalanceCheck(hints).check(settings, network);
@@ -78,7 +65,7 @@ public final class PoolCheck {
             Stream.concat(hints.list().stream(), portsInUse.list().stream())
                     .forEach(hint -> output.printMessage(hint.toString()));
             if (problems.isEmpty()) {
-                startCheck.compareBranches();
+                CoinCheck.of(settings, problems, hints, this::print).compareBranches();
             }
             if (problems.isEmpty() && network != null) {
                 benchmarkHashing(

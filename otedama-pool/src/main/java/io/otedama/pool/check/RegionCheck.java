@@ -95,6 +95,11 @@ final class RegionCheck {
         }
     }
 
+    /** Returns whether this is a regional server without usable settings of its main pool, so that it could not mine. */
+    boolean needsMainPool() {
+        return settings.region() != null && shared == null;
+    }
+
     private Path copyFile() {
         return DataDirectory.MAIN_POOL_COPY.in(Objects.requireNonNull(settings.data()));
     }

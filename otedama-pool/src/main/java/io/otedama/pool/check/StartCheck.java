@@ -1,12 +1,12 @@
 package io.otedama.pool.check;
 
 import io.otedama.chain.Network;
+import io.otedama.error.ConfigProblem;
 import io.otedama.error.ConfigurationException;
 import io.otedama.payout.PayoutTerms;
+import io.otedama.pool.check.CheckList.Purpose;
+import io.otedama.pool.console.CommandOutput;
 import io.otedama.pool.input.Problems;
-import io.otedama.pool.replica.ClusterKey;
-import io.otedama.pool.replica.ReplicaEngine;
-import io.otedama.pool.run.OpenPlugins;
 import io.otedama.pool.run.PoolAssembly;
 import io.otedama.pool.settings.DataDirectory;
 import io.otedama.pool.settings.PoolSettings;
@@ -14,8 +14,8 @@ import io.otedama.pool.settings.RequiredLibraries;
 import io.otedama.pool.store.SessionStores;
 import io.otedama.pow.ProofOfWorks;
 import io.otedama.storage.jdbc.SqliteStore;
-import java.nio.file.Path;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
@@ -49,33 +49,40 @@ public final class StartCheck {
     }
 
     /**
-     * Runs the checks of {@code check}, except those that a pool can start without: backup nodes, node upgrades and the
-     * query store.
+     * Checks that a cluster follower could take over.
      *
      * @param keyNames maps a settings key to the form in which the user wrote it
-     * @throws io.otedama.error.ConfigurationException listing every problem
+     * @throws ConfigurationException listing every problem
      */
     public static void require(PoolSettings written, UnaryOperator<String> keyNames) {
-        Problems problems = new Problems(keyNames);
-        Problems hints = new Problems(keyNames);
-        RegionCheck regionCheck = new RegionCheck(written, problems, hints);
-        regionCheck.checkOffline();
-        PoolSettings settings = regionCheck.effectiveSettings();
-        StartCheck check = new StartCheck(settings, problems, hints);
-        check.checkHost(problems);
-        Path data = settings.data();
-        // Checked only here, because the check command may run before the cluster is created.
-        if (settings.replica() != null && data != null) {
-            problems.attempt(key -> key, () -> {
-                ReplicaEngine.require();
-                return ClusterKey.ofActiveNode(data);
-            });
-        }
-        Network network = check.checkChain(check.coin.checkAnyNode());
-        regionCheck.compare(network);
-        new BackupCheck(settings, problems, hints).checkSettings();
-        var unused = new JournalCheck(settings, problems, hints).check(network);
-        problems.throwIfAny();
+        var unused = require(Purpose.TAKEOVER, written, null, keyNames);
+    }
+
+    /**
+     * Runs the checks of {@code check} before a running pool is replaced.
+     *
+     * @return what is wrong with services that the pool can start without
+     * @throws ConfigurationException listing every other problem
+     */
+    public static List<ConfigProblem> requireForReload(PoolSettings written, UnaryOperator<String> keyNames) {
+        return require(Purpose.RELOAD, written, null, keyNames);
+    }
+
+    /**
+     * Checks edited settings inside the process of the running pool.
+     *
+     * @throws ConfigurationException listing every problem
+     */
+    public static void requireForEdit(PoolSettings edited, PoolSettings running, UnaryOperator<String> keyNames) {
+        var unused = require(Purpose.EDIT, edited, running, keyNames);
+    }
+
+    private static List<ConfigProblem> require(
+            Purpose purpose, PoolSettings written, @Nullable PoolSettings running, UnaryOperator<String> keyNames) {
+        CheckList checks = new CheckList(purpose, keyNames, CommandOutput.NONE);
+        var unused = checks.run(written, running);
+        checks.problems.throwIfAny();
+        return checks.outages.list();
     }
 
     /**
@@ -102,7 +109,13 @@ public final class StartCheck {
         return checkChain(coin.checkEveryNode());
     }
 
-    /** Checks addresses, wallets, merged coins and plug-ins against the chain that the nodes have reported, if any. */
+    /** Like {@link #ofEveryNode}, but one node that provides work is enough. */
+    @Nullable
+    Network ofAnyNode() {
+        return checkChain(coin.checkAnyNode());
+    }
+
+    /** Checks addresses, wallets and merged coins against the chain that the nodes have reported, if any. */
     private @Nullable Network checkChain(@Nullable Network reported) {
         Network network = settings.isWithoutNodes() ? settings.upstreams().chainWithoutNodes() : reported;
         problems.addForNewKeys(settings.problems(network));
@@ -110,18 +123,12 @@ public final class StartCheck {
             problems.attempt(key -> "chains", () -> ProofOfWorks.of(network));
         }
         checkLatentProblems(network);
-        OpenPlugins.check(settings, network, problems, hints);
         return network;
     }
 
-    /** Checks the nodes' block notifications. A pool can start without them, so {@link #require} does not. */
+    /** Checks the nodes' block notifications. */
     public void ofNotifications() {
         coin.checkNotifications();
-    }
-
-    /** Logs a warning about a node that is on another branch of the chain, as a starting pool would. */
-    void compareBranches() {
-        coin.compareBranches();
     }
 
     /**

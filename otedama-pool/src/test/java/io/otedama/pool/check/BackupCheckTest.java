@@ -1,16 +1,20 @@
 package io.otedama.pool.check;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.otedama.account.Account;
+import io.otedama.error.ConfigProblem;
 import io.otedama.node.regtest.RegtestChain;
 import io.otedama.node.regtest.RegtestServer;
 import io.otedama.pool.console.ExitCode;
 import io.otedama.pool.embed.Otedama;
+import io.otedama.pool.settings.PoolOptions;
 import io.otedama.pool.testkit.CommandRun;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -117,6 +121,25 @@ class BackupCheckTest {
 
         assertRejected(check("pool", "payout: pplns"), "this ledger is backed up to " + target);
         assertThat(check("pool", "payout: pplns\nbackup: none").out()).contains("check: ok");
+    }
+
+    @Test
+    void reloadRejectsWhatCheckRejectsExceptForAnUnreachableTarget() throws IOException {
+        try (Otedama pool = Otedama.builder(settings("pool", backedUp(KEY)))
+                .environment(Map.of())
+                .start()) {
+            pool.accounts().put(Account.named("alice")).join();
+
+            assertThat(reload("pool", backedUp(KEY))).isEmpty();
+            assertThatThrownBy(() -> reload("other", backedUp(KEY))).hasMessageContaining("another pool's");
+            assertThatThrownBy(() -> reload("pool", backedUp("b2".repeat(32)))).hasMessageContaining("another key");
+            target = directory.resolve("unmounted");
+            assertThat(reload("pool", backedUp(KEY))).singleElement().asString().contains("cannot be used");
+        }
+    }
+
+    private List<ConfigProblem> reload(String data, String yaml) throws IOException {
+        return StartCheck.requireForReload(PoolOptions.ofFile(settings(data, yaml)).load(), key -> key);
     }
 
     @Test

@@ -109,6 +109,19 @@ class CheckStartTest {
     }
 
     @Test
+    void rejectsUnreadableJournalOfARunningPool() throws IOException {
+        Path file = createJournal(Network.BITCOIN_REGTEST);
+        FileJournal running = FileJournal.open(DataDirectory.JOURNAL.in(directory), JournalConfig.defaults());
+        try (running) {
+            byte[] segment = Files.readAllBytes(file);
+            segment[HEADER_BYTES + 16] ^= 1;
+            Files.write(file, segment);
+
+            assertThat(rejection("--data", directory.toString())).contains("--data: ", "pool cannot start");
+        }
+    }
+
+    @Test
     void rejectsCorruptJournal() throws IOException {
         Files.write(createJournal(Network.BITCOIN_REGTEST), new byte[4096]);
         assertThat(rejection("--data", directory.toString())).contains("--data: ", "pool cannot start");

@@ -57,7 +57,7 @@ class StoreCheckIT {
         Problems problems = new Problems(key -> key);
         PoolSettings settings =
                 PoolSettings.builder().data(data).store(new StoreServer(url)).build();
-        new JournalCheck(settings, problems, new Problems(key -> key)).checkStore();
+        new JournalCheck(settings, problems, new Problems(key -> key)).checkStore(problems);
         return problems.list();
     }
 

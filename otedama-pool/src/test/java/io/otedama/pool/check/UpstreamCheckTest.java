@@ -6,8 +6,11 @@ import static io.otedama.pool.check.ScriptedPool.JOB;
 import static io.otedama.pool.check.ScriptedPool.VERSION_ROLLING;
 import static io.otedama.pool.check.ScriptedPool.call;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.otedama.error.ConfigProblem;
+import io.otedama.pool.settings.PoolOptions;
 import io.otedama.pool.testkit.CommandRun;
 import io.otedama.pool.testkit.CommandThread;
 import io.otedama.pool.testkit.SolvedShare;
@@ -18,6 +21,7 @@ import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -71,6 +75,20 @@ class UpstreamCheckTest {
         CommandRun run = check(upstreams);
         assertThat(run.exitCode()).as(run.err()).isEqualTo(2);
         return run.err();
+    }
+
+    @Test
+    void aReloadNeedsOnlyOneUsableUpstream() throws IOException {
+        ScriptedPool stopped = new ScriptedPool();
+        String down = entry("spare", stopped.url());
+        stopped.close();
+
+        assertThat(reload(entry("big", pool.url()) + down)).singleElement().asString().contains("upstreams[1]");
+        assertThatThrownBy(() -> reload(down)).hasMessageContaining("upstreams[0]");
+    }
+
+    private List<ConfigProblem> reload(String upstreams) throws IOException {
+        return StartCheck.requireForReload(PoolOptions.ofFile(Path.of(settings(upstreams))).load(), key -> key);
     }
 
     @Test

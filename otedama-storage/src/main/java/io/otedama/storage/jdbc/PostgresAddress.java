@@ -132,7 +132,7 @@ record PostgresAddress(String url, String schema) {
         return switch (state.length() < 2 ? "" : state.substring(0, 2)) {
             case "", "08", "57" -> // A timeout, no connection, or a server that is stopping or starting.
                 failure.apply(
-                        "cannot be reached", "check that the server is running, and the host and port in the URL");
+                        StoreFailure.UNREACHABLE, "check that the server is running, and the host and port in the URL");
             case "28" -> failure.apply("rejects this user's login", "check the user and password in the URL");
             case "3D" ->
                 failure.apply(
