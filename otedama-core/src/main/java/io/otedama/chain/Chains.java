@@ -5,6 +5,7 @@ import io.otedama.error.ConfigurationException;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -58,8 +59,25 @@ public final class Chains {
     private static final Set<String> REPLACEABLE = Set.of("bitcoin-testnet5", "bitcoin-signet");
 
     private static final Registry PROCESS = new Registry();
+    private static final ThreadLocal<Registry> ISOLATED = new ThreadLocal<>();
 
     private Chains() {}
+
+    /** Runs a task whose registrations only its own thread sees, and only until it ends. */
+    public static void isolated(Runnable task) {
+        Registry copy = new Registry();
+        copy.add(PROCESS.with(List.of()));
+        ISOLATED.set(copy);
+        try {
+            task.run();
+        } finally {
+            ISOLATED.remove();
+        }
+    }
+
+    private static Registry registry() {
+        return Objects.requireNonNullElse(ISOLATED.get(), PROCESS);
+    }
 
     /**
      * Registers the chains defined in a text. A definition identical to a known chain is ignored. One with a {@code
@@ -71,7 +89,7 @@ public final class Chains {
      * @throws ConfigurationException naming each invalid line
      */
     public static List<Network> add(String name, String text) {
-        return PROCESS.add(Network.builtIn(), name, text);
+        return registry().add(Network.builtIn(), name, text);
     }
 
     /**
@@ -79,11 +97,11 @@ public final class Chains {
      * name.
      */
     public static void add(List<Network> networks) {
-        PROCESS.add(networks);
+        registry().add(networks);
     }
 
     static List<Network> with(List<Network> builtIn) {
-        return PROCESS.with(builtIn);
+        return registry().with(builtIn);
     }
 
     /** The chains that were added to the built-in ones. Thread-safe. */

@@ -25,6 +25,7 @@ import io.otedama.spi.ComponentHealth;
 import io.otedama.stratum.ServerPorts;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -45,6 +46,8 @@ public final class PoolLife {
     private final @Nullable RegionalServer regionalServer;
     private boolean isNewLedger;
     private @Nullable ServerPorts heldPorts;
+    private Supplier<@Nullable ComponentHealth> processHealth = () -> null;
+    private Runnable onServing = () -> {};
     private volatile @Nullable PoolRun current;
     private volatile @Nullable ClusterNode clusterNode;
 
@@ -82,6 +85,17 @@ public final class PoolLife {
     /** Makes the first pool take over these ports and their waiting connections. Call before {@link #run}. */
     void adopt(ServerPorts ports) {
         heldPorts = ports;
+    }
+
+    /**
+     * Call before {@link #run}.
+     *
+     * @param health an issue of the whole process, or null, which is reported in every role
+     * @param onServing called each time that a pool or a follower has opened all its ports
+     */
+    void supervise(Supplier<@Nullable ComponentHealth> health, Runnable onServing) {
+        this.processHealth = health;
+        this.onServing = onServing;
     }
 
     /** Returns the running pool, or null while this cluster node is not the leader. Thread-safe. */
@@ -139,6 +153,7 @@ public final class PoolLife {
             while (node != null) {
                 current = null;
                 onStarted.run();
+                onServing.run();
                 PoolAssembly assembly = node.awaitLeadership(() -> StartCheck.require(settings, options::written));
                 if (assembly == null) {
                     break;
@@ -195,6 +210,8 @@ public final class PoolLife {
                 PeerListReloader peerReloader = new PeerListReloader(
                         options.file(), () -> options.load().federation())) {
             if (run.start()) {
+                run.pool().addHealth(processHealth);
+                onServing.run();
                 onStarted.run();
                 if (isNewLedger) {
                     EarlierDataCheck.onNewLedger(

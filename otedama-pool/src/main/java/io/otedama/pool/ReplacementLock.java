@@ -1,6 +1,7 @@
 package io.otedama.pool;
 
 import io.otedama.internal.SafeClose;
+import io.otedama.internal.Timeouts;
 import io.otedama.pool.console.StopSignal;
 import io.otedama.pool.settings.DataDirectory;
 import java.io.IOException;
@@ -23,6 +24,7 @@ final class ReplacementLock implements AutoCloseable {
 
     private final Path data;
     private volatile @Nullable FileChannel channel;
+    private volatile boolean isHeld;
 
     ReplacementLock(Path data) {
         this.data = data;
@@ -49,6 +51,7 @@ final class ReplacementLock implements AutoCloseable {
                     return false;
                 }
             }
+            isHeld = true;
         } catch (IOException e) { // The service always starts with --replace, and a pool can run without this lock.
             LOG.warn(
                     "Cannot lock {}, so start only one replacement at a time. Delete that file if another user owns it: {}",
@@ -58,8 +61,34 @@ final class ReplacementLock implements AutoCloseable {
         return true;
     }
 
+    /** Takes the turn if no other process has it. */
+    boolean tryAcquire() {
+        try {
+            // A shared lock excludes replacements too, and works on a file that another user has created.
+            FileChannel opened = FileChannel.open(DataDirectory.REPLACEMENT_LOCK.in(data), StandardOpenOption.READ);
+            channel = opened;
+            isHeld = opened.tryLock(0, Long.MAX_VALUE, true) != null;
+        } catch (IOException e) {
+            LOG.debug("Cannot test for another replacement: {}", e.toString());
+        }
+        if (!isHeld) {
+            close();
+        }
+        return isHeld;
+    }
+
+    boolean isHeld() {
+        return isHeld;
+    }
+
+    /** Limits the turn, because a pool that cannot start must not keep a better one from replacing it. */
+    void closeAfter(Duration timeout) {
+        Timeouts.after(timeout.toMillis()).execute(this::close);
+    }
+
     @Override
     public void close() {
+        isHeld = false;
         SafeClose.close(channel);
     }
 }

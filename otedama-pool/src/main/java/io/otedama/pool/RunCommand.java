@@ -4,7 +4,7 @@ import io.otedama.internal.ThreadWatch;
 import io.otedama.pool.console.ExitCode;
 import io.otedama.pool.console.PoolCommand;
 import io.otedama.pool.settings.PoolOptions;
-import io.otedama.pool.settings.PoolSettings;
+import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -40,22 +40,31 @@ final class RunCommand extends PoolCommand {
     @Override
     public Integer call() throws InterruptedException {
         options.useDefaultFile();
-        PoolSettings settings = options.load();
         if (!replace) {
-            return new PoolLife(settings, options, output(), stopSignal()).run(() -> {});
+            return pool(new LoadedSettings(options)).run(Optional.empty(), () -> {});
         }
         FatalErrors fatalErrors =
                 new FatalErrors(stopSignal()); // The replacement creates the event loops of the ports.
         ThreadWatch.Scope threads = fatalErrors.watch();
-        try (Replacement replacement = new Replacement(settings, stopSignal(), Replacement.MAX_WAIT)) {
-            if (!replacement.takeOver(options::written)) {
-                return ExitCode.OK;
-            }
-            PoolLife life = new PoolLife(settings, options, output(), stopSignal());
-            replacement.ports().ifPresent(life::adopt);
-            return fatalErrors.exitCode(life.run(replacement::onStarted));
+        try (Replacement replacement = new Replacement(options, stopSignal(), Replacement.MAX_WAIT)) {
+            return fatalErrors.exitCode(run(replacement));
         } finally {
             threads.exit();
         }
+    }
+
+    private int run(Replacement replacement) throws InterruptedException {
+        try {
+            return replacement.takeOver()
+                    ? pool(replacement.settings()).run(replacement.ports(), replacement::onStarted)
+                    : ExitCode.OK;
+        } catch (RuntimeException e) {
+            replacement.onFailure(e);
+            throw e;
+        }
+    }
+
+    private ReloadablePool pool(LoadedSettings settings) {
+        return new ReloadablePool(settings, options, output(), stopSignal());
     }
 }

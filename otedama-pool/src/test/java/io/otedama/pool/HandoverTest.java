@@ -49,7 +49,7 @@ abstract class HandoverTest {
         old.awaitPort();
         PoolProcess next = start("--replace");
 
-        connectUntil(() -> !isAlive(old));
+        connectUntil(() -> !isAlive(old) || old.err().contains("Waiting for the new pool"));
         List<Socket> afterOldPool = connectUntil(() -> isServing(next));
 
         assertThat(old.awaitExit()).as(old.err()).isZero();
@@ -129,5 +129,12 @@ abstract class HandoverTest {
     <T extends AutoCloseable> T closeAfterTest(T resource) {
         resources.add(resource);
         return resource;
+    }
+
+    static void signal(String name, PoolProcess pool) throws IOException, InterruptedException {
+        assertThat(new ProcessBuilder("sh", "-c", "kill -" + name + " " + pool.pid())
+                        .start()
+                        .waitFor())
+                .isZero();
     }
 }

@@ -10,7 +10,6 @@ import io.otedama.pool.settings.PoolOptions;
 import io.otedama.pool.testkit.PoolProcess;
 import io.otedama.stratum.ServerPorts;
 import io.otedama.testkit.Tags;
-import java.io.IOException;
 import java.net.ConnectException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -18,6 +17,7 @@ import java.net.Socket;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -47,10 +47,7 @@ class PortHandoverIT extends HandoverTest {
         PoolProcess first = start("--replace");
         first.awaitErr("stopping process " + old.pid());
         PoolProcess second = start("--replace");
-        // On a very slow host, the first one's turn has ended by now.
-        await().atMost(TIMEOUT)
-                .until(() -> second.err().contains("waiting to replace that one")
-                        || first.err().contains("has not started"));
+        second.awaitErr("waiting to replace that one");
 
         signal("CONT", old);
         connectUntil(() -> isServing(second));
@@ -89,15 +86,33 @@ class PortHandoverIT extends HandoverTest {
         PoolProcess old = start();
         old.awaitPort();
         PoolOptions options = CommandLine.populateCommand(new PoolOptions(), "--config", settings());
-        Replacement replacement =
-                closeAfterTest(new Replacement(options.load(), new StopSignal(), Duration.ofSeconds(3)));
+        Replacement replacement = closeAfterTest(new Replacement(options, new StopSignal(), Duration.ofSeconds(3)));
 
-        assertThat(replacement.takeOver(key -> key)).isTrue();
+        assertThat(replacement.takeOver()).isTrue();
 
         await().atMost(TIMEOUT)
                 .untilAsserted(
                         () -> assertThatThrownBy(() -> response(connect())).isInstanceOf(ConnectException.class));
         assertThat(replacement.ports().map(ServerPorts::heldConnections)).contains(0);
+    }
+
+    @Test
+    void anOldPoolThatDoesNotStopIsNamed() throws Exception {
+        writeSettings();
+        PoolProcess old = start();
+        old.awaitPort();
+        signal("STOP", old);
+        PoolOptions options = CommandLine.populateCommand(new PoolOptions(), "--config", settings());
+        Replacement replacement = closeAfterTest(new Replacement(options, new StopSignal(), Duration.ofMillis(1)));
+        FutureTask<Boolean> takeOver = new FutureTask<>(replacement::takeOver);
+        new Thread(takeOver).start();
+
+        ReloadFiles files = new ReloadFiles(directory.resolve("data"));
+        await().atMost(TIMEOUT).until(() -> files.failure().isPresent());
+
+        assertThat(files.failure().orElseThrow()).contains("kill -KILL " + old.pid());
+        old.kill();
+        assertThat(takeOver.get()).isTrue();
     }
 
     @Test
@@ -113,12 +128,5 @@ class PortHandoverIT extends HandoverTest {
 
         assertThat(ListeningSockets.of(process).orElseThrow().isOnlyListenerOn(port))
                 .isFalse();
-    }
-
-    private static void signal(String name, PoolProcess pool) throws IOException, InterruptedException {
-        assertThat(new ProcessBuilder("sh", "-c", "kill -" + name + " " + pool.pid())
-                        .start()
-                        .waitFor())
-                .isZero();
     }
 }

@@ -57,7 +57,9 @@ class ReplaceIT {
                     "--wallet: ",
                     run(node.url(), "--address", ADDRESS, "--payout", "pplns", "--wallet", dead));
             Path member = Files.writeString(
-                    data.resolve("member.yaml"), "replica: {name: a, members: [a@127.0.0.1:1, b@127.0.0.1:2]}");
+                    data.resolve("member.yaml"),
+                    "replica: {name: a, members: [a@127.0.0.1:%d, b@127.0.0.1:%d]}"
+                            .formatted(FreePort.find(), FreePort.find()));
             assertReplacementRejected(
                     oldPort,
                     "has no cluster key",
@@ -96,7 +98,8 @@ class ReplaceIT {
 
     @Test
     void replaceRequiresADataDirectory() {
-        CommandRun run = CommandRun.of("run", "--node", "http://u:p@127.0.0.1:8332", "--address", ADDRESS, "--replace");
+        CommandRun run = CommandRun.of(
+                "run", "--node", "http://u:p@127.0.0.1:" + FreePort.find(), "--address", ADDRESS, "--replace");
 
         assertThat(run.exitCode()).isEqualTo(ExitCode.CONFIGURATION);
         assertThat(run.err()).contains("--replace: needs the data directory");

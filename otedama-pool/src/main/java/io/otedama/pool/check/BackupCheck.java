@@ -120,7 +120,10 @@ record BackupCheck(PoolSettings settings, Problems problems, Problems hints) {
         boolean isStandalone = settings.replica() == null;
         try (JournalReader journal = JournalReader.open(DataDirectory.JOURNAL.in(data))) {
             // A cluster node may still get the record from the leader.
-            boolean mustHaveIt = isStandalone || (journal.isLive() && record.sequence() >= journal.firstSequence() && record.sequence() <= journal.lastSequence());
+            boolean mustHaveIt = isStandalone
+                    || (journal.isLive()
+                            && record.sequence() >= journal.firstSequence()
+                            && record.sequence() <= journal.lastSequence());
             return mustHaveIt && !TargetProbe.isIn(journal, record);
         } catch (JournalException e) {
             return isStandalone;

@@ -132,7 +132,8 @@ final class CheckList {
         Problems failures = new Problems(key -> key);
         List<String> usable = new UpstreamCheck(settings, failures, hints).check(network, output::printMessage);
         usable.forEach(line -> print("upstream " + line));
-        boolean hasWork = !usable.isEmpty() || settings.upstreams().open().sources().stream().anyMatch(source -> source.isOwn());
+        boolean hasWork = !usable.isEmpty()
+                || settings.upstreams().open().sources().stream().anyMatch(source -> source.isOwn());
         failures.list().forEach(p -> (hasWork ? outages : problems).add(p.key(), p.problem(), p.remedy()));
     }
 

@@ -139,7 +139,8 @@ class BackupCheckTest {
     }
 
     private List<ConfigProblem> reload(String data, String yaml) throws IOException {
-        return StartCheck.requireForReload(PoolOptions.ofFile(settings(data, yaml)).load(), key -> key);
+        return StartCheck.requireForReload(
+                PoolOptions.ofFile(settings(data, yaml)).load(), key -> key);
     }
 
     @Test

@@ -83,12 +83,16 @@ class UpstreamCheckTest {
         String down = entry("spare", stopped.url());
         stopped.close();
 
-        assertThat(reload(entry("big", pool.url()) + down)).singleElement().asString().contains("upstreams[1]");
+        assertThat(reload(entry("big", pool.url()) + down))
+                .singleElement()
+                .asString()
+                .contains("upstreams[1]");
         assertThatThrownBy(() -> reload(down)).hasMessageContaining("upstreams[0]");
     }
 
     private List<ConfigProblem> reload(String upstreams) throws IOException {
-        return StartCheck.requireForReload(PoolOptions.ofFile(Path.of(settings(upstreams))).load(), key -> key);
+        return StartCheck.requireForReload(
+                PoolOptions.ofFile(Path.of(settings(upstreams))).load(), key -> key);
     }
 
     @Test

@@ -1,0 +1,130 @@
+package io.otedama.pool;
+
+import io.otedama.error.PoolException;
+import io.otedama.internal.Directories;
+import io.otedama.internal.HeldFile;
+import io.otedama.internal.SafeClose;
+import io.otedama.internal.WholeFile;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The files in the data directory through which the processes of a reload, and the {@code serve} script, communicate.
+ *
+ * <pre>
+ *   reload-serving-PID.lock    that pool has started, and can resume after a handover; it locks the file
+ *   reload-handover-PID.lock   asks that pool to stop, and to stand by for as long as the file exists
+ *   reload-failed.lock         "PID reason" of the last process that could not take over
+ * </pre>
+ *
+ * <p>A pool that has started deletes them all, which commits the reload. The suffix keeps them out of backups. A pool
+ * can run without them, so I/O errors are only logged. Thread-safe.
+ */
+final class ReloadFiles implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(RunCommand.class);
+    private static final long SELF = ProcessHandle.current().pid();
+
+    private final Path data;
+    private final Path ownHandover;
+    private final Path failed;
+    private @Nullable HeldFile serving;
+
+    ReloadFiles(Path data) {
+        this.data = data;
+        this.ownHandover = file("handover-" + SELF);
+        this.failed = file("failed");
+    }
+
+    private Path file(String name) {
+        return data.resolve("reload-" + name + ".lock");
+    }
+
+    /** Announces that this process has started. A pool that resumes has done so before, which keeps the failure. */
+    synchronized void commit() {
+        if (serving != null) {
+            return;
+        }
+        try {
+            Directories.list(data, "reload-*.lock").forEach(ReloadFiles::delete);
+            serving = HeldFile.acquire(file("serving-" + SELF), PoolException::new);
+        } catch (IOException | PoolException e) {
+            LOG.warn("Cannot write to {}, so this pool will not resume after a failed reload: {}", data, e.toString());
+        }
+    }
+
+    /** Returns false if that pool cannot be asked, because it is still starting or is of an earlier release. */
+    boolean requestHandover(long pid) {
+        delete(failed);
+        return isHeld(file("serving-" + pid)) && write(file("handover-" + pid), "");
+    }
+
+    /** Returns whether a pool is serving or standing by. */
+    boolean hasPool() {
+        try {
+            return Directories.list(data, "reload-serving-*.lock").stream().anyMatch(ReloadFiles::isHeld);
+        } catch (IOException e) {
+            return false; // The start reports a directory that cannot be read.
+        }
+    }
+
+    private static boolean isHeld(Path file) {
+        try {
+            return HeldFile.isHeld(file);
+        } catch (IOException e) {
+            return false; // Its pool has just exited, or is another user's.
+        }
+    }
+
+    /** Before the commit, such a file is left from an earlier process with the same ID. */
+    synchronized boolean isHandoverRequested() {
+        return serving != null && Files.exists(ownHandover);
+    }
+
+    void cancelHandover() {
+        delete(ownHandover);
+    }
+
+    void reportFailure(String reason) {
+        var unused = write(failed, SELF + " " + reason.replaceAll("\\s+", " ") + "\n");
+    }
+
+    /** Returns the process ID and the reason of the last failed reload. */
+    Optional<String> failure() {
+        try {
+            return Files.exists(failed) ? Optional.of(Files.readString(failed).strip()) : Optional.empty();
+        } catch (IOException e) {
+            return Optional.of("0 " + failed + " cannot be read").filter(unreadable -> Files.exists(failed));
+        }
+    }
+
+    private static boolean write(Path file, String text) {
+        try {
+            WholeFile.writeUnforced(file, text);
+            return true;
+        } catch (IOException e) {
+            LOG.warn("Cannot write {}: {}", file, e.toString());
+            return false;
+        }
+    }
+
+    private static void delete(Path file) {
+        try {
+            Files.deleteIfExists(file);
+        } catch (IOException e) {
+            LOG.warn("Cannot delete {}: {}", file, e.toString());
+        }
+    }
+
+    @Override
+    public synchronized void close() {
+        if (serving != null) {
+            SafeClose.close(serving);
+            delete(file("serving-" + SELF));
+        }
+    }
+}

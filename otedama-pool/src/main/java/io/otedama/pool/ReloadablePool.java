@@ -1,0 +1,140 @@
+package io.otedama.pool;
+
+import io.otedama.internal.SafeClose;
+import io.otedama.internal.Threads;
+import io.otedama.pool.console.CommandOutput;
+import io.otedama.pool.console.ExitCode;
+import io.otedama.pool.console.StopSignal;
+import io.otedama.pool.settings.DataDirectory;
+import io.otedama.pool.settings.PoolOptions;
+import io.otedama.storage.journal.FileJournal;
+import io.otedama.stratum.ServerPorts;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The pool of the {@code run} command, and the old pool's side of a {@link Replacement}. No check can prove that the
+ * new pool will start, and only this process still has settings and code that are known to work. So it stays until the
+ * new pool has started.
+ *
+ * <pre>
+ *   serves --handover requested--&gt; drains, stands by --the new pool has started--&gt; exits
+ *      ^------------------------------------'  the new pool has exited
+ * </pre>
+ *
+ * <p>One thread calls {@link #run}.
+ */
+final class ReloadablePool {
+    private static final Logger LOG = LoggerFactory.getLogger(RunCommand.class);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
+
+    private final LoadedSettings loaded;
+    private final PoolOptions options;
+    private final CommandOutput output;
+    private final StopSignal stop;
+    private final @Nullable Path data;
+    private final @Nullable ReloadFiles files;
+    private volatile boolean isHandingOver;
+
+    ReloadablePool(LoadedSettings loaded, PoolOptions options, CommandOutput output, StopSignal stop) {
+        this.loaded = loaded;
+        this.options = options;
+        this.output = output;
+        this.stop = stop;
+        this.data = loaded.settings().data();
+        this.files = data == null ? null : new ReloadFiles(data);
+    }
+
+    /**
+     * Runs the pool until it stops or has been replaced, and returns the exit code.
+     *
+     * @param ports the ports that are being held for it
+     */
+    int run(Optional<ServerPorts> ports, Runnable onStarted) throws InterruptedException {
+        try {
+            int code = serve(ports, onStarted);
+            while (isHandingOver && code == ExitCode.OK && data != null && files != null) {
+                try (ReplacementLock lock = new ReplacementLock(data)) {
+                    if (!standBy(data, files, lock)) {
+                        break;
+                    }
+                    lock.closeAfter(Replacement.MAX_WAIT);
+                    code = serve(Optional.empty(), lock::close);
+                }
+            }
+            return code;
+        } finally {
+            SafeClose.close(files);
+        }
+    }
+
+    private int serve(Optional<ServerPorts> ports, Runnable onStarted) throws InterruptedException {
+        isHandingOver = false;
+        StopSignal end = new StopSignal();
+        var unused = stop.requested().thenRun(end::request);
+        SettingsWatch watch = new SettingsWatch(loaded, options, files == null ? Optional::empty : files::failure);
+        AtomicBoolean hasStarted = new AtomicBoolean();
+        try {
+            PoolLife life = new PoolLife(loaded.settings(), options, output, end);
+            ports.ifPresent(life::adopt);
+            life.supervise(watch::health, () -> {
+                if (hasStarted.getAndSet(true)) {
+                    return;
+                }
+                Optional.ofNullable(files).ifPresent(ReloadFiles::commit);
+                onStarted.run();
+                repeat("otedama-settings", Duration.ofMillis(SettingsWatch.POLL_INTERVAL_MS), end, watch::poll);
+            });
+            repeat("otedama-handover", POLL_INTERVAL, end, () -> pollHandover(end));
+            return life.run(() -> {});
+        } finally {
+            end.request();
+        }
+    }
+
+    private static void repeat(String name, Duration interval, StopSignal end, Runnable task) {
+        CountDownLatch ended = new CountDownLatch(1); // Waiting for the signal itself creates an exception each time.
+        var unused = end.requested().thenRun(ended::countDown);
+        Threads.expendable(name, () -> {
+                    do {
+                        task.run();
+                    } while (!Threads.awaitStop(ended, interval.toMillis(), TimeUnit.MILLISECONDS));
+                })
+                .start();
+    }
+
+    private void pollHandover(StopSignal end) {
+        if (files != null && files.isHandoverRequested()) {
+            isHandingOver = true;
+            end.request();
+        }
+    }
+
+    /** Returns true, with the lock held, if this pool must resume. */
+    private boolean standBy(Path directory, ReloadFiles reload, ReplacementLock lock) throws InterruptedException {
+        LOG.info("Waiting for the new pool to start; this one resumes if it fails");
+        Path journal = DataDirectory.JOURNAL.in(directory);
+        while (!stop.isRequestedWithin(POLL_INTERVAL) && reload.isHandoverRequested()) {
+            // The new process holds the lock or the journal for as long as it lives.
+            if (!FileJournal.isInUse(journal) && lock.tryAcquire()) {
+                if (reload.isHandoverRequested() && !FileJournal.isInUse(journal)) {
+                    LOG.warn("The new pool exited before it had started; resuming with the previous settings");
+                    reload.cancelHandover();
+                    if (reload.failure().isEmpty()) {
+                        reload.reportFailure("the new pool exited before it had started");
+                    }
+                    return true;
+                }
+                lock.close();
+            }
+        }
+        return false;
+    }
+}

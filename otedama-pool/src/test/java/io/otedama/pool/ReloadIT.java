@@ -1,0 +1,167 @@
+package io.otedama.pool;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.otedama.pool.settings.DataDirectory;
+import io.otedama.pool.testkit.ApiClient;
+import io.otedama.pool.testkit.PoolProcess;
+import io.otedama.testkit.FreePort;
+import io.otedama.testkit.Tags;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.function.ThrowingConsumer;
+
+/** A reload leaves a running pool whatever fails, and its result reaches the operator. */
+@EnabledOnOs(OS.LINUX)
+@Tag(Tags.PROCESS)
+class ReloadIT extends HandoverTest {
+    private static final String SERVE =
+            SourceTree.ofRepository().root().resolve("examples/packaging/serve").toString();
+    private static final String HEALTHY = "\"troubles\":[]";
+
+    private final int httpPort = FreePort.find();
+    private final String http = "--http=127.0.0.1:" + httpPort;
+
+    @Test
+    void oldPoolResumesIfTheNewOneFailsAfterTheHandover() throws Exception {
+        writeSettings();
+        PoolProcess old = start(http);
+        old.awaitErr("Payouts:");
+
+        failAfterHandover(old);
+
+        awaitHealth("RELOAD_FAILED");
+        assertThat(response(connect())).contains("mining.notify");
+        old.terminate();
+        assertThat(old.awaitExit()).as(old.err()).isZero();
+    }
+
+    @Test
+    @Tag(Tags.LONG)
+    void oldPoolResumesIfTheNewOneIsKilled() throws Exception {
+        writeSettings();
+        PoolProcess old = start(http);
+        old.awaitErr("Payouts:");
+        signal("STOP", old);
+        PoolProcess next = start("--replace");
+        next.awaitErr("stopping process");
+        signal("STOP", next);
+        signal("CONT", old);
+        old.awaitErr("Waiting for the new pool");
+
+        next.kill();
+
+        awaitHealth("RELOAD_FAILED");
+        start(http, "--replace");
+        assertThat(old.awaitExit()).as(old.err()).isZero();
+        awaitHealth(HEALTHY);
+    }
+
+    /** Takes the new pool's HTTP port after its checks have passed. */
+    private void failAfterHandover(PoolProcess old) throws Exception {
+        int newPort = FreePort.find();
+        signal("STOP", old);
+        PoolProcess next = start("--replace", "--http=127.0.0.1:" + newPort);
+        next.awaitErr("stopping process");
+        closeAfterTest(new ServerSocket(newPort, 1, InetAddress.getLoopbackAddress()));
+        signal("CONT", old);
+        assertThat(next.awaitExit()).as(next.err()).isNotZero();
+    }
+
+    @Test
+    void settingsAreReadWhileTheLockIsHeld() throws Exception {
+        writeSettings("payout: pplns");
+        Path data = directory.resolve("data");
+        Files.createDirectories(DataDirectory.JOURNAL.in(data));
+        PoolProcess next;
+        try (FileChannel lock = FileChannel.open(
+                DataDirectory.REPLACEMENT_LOCK.in(data), StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
+            var unused = lock.lock();
+            next = start("--replace");
+            next.awaitErr("waiting to replace that one");
+            writeSettings("payout: solo");
+        }
+
+        next.awaitErr("Payouts:");
+        assertThat(next.err()).contains("Payout scheme: SOLO");
+    }
+
+    @Test
+    void serviceReportsInvalidSettingsAndTheResultOfEachReload() throws Throwable {
+        withService(service -> {
+            writeSettings("payuot: solo");
+            awaitHealth("SETTINGS_INVALID");
+            assertReload(service, 1);
+
+            writeSettings();
+            awaitHealth(HEALTHY);
+            assertReload(service, 0);
+            assertThat(response(connect())).contains("mining.notify");
+        });
+    }
+
+    @Test
+    @Tag(Tags.LONG)
+    void serviceReportsAnUpgradeWhoseProgramDoesNotRun() throws Throwable {
+        withService(service -> {
+            String working = Files.readString(program());
+            Files.writeString(program(), "exit 1");
+            signal("HUP", service);
+            awaitHealth("RELOAD_FAILED");
+            assertReload(service, 1);
+
+            Files.writeString(program(), working);
+            signal("HUP", service);
+            awaitHealth(HEALTHY);
+        });
+    }
+
+    private Path program() {
+        return directory.resolve("otedama");
+    }
+
+    private void withService(ThrowingConsumer<PoolProcess> test) throws Throwable {
+        writeSettings();
+        Files.writeString(
+                program(),
+                "exec '%s' %s run --replace --config '%s' %s"
+                        .formatted(String.join("' '", PoolProcess.java()), PoolMain.class.getName(), settings(), http));
+        PoolProcess service = closeAfterTest(PoolProcess.startProgram(List.of(
+                "env", "--default-signal=HUP", "sh", SERVE, "sh", program().toString())));
+        try {
+            service.awaitErr("Payouts:");
+            test.accept(service);
+            service.terminate();
+            assertThat(service.awaitExit()).as(service.err()).isZero();
+        } finally {
+            ProcessHandle.of(service.pid())
+                    .ifPresent(left -> left.descendants().forEach(ProcessHandle::destroyForcibly));
+        }
+    }
+
+    private void assertReload(PoolProcess service, int exitCode) throws Exception {
+        PoolProcess reload =
+                closeAfterTest(PoolProcess.startProgram(List.of("sh", SERVE, "--reload", "" + service.pid())));
+        assertThat(reload.awaitExit()).as(reload.err() + service.err()).isEqualTo(exitCode);
+    }
+
+    private void awaitHealth(String text) {
+        await().atMost(TIMEOUT)
+                .ignoreExceptionsInstanceOf(IOException.class)
+                .untilAsserted(() -> assertThat(new ApiClient(httpPort)
+                                .request("GET", "/health/ready", "", "")
+                                .body())
+                        .contains(text));
+    }
+}
