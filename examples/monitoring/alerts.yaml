@@ -34,7 +34,7 @@ groups:
         annotations:
           summary: A block found by {{ $labels.instance }} was rejected by the nodes.
       - alert: TrialBlocksFail
-        expr: otedama_trouble{code=~"TRIAL_BLOCK_REJECTED|TRIAL_OUTPUTS_DIFFER"} > 0
+        expr: otedama_trouble{code=~"TRIAL_BLOCK_REJECTED|TRIAL_OUTPUTS_DIFFER|TRIAL_REWARD_UNCLAIMED"} > 0
         labels: { severity: page }
         annotations:
           summary: "{{ $labels.instance }}: {{ $labels.cause }} ({{ $labels.code }}). {{ $labels.remedy }}"

@@ -517,6 +517,60 @@ class TrialBlocksTest {
         assertThat(rig.pool.trialBlocks().verdict()).isEqualTo(Verdict.ACCEPTED);
     }
 
+    private void pushValue(long value, int height) {
+        BlockTemplate template =
+                rig.node.template(height, Sha256d.of(new byte[height])).withCoinbaseValue(value);
+        rig.node.push(template, false);
+        awaitThat(() -> rig.newestJob().coinbaseValue() == value);
+    }
+
+    private static boolean claimsFullReward(byte[] block) {
+        return Hex.encode(block).contains("%016x".formatted(Long.reverseBytes(REWARD)));
+    }
+
+    @Test
+    void templateThatGivesAwayPartOfTheRewardDegradesHealth() {
+        start("pplns");
+        pushValue(REWARD / 2, 2);
+        addMiner(1);
+
+        mineFor(Duration.ofMinutes(1));
+        assertFailsWith("TRIAL_REWARD_UNCLAIMED");
+        assertThat(check().detail()).contains("template of fake", "leaves 25");
+
+        pushValue(REWARD, 3);
+        mineFor(INTERVAL);
+        assertThat(check().status()).isEqualTo(Status.UP);
+    }
+
+    @Test
+    void chainThatPaysLessThanItsDefinitionSaysRaisesNoAlarm() {
+        start("pplns");
+        rig.node.judge = rejecting(TrialBlocksTest::claimsFullReward, "bad-cb-amount");
+        pushValue(REWARD / 2, 2);
+        addMiner(1);
+
+        mineFor(INTERVAL.multipliedBy(2));
+
+        assertThat(rig.node.proposed).anyMatch(TrialBlocksTest::claimsFullReward);
+        assertThat(check().status()).isEqualTo(Status.UP);
+        assertThat(rig.pool.trialBlocks().byNode().get("fake")).containsOnlyKeys(Verdict.ACCEPTED);
+    }
+
+    @Test
+    void shortfallThatNoNodeJudgesHasNotPassed() {
+        start("pplns");
+        rig.node.judge = block -> claimsFullReward(block)
+                ? Optional.of(new SubmitResult(Outcome.INCONCLUSIVE, "inconclusive"))
+                : ACCEPTED;
+        pushValue(REWARD / 2, 2);
+        addMiner(1);
+
+        mineFor(INTERVAL.multipliedBy(3));
+
+        assertFailsWith("TRIAL_NO_VERDICT");
+    }
+
     @Test
     void newTipDuringEveryTrialRaisesNoAlarm() {
         start("pplns");

@@ -157,7 +157,7 @@ public final class BlockTemplate {
         Map<Hash256, TemplateTransaction> existing = new HashMap<>();
         older.transactions().forEach(tx -> existing.put(tx.wtxid(), tx));
         List<TemplateTransaction> shared = transactions().stream()
-                .map(tx -> existing.getOrDefault(tx.wtxid(), tx))
+                .map(tx -> tx.orIdentical(existing.get(tx.wtxid())))
                 .toList();
         return new Builder(values.copy()).transactions(shared).build();
     }
@@ -167,6 +167,12 @@ public final class BlockTemplate {
         return new Builder(values.copy())
                 .minTime(Math.max(0, Math.min(seconds, curTime())))
                 .build();
+    }
+
+    /** Returns a copy whose coinbase pays out another amount, in base units. */
+    @Internal
+    public BlockTemplate withCoinbaseValue(long value) {
+        return new Builder(values.copy()).coinbaseValue(value).build();
     }
 
     /** Returns the total transaction fees in base units, or 0 if the template does not report them. */

@@ -1,5 +1,9 @@
 package io.otedama.chain;
 
+import io.otedama.annotation.Internal;
+import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
+
 /**
  * One transaction of a block template, in the template's order (which is never changed).
  *
@@ -9,11 +13,27 @@ package io.otedama.chain;
  * @param fee base units
  * @param weight weight units
  */
-// The bytes are shared on purpose; transactions are compared by txid, never by content.
+// The bytes are shared on purpose; equals does not compare them.
 @SuppressWarnings("ArrayRecordComponent")
 public record TemplateTransaction(byte[] data, Hash256 txid, Hash256 wtxid, long fee, long weight) {
     /** Returns whether the transaction's serialisation carries witness bytes. */
     public boolean hasWitness() {
         return !txid.equals(wtxid);
+    }
+
+    /**
+     * Returns an earlier copy if it is the same in every field, and otherwise this one. Equal hashes are not enough, because
+     * a faulty node may have reported them with other bytes.
+     */
+    @Internal
+    public TemplateTransaction orIdentical(@Nullable TemplateTransaction earlier) {
+        return earlier != null
+                        && txid.equals(earlier.txid)
+                        && wtxid.equals(earlier.wtxid)
+                        && fee == earlier.fee
+                        && weight == earlier.weight
+                        && Arrays.equals(data, earlier.data)
+                ? earlier
+                : this;
     }
 }

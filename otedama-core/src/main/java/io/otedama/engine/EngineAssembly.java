@@ -303,6 +303,7 @@ final class EngineAssembly {
                 new JobPublishing(settings, mining.pow(), accounting, jobs, coinbases.splits(), meters.sink(), events);
         TemplateFollower follower =
                 new TemplateFollower(mining.factory(), jobs, publishing, settings.follower, settings.clock, errors);
+        follower.replaceJobsOf(mining.trials()::isAvoided);
         health.add(publishing::health);
         shutdown.add(Phase.STOP_ISSUING_WORK, follower);
         shutdown.add(Phase.WRITE_FINAL_SNAPSHOT, accounting::finish);

@@ -10,6 +10,7 @@ import io.otedama.job.JobTable;
 import io.otedama.payout.PayoutTerms;
 import io.otedama.spi.BlockSubmitter;
 import io.otedama.spi.ComponentHealth;
+import io.otedama.spi.RedundantTemplates;
 import io.otedama.spi.TemplateUpdate;
 import io.otedama.spi.TrialStatus;
 import io.otedama.trial.OutputAudit;
@@ -56,6 +57,8 @@ public final class PoolTrials implements AutoCloseable {
                 chain,
                 accounting.pipeline().sampler(),
                 jobs,
+                RedundantTemplates.of(settings.node.templates()),
+                coinbases.poolScript(),
                 nodes,
                 submission::isSubmittingTo,
                 coinbases.areBooked() ? auditOf(settings, accounting.primary(), coinbases.poolScript()) : null,
@@ -97,6 +100,9 @@ public final class PoolTrials implements AutoCloseable {
         if (!chain.rules().demands().equals(CoinbaseDemands.NONE)) {
             untried.add("required payees that a node checks only in a mined block");
         }
+        if (!chain.hasSubsidyRule()) {
+            untried.add("templates that claim less than the reward");
+        }
         return untried;
     }
 
@@ -105,6 +111,10 @@ public final class PoolTrials implements AutoCloseable {
         if (trials != null) {
             trials.onTip(update.template().previousBlock());
         }
+    }
+
+    boolean isAvoided(String source) {
+        return trials != null && trials.isAvoided(source);
     }
 
     ComponentHealth health() {

@@ -48,6 +48,7 @@ public final class Job implements MiningJob {
     private final SolutionSink solutions;
     private final @Nullable MergedCommitment merged;
     private final @Nullable BlockTemplate template;
+    private final String source;
     private final boolean selectedByMiner;
     private final @Nullable UpstreamWork upstream;
     private final @Nullable Puzzle puzzle;
@@ -74,6 +75,7 @@ public final class Job implements MiningJob {
         this.owners = b.owners;
         this.solutions = Objects.requireNonNull(b.solutions, "solutions");
         this.template = b.template;
+        this.source = b.source;
         this.subsidy = template == null ? coinbaseValue : coinbaseValue - template.fees();
         this.selectedByMiner = b.selectedByMiner;
         this.upstream = b.upstream;
@@ -144,6 +146,11 @@ public final class Job implements MiningJob {
     @Override
     public Target easiestTarget() {
         return easiestTarget;
+    }
+
+    /** Returns the name of the node that supplied the template; empty if there is none. */
+    public String source() {
+        return source;
     }
 
     /** Returns the subsidy plus fees in base units, or 0 if unknown. */
@@ -268,6 +275,7 @@ public final class Job implements MiningJob {
         private @Nullable SolutionSink solutions;
         private @Nullable MergedCommitment merged;
         private @Nullable BlockTemplate template;
+        private String source = "";
         private boolean selectedByMiner;
         private @Nullable UpstreamWork upstream;
         private @Nullable Puzzle puzzle;
@@ -280,6 +288,11 @@ public final class Job implements MiningJob {
             return header(t.version(), t.previousBlock(), t.bits(), t.height())
                     .times(t.minTime(), t.curTime())
                     .coinbaseValue(t.coinbaseValue());
+        }
+
+        Builder source(String node) {
+            source = node;
+            return this;
         }
 
         public Builder number(long n) {

@@ -127,9 +127,14 @@ public final class JobFactory {
      * @throws IllegalArgumentException if no valid block can be built from the template
      */
     public Job make(BlockTemplate template, Purpose purpose, long curTime) {
+        return make(template, "", purpose, curTime);
+    }
+
+    /** @param source the name of the node that supplied the template */
+    Job make(BlockTemplate template, String source, Purpose purpose, long curTime) {
         Puzzle puzzle = template.puzzle();
         if (puzzle != null) {
-            return puzzleJob(template, puzzle, purpose);
+            return puzzleJob(template, source, puzzle, purpose);
         }
         if (template != cachedTemplate) {
             cachedBranch = MerkleTree.coinbaseBranch(template.transactions().stream()
@@ -146,6 +151,7 @@ public final class JobFactory {
                 plans.stream().map(plan -> plan.payRemainderTo("", poolScript)).toList();
         Job job = Job.builder()
                 .template(template)
+                .source(source)
                 .header(versionOf(template), template.previousBlock(), template.bits(), template.height())
                 .number(number)
                 .purpose(purpose)
@@ -160,9 +166,10 @@ public final class JobFactory {
         return job;
     }
 
-    private Job puzzleJob(BlockTemplate template, Puzzle puzzle, Purpose purpose) {
+    private Job puzzleJob(BlockTemplate template, String source, Puzzle puzzle, Purpose purpose) {
         Job job = Job.builder()
                 .template(template)
+                .source(source)
                 .puzzle(puzzle.forJob(boot, nextNumber))
                 .number(nextNumber)
                 .purpose(purpose)

@@ -15,6 +15,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -26,6 +27,7 @@ import org.slf4j.LoggerFactory;
  *   <li>New chain tip: immediately. A lower height is ignored unless the node reports a reorg. If no job can be built
  *       from the template, it is retried every second and still counts as a new block.
  *   <li>A template with transactions after a coinbase-only job: immediately, because fees are lost until then.
+ *   <li>A template that replaces one from a node whose trial blocks fail: immediately, and miners discard their work.
  *   <li>A network difficulty change on the same tip, as on testnets after a long gap: immediately, because a block at
  *       the old difficulty would be invalid.
  *   <li>A newer template on the same tip: once per refresh interval, regardless of jobs sent to individual miners.
@@ -61,6 +63,8 @@ public final class TemplateFollower implements TemplateListener, AutoCloseable {
 
     private @Nullable BlockTemplate latest;
     private @Nullable BlockTemplate lastNonEmptyTemplate; // The newest template that has transactions.
+    private String latestSource = "";
+    private Predicate<String> isAvoided = source -> false;
     private long latestReceivedNs;
     private long lastAttemptNs;
     private long lastBroadcastNs;
@@ -95,6 +99,11 @@ public final class TemplateFollower implements TemplateListener, AutoCloseable {
             templateRequested.set(true);
             source.refresh();
         }
+    }
+
+    /** Sets the sources whose jobs end as soon as another source has a template. Call before the first template. */
+    public void replaceJobsOf(Predicate<String> isAvoidedSource) {
+        isAvoided = isAvoidedSource;
     }
 
     public void start() {
@@ -206,11 +215,11 @@ public final class TemplateFollower implements TemplateListener, AutoCloseable {
                     newest.height());
             return;
         }
-        BlockTemplate shared = remember(template);
+        BlockTemplate shared = remember(update);
         if (templateRequested.getAndSet(false)) {
             requestRedifficulty();
         }
-        if (newest == null || isNewBlock(shared)) {
+        if (newest == null || isNewBlock(shared) || mustReplace(newest)) {
             issue(shared, Purpose.NEW_BLOCK);
         } else if (table.jobsOnThisBlock() < JobTable.MAX_JOBS_PER_BLOCK / 2) {
             if (isEmpty(newest) && !shared.transactions().isEmpty()) {
@@ -231,10 +240,12 @@ public final class TemplateFollower implements TemplateListener, AutoCloseable {
         if (previous != null && !previous.previousBlock().equals(template.previousBlock())) {
             table.expireOwnJobs();
         }
-        remember(template);
+        remember(update);
     }
 
-    private BlockTemplate remember(BlockTemplate template) {
+    private BlockTemplate remember(TemplateUpdate update) {
+        BlockTemplate template = update.template();
+        latestSource = update.source();
         BlockTemplate shared = template.transactions().isEmpty() ? template : sharingTransactions(template);
         latest = shared;
         latestReceivedNs = clock.nanoTime();
@@ -245,6 +256,12 @@ public final class TemplateFollower implements TemplateListener, AutoCloseable {
     private boolean isNewBlock(BlockTemplate template) {
         Job newest = table.newest();
         return newest == null || !newest.previousBlock().equals(template.previousBlock());
+    }
+
+    private boolean mustReplace(Job newest) {
+        return isAvoided.test(newest.source())
+                && !isAvoided.test(latestSource)
+                && table.jobsOnThisBlock() < JobTable.MAX_JOBS_PER_BLOCK;
     }
 
     private static boolean isEmpty(Job job) {
@@ -293,7 +310,7 @@ public final class TemplateFollower implements TemplateListener, AutoCloseable {
         boolean wasRequested = difficultyJobRequested.getAndSet(false);
         try {
             publisher.prepare(factory.nextNumber(), template);
-            publisher.publish(factory.make(template, purpose, template.curTime() + ageSeconds));
+            publisher.publish(factory.make(template, latestSource, purpose, template.curTime() + ageSeconds));
         } catch (RuntimeException | Error e) {
             unbuildable = true;
             difficultyJobRequested.compareAndSet(false, wasRequested);

@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The trial blocks that one node, or the output audit, has rejected. A rejection stands until a block of the same kind
+ * The trial blocks that one node, or one of the pool's own checks, has rejected. A rejection stands until a block of the same kind
  * from the same account passes, so that one faulty coinbase is not hidden by the others. Not thread-safe.
  */
 final class Rejections {
@@ -41,6 +41,10 @@ final class Rejections {
     void onPassed(TrialSubject subject) {
         countTrial();
         bySubject.remove(subject);
+    }
+
+    void clear() {
+        bySubject.clear();
     }
 
     private void countTrial() {

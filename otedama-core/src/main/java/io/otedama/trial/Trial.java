@@ -13,14 +13,13 @@ import org.jspecify.annotations.Nullable;
  *
  * @param outputs the outputs of its coinbase that have a value
  * @param difference how they differ from the ledger's split; empty if they match, null if they were not compared
- * @param responses of the nodes that were asked, in order of preference
  */
 record Trial(
         Sample sample,
         FoundBlock block,
         List<PaymentOutput> outputs,
         @Nullable String difference,
-        List<Response> responses) {
+        Verdicts verdicts) {
 
     /** The marker, the flag and one witness item of 32 bytes, each of which weighs one unit. */
     private static final int COINBASE_WITNESS_BYTES = 2 + 34;
@@ -34,15 +33,16 @@ record Trial(
      */
     record Response(String node, Verdict verdict, String reason) {}
 
+    List<Response> responses() {
+        return verdicts.responses();
+    }
+
     boolean has(Verdict verdict) {
-        return !nodesWith(verdict).isEmpty();
+        return verdicts.has(verdict);
     }
 
     List<String> nodesWith(Verdict verdict) {
-        return responses.stream()
-                .filter(response -> response.verdict == verdict)
-                .map(Response::node)
-                .toList();
+        return verdicts.nodesWith(verdict);
     }
 
     boolean hasWrongOutputs() {
@@ -51,7 +51,7 @@ record Trial(
 
     /** Returns the worst result; {@code UNSUPPORTED} only if no node could judge the block. */
     Verdict verdict() {
-        if (hasWrongOutputs() || has(Verdict.REJECTED)) {
+        if (hasWrongOutputs() || verdicts.hasFailed()) {
             return Verdict.REJECTED;
         }
         for (Verdict verdict : List.of(Verdict.ACCEPTED, Verdict.INCONCLUSIVE, Verdict.UNANSWERED)) {
@@ -90,7 +90,8 @@ record Trial(
     /** Names the block, for messages. */
     String describe() {
         String account = sample.subject().account();
-        return "the trial block at height " + block.height() + " from "
-                + sample.kind().describe() + (account.isEmpty() ? "" : ", sent by " + account);
+        return "the trial block at height " + block.height() + " (template of "
+                + sample.job().source() + ") from " + sample.kind().describe()
+                + (account.isEmpty() ? "" : ", sent by " + account);
     }
 }

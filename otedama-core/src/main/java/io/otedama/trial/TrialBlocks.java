@@ -13,10 +13,13 @@ import io.otedama.spi.BlockSubmitter;
 import io.otedama.spi.ComponentHealth;
 import io.otedama.spi.JobVariant;
 import io.otedama.spi.PoolClock;
+import io.otedama.spi.RedundantTemplates;
 import io.otedama.spi.TrialStatus;
 import io.otedama.spi.TrialStatus.Verdict;
+import io.otedama.trial.SourceChoice.Outcome;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
@@ -25,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Decides when a trial block is due, and runs it on a thread of its own. Shares are sampled only during the last minute
- * before a trial; the first trial takes the first share. Nothing here can withdraw a job or delay a share. Thread-safe.
+ * before a trial; the first trial takes the first share. Nothing here can stop mining or delay a share. Thread-safe.
  */
 public final class TrialBlocks implements AutoCloseable {
 
@@ -53,6 +56,7 @@ public final class TrialBlocks implements AutoCloseable {
     private final SampleSelector selector = new SampleSelector();
     private final TrialRunner runner;
     private final TrialResults results;
+    private final SourceChoice choice;
     private final ScheduledExecutorService scheduler = Threads.scheduler("otedama-trials");
     private volatile @Nullable Tip tip;
     private volatile ComponentHealth health;
@@ -60,6 +64,7 @@ public final class TrialBlocks implements AutoCloseable {
 
     // Guarded by this.
     private long dueNs;
+    private long lastJobBeforeMove = -1;
     private Hash256 inconclusiveTip = Hash256.ZERO;
 
     /**
@@ -70,10 +75,13 @@ public final class TrialBlocks implements AutoCloseable {
      * @param extranonceBytes the size of extranonce1 and extranonce2 together
      * @param untried the kinds of work that this pool does and that trials do not cover, in the plural
      */
+    @SuppressWarnings("ArrayRecordComponent") // Instances are never compared.
     public record Sources(
             Network chain,
             ShareSampler shares,
             JobTable jobs,
+            RedundantTemplates templates,
+            byte[] poolScript,
             List<BlockSubmitter> nodes,
             Predicate<BlockSubmitter> isSubmitting,
             @Nullable OutputAudit audit,
@@ -89,8 +97,8 @@ public final class TrialBlocks implements AutoCloseable {
         this.clock = clock;
         this.errors = errors;
         this.intervalNs = interval.toNanos();
-        this.runner =
-                new TrialRunner(sources.nodes(), sources.isSubmitting(), sources.jobs()::isCurrent, sources.audit());
+        this.runner = new TrialRunner(sources);
+        this.choice = new SourceChoice(sources.templates(), runner::run);
         this.results = new TrialResults(
                 sources.chain(),
                 sources.nodes().stream().map(BlockSubmitter::name).toList());
@@ -121,7 +129,7 @@ public final class TrialBlocks implements AutoCloseable {
     public synchronized void runIfDue() {
         long nowNs = clock.nanoTime();
         Sample sample = selector.best();
-        if (sample != null && !sources.jobs().isCurrent(sample.job())) {
+        if (sample != null && (!sources.jobs().isCurrent(sample.job()) || isReplaced(sample.job()))) {
             selector.clear();
         } else if (sample != null && nowNs - dueNs >= 0 && isNodeIdle(sample, nowNs)) {
             sources.shares().disarm();
@@ -135,6 +143,21 @@ public final class TrialBlocks implements AutoCloseable {
         if (dueNs - clock.nanoTime() <= SAMPLING_NS) {
             sources.shares().arm(selector);
         }
+    }
+
+    /** Returns whether trials have moved the pool away from this source of templates. Does not block. */
+    public boolean isAvoided(String source) {
+        return choice.isAvoided(source);
+    }
+
+    /** Returns whether a job is from a source that the pool has left, so that its trial would show nothing new. */
+    private boolean isReplaced(Job job) {
+        Job newest = sources.jobs().newest();
+        return job.number() <= lastJobBeforeMove
+                || (isAvoided(job.source())
+                        && newest != null
+                        && SampleSelector.isOwnWork(newest)
+                        && !isAvoided(newest.source()));
     }
 
     private boolean isNodeIdle(Sample sample, long nowNs) {
@@ -179,7 +202,23 @@ public final class TrialBlocks implements AutoCloseable {
         if (trial.verdict() == Verdict.ACCEPTED && results.confirmedRejections().isEmpty()) {
             sources.files().markAccepted();
         }
-        return awaitsConfirmation || results.awaitsConfirmation();
+        return chooseSource(trial) || awaitsConfirmation || results.awaitsConfirmation();
+    }
+
+    /** Returns whether the next trial must follow soon, to verify a new source or to try a standby again. */
+    private boolean chooseSource(Trial trial) {
+        Outcome outcome = Outcome.STAYED;
+        Job newest = Objects.requireNonNull(sources.jobs().newest());
+        if (trial.verdicts().hasFailed() && !results.confirmedRejections().isEmpty()) {
+            outcome = choice.leave(trial.sample().job().source());
+        }
+        if (outcome == Outcome.MOVED) {
+            lastJobBeforeMove = newest.number();
+            results.onSourceLeft();
+        } else if (trial.verdicts().earnsReward()) {
+            choice.retryAvoided(trial.verdicts());
+        }
+        return outcome != Outcome.STAYED;
     }
 
     /** Returns false for an application's own node that lacks the optional method, which no operator can repair. */
@@ -234,6 +273,7 @@ public final class TrialBlocks implements AutoCloseable {
             if (job != null
                     && job.previousBlock().equals(sample.job().previousBlock())
                     && SampleSelector.isOwnWork(job)
+                    && !isReplaced(job)
                     && job.merkleBranch().isEmpty()) {
                 JobVariant variant = job.variant(sample.clientClass(), sample.owner());
                 Solution unmined = BlockProposal.unmined(job, variant, sources.extranonceBytes());

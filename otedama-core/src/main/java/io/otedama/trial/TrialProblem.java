@@ -12,9 +12,15 @@ enum TrialProblem {
     REJECTED(
             "TRIAL_BLOCK_REJECTED",
             "a node rejects the pool's trial blocks, so a found block would be lost",
-            "Run 'check', and look up the node's reason in its debug.log. If the node is up to date, send the miners"
+            "Run 'check', and look up the node's reason in its debug.log. Upgrade or repair the node that supplied"
+                    + " the template, or add another to nodes. If that does not help, send the miners"
                     + " to their backup pool, and report a bug with the block from blocks/trials in the data"
                     + " directory."),
+    REWARD_UNCLAIMED(
+            "TRIAL_REWARD_UNCLAIMED",
+            "the node's templates claim less than the subsidy and fees, so a found block would forfeit the rest",
+            "Upgrade or repair the node that supplied the template, and any proxy in front of it, or add another to"
+                    + " nodes."),
     NODES_DISAGREE(
             "TRIAL_NODES_DISAGREE",
             "the nodes disagree on whether the pool's trial blocks are valid",

@@ -33,6 +33,7 @@ final class TrialResults {
 
     private final Network chain;
     private final Rejections ofAudit = new Rejections();
+    private final Rejections ofValue = new Rejections();
     private final Map<String, Rejections> byNode = new LinkedHashMap<>();
     private final Map<String, Map<Verdict, Long>> counts = new LinkedHashMap<>();
     private final Set<String> unsupportedNodes = new HashSet<>();
@@ -57,6 +58,15 @@ final class TrialResults {
             reject(ofAudit, trial, TrialProblem.OUTPUTS_DIFFER, detail);
         } else if (trial.difference() != null) {
             ofAudit.onPassed(trial.sample().subject());
+        }
+        if (trial.verdicts().isUnderpaid()) {
+            reject(
+                    ofValue,
+                    trial,
+                    TrialProblem.REWARD_UNCLAIMED,
+                    trial.describe() + " " + trial.verdicts().underpayment());
+        } else if (trial.has(Verdict.ACCEPTED)) {
+            ofValue.onPassed(trial.sample().subject());
         }
         trial.responses().forEach(response -> add(trial, response));
         if (trial.has(Verdict.ACCEPTED) || trial.has(Verdict.REJECTED)) {
@@ -140,8 +150,14 @@ final class TrialResults {
         return hadMisses;
     }
 
+    /** Forgets the rejections that were due to a source which the pool has left. */
+    void onSourceLeft() {
+        ofValue.clear();
+        byNode.values().forEach(Rejections::clear);
+    }
+
     private Stream<Rejections> allRejections() {
-        return Stream.concat(Stream.of(ofAudit), byNode.values().stream());
+        return Stream.concat(Stream.of(ofAudit, ofValue), byNode.values().stream());
     }
 
     Set<TrialSubject> rejectedSubjects() {

@@ -8,6 +8,7 @@
  *                   ^                         +-&gt; OutputAudit   does the coinbase pay what the ledger would book?
  *                   |                                  |
  *                   +-- what was tried, and rejected --+-&gt; TrialResults -&gt; health, status, TrialFiles
+ *                                                      +-&gt; SourceChoice -&gt; the node that supplies templates
  * </pre>
  */
 @NullMarked

@@ -69,6 +69,7 @@ final class CoinDaemon implements AutoCloseable {
     private record PolledTip(Hash256 hash, Hash256 knownTip, long atNs) {}
 
     private volatile Probe probe = Probe.NONE;
+    private volatile String trialFailure = "";
     private volatile boolean failing;
     private volatile String failure = "";
     private volatile long failedAtNs;
@@ -304,6 +305,19 @@ final class CoinDaemon implements AutoCloseable {
     /** Returns why the last template request failed; empty if it succeeded or was long ago. */
     String failure(long nowNs) {
         return failing && nowNs - failedAtNs < failureRetentionNs ? failure : "";
+    }
+
+    /** Returns why trial blocks have made this daemon the last resort for templates; empty if they have not. */
+    String trialFailure() {
+        return trialFailure;
+    }
+
+    void trialFailure(String reason) {
+        trialFailure = reason;
+    }
+
+    boolean isAvoided() {
+        return !trialFailure.isEmpty();
     }
 
     Probe probe() {

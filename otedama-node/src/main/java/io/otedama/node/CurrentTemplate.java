@@ -51,7 +51,14 @@ final class CurrentTemplate {
      * @throws NodeException if the node must be queried and does not respond, or contradicts itself
      */
     WorkTip.Verdict classify(CoinDaemon daemon, BlockTemplate offered) {
-        WorkTip.Verdict verdict = tip.classify(daemon, WorkTip.Offer.of(offered), isOrphaned(daemon));
+        WorkTip.Verdict verdict;
+        WorkTip.Offer offer = WorkTip.Offer.of(offered);
+        if (isFromAvoidedNode() && !daemon.isAvoided() && !offer.equals(tip.offer())) {
+            // The current height may be the very thing that is wrong.
+            verdict = WorkTip.Verdict.REORG;
+        } else {
+            verdict = tip.classify(daemon, offer, isOrphaned(daemon));
+        }
         if (verdict != WorkTip.Verdict.STALE) {
             staleOffer = null;
         } else {
@@ -64,6 +71,11 @@ final class CurrentTemplate {
     /** Returns whether the current template is a coinbase-only one that no node has supplied. */
     boolean isDerived() {
         return isDerived;
+    }
+
+    boolean isFromAvoidedNode() {
+        CoinDaemon source = tip.source();
+        return source != null && source.isAvoided();
     }
 
     /** Returns whether the latest template offered was ignored as stale. */
@@ -88,6 +100,7 @@ final class CurrentTemplate {
         BlockTemplate old = template;
         return old == null
                 || isDerived
+                || isFromAvoidedNode()
                 || clock.nanoTime() - sinceNs >= timing.refresh().toNanos()
                 || candidate.coinbaseValue() != old.coinbaseValue()
                 || !candidate.paysAs(old)

@@ -3,12 +3,14 @@ package io.otedama.node;
 import static io.otedama.node.CoreNode.NAME;
 
 import io.otedama.spi.ComponentHealth;
+import io.otedama.spi.RedundantTemplates;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -152,6 +154,9 @@ final class NodeHealth {
         if (probes.stream().anyMatch(probe -> !probe.problem().isEmpty())) {
             return Cause.DAEMON_UNAVAILABLE.explain(health);
         }
+        if (daemons.stream().anyMatch(CoinDaemon::isAvoided)) {
+            return RedundantTemplates.explainAvoided(health);
+        }
         if (version == null || !feed.problem().isEmpty()) {
             return Cause.STALE_TEMPLATES.explain(health);
         }
@@ -171,7 +176,10 @@ final class NodeHealth {
     /** Lists the problems of the feed and of every daemon, without the feed's if a daemon's repeats it. */
     private String describeProblems() {
         String ofDaemons = IntStream.range(0, daemons.size())
-                .mapToObj(i -> describeProblem(daemons.get(i).name(), probes.get(i)))
+                .boxed()
+                .flatMap(i -> Stream.of(
+                        describeProblem(daemons.get(i).name(), probes.get(i)),
+                        daemons.get(i).trialFailure()))
                 .filter(problem -> !problem.isEmpty())
                 .collect(Collectors.joining("; "));
         if (ofDaemons.contains(feed.problem())) {

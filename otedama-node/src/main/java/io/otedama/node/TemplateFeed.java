@@ -13,6 +13,7 @@ import io.otedama.node.notify.TipHint;
 import io.otedama.node.rpc.NodeTemplate;
 import io.otedama.node.rpc.RpcException;
 import io.otedama.spi.PoolClock;
+import io.otedama.spi.RedundantTemplates;
 import io.otedama.spi.TemplateListener;
 import io.otedama.spi.TemplateSource;
 import io.otedama.spi.TemplateUpdate;
@@ -21,6 +22,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Predicate;
@@ -42,7 +44,7 @@ import org.slf4j.LoggerFactory;
  * <p>On a new tip it first delivers a coinbase-only template, where the chain allows that, and then requests the full
  * one.
  */
-final class TemplateFeed implements TemplateSource {
+final class TemplateFeed implements TemplateSource, RedundantTemplates {
     private static final Logger LOG = LoggerFactory.getLogger(TemplateFeed.class);
     private static final String THREAD_NAME = "otedama-node-feed";
     private static final String LISTENER = "template listener";
@@ -69,7 +71,7 @@ final class TemplateFeed implements TemplateSource {
     private final Thread thread = Threads.of(THREAD_NAME, this::run);
 
     private @Nullable CoinDaemon active;
-    private @Nullable BlockTemplate lastTemplate;
+    private volatile @Nullable BlockTemplate lastTemplate;
     private long fetchedNs;
     private boolean outageActive;
     private volatile FeedState state = FeedState.NONE;
@@ -94,6 +96,37 @@ final class TemplateFeed implements TemplateSource {
     @Override
     public void refresh() {
         pendingHint.refresh();
+    }
+
+    @Override
+    public List<String> sources() {
+        return daemons.all().stream().map(CoinDaemon::name).toList();
+    }
+
+    @Override
+    public Optional<BlockTemplate> templateOf(String source) {
+        long now = clock.nanoTime();
+        try {
+            return daemons.all().stream()
+                    .filter(daemon -> daemon.name().equals(source) && hasCurrentWork(daemon, now))
+                    .findFirst()
+                    .map(daemon -> daemon.call(rpc -> rpc.template(network(), knownTransactions()))
+                            .template());
+        } catch (NodeException e) {
+            LOG.warn("Failed to get a template for a trial block from {}: {}", source, e.getMessage());
+            return Optional.empty();
+        }
+    }
+
+    private List<TemplateTransaction> knownTransactions() {
+        BlockTemplate last = lastTemplate;
+        return last == null ? List.of() : last.transactions();
+    }
+
+    @Override
+    public void avoid(Map<String, String> reasons) {
+        daemons.all().forEach(daemon -> daemon.trialFailure(reasons.getOrDefault(daemon.name(), "")));
+        refresh();
     }
 
     /** Returns a snapshot for health checks and the chain view. Thread-safe. */
@@ -185,12 +218,14 @@ final class TemplateFeed implements TemplateSource {
         Hash256 announcedTip = hint == null ? null : hint.tip();
         if (!emptyBlocks
                 || !isLastTemplateCurrent()
+                || current.isFromAvoidedNode()
                 || tryCoinbaseOnlyFrom(daemon, announcedTip)
                 || announcedTip == null) {
             return true;
         }
         return daemons.all().stream()
-                .filter(other -> other != daemon && other.probe().isUsable())
+                .filter(other ->
+                        other != daemon && !other.isAvoided() && other.probe().isUsable())
                 .noneMatch(other -> tryCoinbaseOnlyFrom(other, announcedTip));
     }
 
@@ -254,8 +289,7 @@ final class TemplateFeed implements TemplateSource {
      * @throws NodeException if the daemon returns no template, or none that the pool can use
      */
     private BlockTemplate requestTemplate(CoinDaemon daemon, Network network) {
-        List<TemplateTransaction> known = lastTemplate == null ? List.of() : lastTemplate.transactions();
-        NodeTemplate nodeTemplate = daemon.call(rpc -> rpc.template(network, known));
+        NodeTemplate nodeTemplate = daemon.call(rpc -> rpc.template(network, knownTransactions()));
         daemons.onDaemonTime(nodeTemplate.template().curTime());
         Set<String> verified = verifiedFields.computeIfAbsent(daemon, d -> new HashSet<>());
         List<String> unknown = BlockTrial.unknownParts(nodeTemplate);
@@ -340,27 +374,37 @@ final class TemplateFeed implements TemplateSource {
      * If the active node cannot be kept, the choice is the first usable node that is not behind, or else the first that
      * is not stuck, or else any usable node.
      *
+     * <p>A node whose templates fail their trials takes part only while every other one is unusable or stuck.
+     *
      * @return null if no node is usable
      */
     private @Nullable CoinDaemon choose() {
         long now = clock.nanoTime();
         long returnAfterNs = daemons.timing().returnAfter().toNanos();
+        boolean hasAlternative = daemons.all().stream().anyMatch(d -> !d.isAvoided() && hasCurrentWork(d, now));
+        List<CoinDaemon> usable = daemons.all().stream()
+                .filter(d -> isUsable(d, now) && !(d.isAvoided() && hasAlternative))
+                .toList();
         boolean mustFailOver =
                 current.isContested() && active != null && active.probe().behind();
-        if (active != null && isUsable(active, now) && !isStuck(active, now) && !mustFailOver) {
-            return daemons.all().stream()
+        if (active != null && usable.contains(active) && !isStuck(active, now) && !mustFailOver) {
+            return usable.stream()
                     .takeWhile(d -> d != active)
-                    .filter(d -> isUsable(d, now) && !d.probe().behind() && d.isHealthyFor(returnAfterNs, now))
+                    .filter(d -> !d.probe().behind() && d.isHealthyFor(returnAfterNs, now))
                     .findFirst()
                     .orElse(active);
         }
-        CoinDaemon chosen = firstMatching(d -> isUsable(d, now) && !d.probe().behind());
-        chosen = chosen != null ? chosen : firstMatching(d -> isUsable(d, now) && !isStuck(d, now));
-        return chosen != null ? chosen : firstMatching(d -> isUsable(d, now));
+        CoinDaemon chosen = firstOf(usable, d -> !d.probe().behind());
+        chosen = chosen != null ? chosen : firstOf(usable, d -> !isStuck(d, now));
+        return chosen != null ? chosen : firstOf(usable, d -> true);
     }
 
-    private @Nullable CoinDaemon firstMatching(Predicate<CoinDaemon> condition) {
-        return daemons.all().stream().filter(condition).findFirst().orElse(null);
+    private static @Nullable CoinDaemon firstOf(List<CoinDaemon> candidates, Predicate<CoinDaemon> condition) {
+        return candidates.stream().filter(condition).findFirst().orElse(null);
+    }
+
+    private boolean hasCurrentWork(CoinDaemon daemon, long now) {
+        return isUsable(daemon, now) && !isStuck(daemon, now);
     }
 
     private static boolean isUsable(CoinDaemon daemon, long now) {

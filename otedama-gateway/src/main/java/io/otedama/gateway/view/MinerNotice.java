@@ -23,7 +23,8 @@ public record MinerNotice(
         String text,
         @Nullable Long sinceAt) {
     private static final String RESTORE_OPEN = "RESTORE_OPEN";
-    private static final Set<String> FAILED_TRIAL_CODES = Set.of("TRIAL_BLOCK_REJECTED", "TRIAL_OUTPUTS_DIFFER");
+    private static final Set<String> FAILED_TRIAL_CODES =
+            Set.of("TRIAL_BLOCK_REJECTED", "TRIAL_OUTPUTS_DIFFER", "TRIAL_REWARD_UNCLAIMED");
 
     private static final String NO_WORK =
             "The pool has no work for miners at the moment. Miners with a backup pool switch to it automatically.";

@@ -129,19 +129,11 @@ final class TemplateParser {
         return (json, index) -> {
             try {
                 TemplateTransaction parsed = transaction(new Fields("", json), index, network);
-                TemplateTransaction earlier = byWtxid.get(parsed.wtxid());
-                return new POJONode(earlier != null && hasSameContent(earlier, parsed) ? earlier : parsed);
+                return new POJONode(parsed.orIdentical(byWtxid.get(parsed.wtxid())));
             } catch (NodeException e) {
                 return json;
             }
         };
-    }
-
-    private static boolean hasSameContent(TemplateTransaction a, TemplateTransaction b) {
-        return a.txid().equals(b.txid())
-                && a.fee() == b.fee()
-                && a.weight() == b.weight()
-                && Arrays.equals(a.data(), b.data());
     }
 
     /** Returns the version bits that are available for soft-fork signalling (BIP 9). */

@@ -11,6 +11,7 @@ import io.otedama.spi.CoinNode;
 import io.otedama.spi.ComponentHealth;
 import io.otedama.spi.ComponentHealth.Status;
 import io.otedama.spi.PoolClock;
+import io.otedama.spi.RedundantTemplates;
 import io.otedama.spi.TemplateSource;
 import io.otedama.spi.TemplateUpdate;
 import java.util.List;
@@ -62,7 +63,13 @@ public final class TemplateProviderNode implements CoinNode {
         }
         this.node = node;
         this.config = config;
-        this.relay = new TemplateRelay(config, clock, errors, this::refresh);
+        this.relay = new TemplateRelay(
+                config,
+                clock,
+                errors,
+                this::refresh,
+                RedundantTemplates.of(node.templates()),
+                () -> node.health().status() == Status.DOWN);
         this.client = new TemplateProviderClient(config, clock, errors, relay);
         this.submitters = Stream.concat(Stream.of(client.submitter()), node.submitters().stream())
                 .toList();
@@ -156,6 +163,13 @@ public final class TemplateProviderNode implements CoinNode {
     @Override
     public ComponentHealth health() {
         ComponentHealth nodeHealth = node.health();
+        String trialFailure = relay.trialFailure();
+        if (!trialFailure.isEmpty()) {
+            String both = trialFailure + "; " + nodeHealth.detail();
+            return nodeHealth.status() == Status.UP
+                    ? RedundantTemplates.explainAvoided(nodeHealth.saying(Status.DEGRADED, both))
+                    : nodeHealth.saying(nodeHealth.status(), both);
+        }
         String problem = relay.problem();
         if (problem.isEmpty()) {
             String work = "work of height " + relay.height() + " from " + config.name() + "; ";

@@ -4,13 +4,18 @@ import io.otedama.chain.BlockTemplate;
 import io.otedama.chain.Hash256;
 import io.otedama.error.ErrorHandler;
 import io.otedama.spi.PoolClock;
+import io.otedama.spi.RedundantTemplates;
 import io.otedama.spi.TemplateListener;
 import io.otedama.spi.TemplateSource;
 import io.otedama.spi.TemplateUpdate;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -27,9 +32,11 @@ import org.slf4j.LoggerFactory;
  * about the other's, so after a switch, templates below the height already reached are deferred until the new source
  * has caught up. A template at the same height on another tip is forwarded for a while, since either tip may win.
  *
+ * <p>A provider whose templates fail their trials is left at once, and used only while the node is down.
+ *
  * <p>Thread-safe; listeners are called under the lock, one at a time.
  */
-final class TemplateRelay implements TemplateSource {
+final class TemplateRelay implements TemplateSource, RedundantTemplates {
     private static final Logger LOG = LoggerFactory.getLogger(TemplateRelay.class);
 
     private enum Origin {
@@ -42,12 +49,16 @@ final class TemplateRelay implements TemplateSource {
     private final PoolClock clock;
     private final ErrorHandler errors;
     private final Runnable refreshAction;
+    private final BooleanSupplier isNodeDown;
+    private final RedundantTemplates nodes;
     private final List<TemplateListener> listeners = new CopyOnWriteArrayList<>();
 
     private Origin activeSource = Origin.PROVIDER;
     private @Nullable Origin deliveredBy;
     private int deliveredHeight;
     private @Nullable TemplateUpdate nodeLatest;
+    private @Nullable BlockTemplate providerLatest;
+    private String trialFailure = "";
     private int providerHeight;
     private Hash256 providerTip = Hash256.ZERO;
     private boolean providerUsable;
@@ -57,7 +68,15 @@ final class TemplateRelay implements TemplateSource {
     private boolean closed;
 
     /** @param refreshAction requests a fresh template from both sources, without blocking */
-    TemplateRelay(TemplateProviderConfig config, PoolClock clock, ErrorHandler errors, Runnable refreshAction) {
+    TemplateRelay(
+            TemplateProviderConfig config,
+            PoolClock clock,
+            ErrorHandler errors,
+            Runnable refreshAction,
+            RedundantTemplates nodes,
+            BooleanSupplier isNodeDown) {
+        this.nodes = nodes;
+        this.isNodeDown = isNodeDown;
         this.provider = config.name();
         this.failoverTimeoutNs = config.patience().toNanos();
         this.clock = clock;
@@ -75,11 +94,45 @@ final class TemplateRelay implements TemplateSource {
         refreshAction.run();
     }
 
+    @Override
+    public List<String> sources() {
+        return Stream.concat(Stream.of(provider), nodes.sources().stream()).toList();
+    }
+
+    @Override
+    public Optional<BlockTemplate> templateOf(String source) {
+        return source.equals(provider) ? providerTemplate() : nodes.templateOf(source);
+    }
+
+    private synchronized Optional<BlockTemplate> providerTemplate() {
+        return providerUsable ? Optional.ofNullable(providerLatest) : Optional.empty();
+    }
+
+    @Override
+    public void avoid(Map<String, String> reasons) {
+        synchronized (this) {
+            trialFailure = reasons.getOrDefault(provider, "");
+        }
+        nodes.avoid(reasons);
+        refresh();
+    }
+
+    /** Returns why trial blocks have made the provider the last resort; empty if they have not. */
+    synchronized String trialFailure() {
+        return trialFailure;
+    }
+
     /** Handles a template from the node. */
     synchronized void onNodeTemplate(TemplateUpdate update) {
         nodeLatest = update;
         if (activeSource == Origin.NODE) {
             forward(update, Origin.NODE);
+        } else if (!trialFailure.isEmpty()) {
+            // The provider's height may be the very thing that is wrong, so the node may lower it.
+            activeSource = Origin.NODE;
+            deliveredBy = Origin.NODE;
+            boolean isLower = update.template().height() < deliveredHeight;
+            forward(new TemplateUpdate(update.template(), isLower, update.source()), Origin.NODE);
         } else {
             check();
         }
@@ -90,6 +143,11 @@ final class TemplateRelay implements TemplateSource {
         providerUsable = true;
         providerHeight = template.height();
         providerTip = template.previousBlock();
+        providerLatest = template;
+        if (!trialFailure.isEmpty() && !isNodeDown.getAsBoolean()) {
+            check();
+            return;
+        }
         if (activeSource == Origin.NODE && isOnDifferentTip()) {
             LOG.debug("Deferred {} from {}: the node is on a different tip", template, provider);
             check();

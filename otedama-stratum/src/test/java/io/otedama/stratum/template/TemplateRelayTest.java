@@ -3,11 +3,14 @@ package io.otedama.stratum.template;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.otedama.chain.BlockTemplate;
+import io.otedama.spi.RedundantTemplates;
 import io.otedama.spi.TemplateUpdate;
+import io.otedama.testkit.FakeNode;
 import io.otedama.testkit.VirtualClock;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -18,7 +21,14 @@ class TemplateRelayTest {
 
     private final VirtualClock clock = new VirtualClock(1_700_000_000);
     private final List<TemplateUpdate> updates = new ArrayList<>();
-    private final TemplateRelay relay = new TemplateRelay(CONFIG, clock, (where, error, fatal) -> {}, () -> {});
+    private boolean isNodeDown;
+    private final TemplateRelay relay = new TemplateRelay(
+            CONFIG,
+            clock,
+            (where, error, fatal) -> {},
+            () -> {},
+            RedundantTemplates.of(new FakeNode(FakeNode.HARD_BITS)),
+            () -> isNodeDown);
 
     @BeforeEach
     void subscribe() {
@@ -153,5 +163,23 @@ class TemplateRelayTest {
         relay.close();
         fromProvider(100, 1, false);
         assertThat(updates).isEmpty();
+    }
+
+    @Test
+    void providerThatFailsItsTrialsIsTheLastResortUntilItPasses() {
+        fromProvider(105, 1, false);
+        relay.avoid(Map.of(CONFIG.name(), "bad-cb-height"));
+        fromNode(100, 1, false);
+        BlockTemplate withheld = fromProvider(101, 1, false);
+        assertThat(relay.templateOf(CONFIG.name())).containsSame(withheld);
+        assertThat(sources()).containsExactly("p105", "n100r");
+
+        isNodeDown = true;
+        fromProvider(102, 1, false);
+        isNodeDown = false;
+        fromNode(102, 1, false);
+        relay.avoid(Map.of());
+        fromProvider(102, 1, false);
+        assertThat(sources()).containsExactly("p105", "n100r", "p102", "n102", "p102");
     }
 }
