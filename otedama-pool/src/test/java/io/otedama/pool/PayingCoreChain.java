@@ -58,10 +58,6 @@ final class PayingCoreChain implements PayingChain {
         matureRewards();
     }
 
-    void unlockUtxos() {
-        daemon.node().callWallet(POOL, "lockunspent", true);
-    }
-
     @Override
     public String newAddress() {
         return daemon.node().callWallet(CUSTOMERS, "getnewaddress").asText();

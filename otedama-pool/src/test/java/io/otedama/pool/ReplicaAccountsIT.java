@@ -101,11 +101,6 @@ class ReplicaAccountsIT {
 
                     follower.awaitLeadership();
                     leader.start();
-                    if (step == Step.SIGNED) { // Only the killed leader knows that the lock on the UTXO is the pool's.
-                        assertThat(follower.awaitHealthIssue("insufficient funds"))
-                                .contains("lockunspent true");
-                        chain.unlockUtxos();
-                    }
                     long payouts = step.ordinal() + 1L;
                     follower.payUntil(chain, hosts, payouts * OWED / 10);
 
@@ -220,14 +215,6 @@ class ReplicaAccountsIT {
         void credit(String account, Step step) throws Exception {
             String correction = "{'from':'pool:reserve','to':'%s','amount':%d,'reason':'test','reference':'%1$s-%s'}";
             send("POST", "admin/ledger/correct", correction.formatted(account, OWED, step));
-        }
-
-        /** Runs a payout, and returns the health report once it mentions the issue. */
-        String awaitHealthIssue(String issue) throws Exception {
-            send("POST", "admin/payout/run", "{}");
-            return await().atMost(TIMEOUT)
-                    .pollInterval(Duration.ofSeconds(1))
-                    .until(() -> request("GET", "/health/live", "", key).body(), health -> health.contains(issue));
         }
 
         /** Runs payouts and mines blocks until the ledger has paid this total to the address. */
