@@ -66,8 +66,11 @@ public final class PoolStatistics {
     public PoolSnapshot snapshot(PoolState state, long nowMillis, UnaryOperator<List<WorkerSnapshot>> combineLogins) {
         CoinSummary summary = accounting.primary().summary();
         MetricsSnapshot metrics = meters.snapshot();
-        List<WorkerSnapshot> logins =
-                workers.list().stream().map(worker -> login(worker, nowMillis)).toList();
+        // A proxy's login would look like an idle miner.
+        List<WorkerSnapshot> logins = workers.list().stream()
+                .filter(worker -> !worker.isOnlyProxy())
+                .map(worker -> login(worker, nowMillis))
+                .toList();
         return new PoolSnapshot(
                 state,
                 accounting.primary().coin().chain().name(),
@@ -106,6 +109,9 @@ public final class PoolStatistics {
         });
         List<WorkerSnapshot> logins = new ArrayList<>();
         workers.forEach(worker -> {
+            if (worker.isOnlyProxy()) {
+                return;
+            }
             if (!withAddresses.isEmpty() && withAddresses.contains(worker.displayName())) {
                 logins.add(login(worker, nowMillis));
             } else {

@@ -87,7 +87,7 @@ public final class ShareEvidence implements ShareObserver {
     /** Returns the kind of loss, or null if the miner is at fault or no work was lost. */
     private static @Nullable Loss lossOf(ShareVerdict verdict, boolean isNewestWork) {
         return switch (verdict) {
-            case DUPLICATE, LOW_DIFFICULTY, WRONG_RESULT, UNAUTHORIZED, STOPPING -> null;
+            case DUPLICATE, LOW_DIFFICULTY, WRONG_RESULT, BAD_WORKER_NAME, UNAUTHORIZED, STOPPING -> null;
             case OVERLOADED -> Loss.DROPPED;
             case STALE, NO_WORK, JOB_NOT_FOUND -> isNewestWork ? Loss.EXPIRED : null;
             case TIME_TOO_OLD, TIME_TOO_NEW, BAD_VERSION_BITS -> Loss.INVALID_HEADER;

@@ -9,6 +9,7 @@ import io.otedama.session.IngressLane;
 import io.otedama.session.MinerConnection;
 import io.otedama.session.MinerSession;
 import io.otedama.session.PortDifficulty;
+import io.otedama.session.ProxiedWorkers;
 import io.otedama.session.ReplyQueue;
 import io.otedama.session.ShareSubmission;
 import io.otedama.session.Worker;
@@ -17,6 +18,7 @@ import io.otedama.share.ShareValidator;
 import io.otedama.share.ShareVerdict;
 import io.otedama.spi.JobVariant;
 import io.otedama.spi.PoolClock;
+import java.nio.ByteBuffer;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
@@ -80,6 +82,9 @@ final class PipelineLane implements IngressLane {
     @Override
     public ShareVerdict submit(MinerSession session, ShareSubmission submission) {
         ShareVerdict rejection = fillCandidate(session, submission);
+        if (submission.proxiedName != null) {
+            findProxiedWorker(session.proxiedWorkers(), submission, submission.proxiedName);
+        }
         if (rejection != null) {
             return reject(submission.worker, rejection);
         }
@@ -106,6 +111,14 @@ final class PipelineLane implements IngressLane {
         }
     }
 
+    private void findProxiedWorker(ProxiedWorkers proxied, ShareSubmission submission, ByteBuffer name) {
+        submission.worker = proxied.find(name);
+        scratch.workerId = proxied.finderFor(submission.worker).id();
+        if (!name.hasRemaining() && scratch.refusal == null) {
+            scratch.refusal = ShareVerdict.BAD_WORKER_NAME;
+        }
+    }
+
     private ShareVerdict rejectHashed(MinerSession session, @Nullable Worker worker, ShareVerdict verdict) {
         if (worker != null) {
             pipeline.shareObserver().onHashed(session, worker, scratch, ProofHashes.fraction(scratch), verdict);
@@ -119,6 +132,10 @@ final class PipelineLane implements IngressLane {
             return validator == null
                     ? reject(submission.worker, ShareVerdict.OVERLOADED)
                     : rejectHashed(session, submission.worker, ShareVerdict.OVERLOADED);
+        }
+        if (submission.proxiedName != null && scratch.refusal == null) {
+            submission.worker = session.proxiedWorkers().admit(submission.proxiedName);
+            scratch.workerId = submission.worker.id();
         }
         if (!publish(session, submission.worker, scratch, submission.token, receivedNs)) {
             ShareCandidate copy = new ShareCandidate();

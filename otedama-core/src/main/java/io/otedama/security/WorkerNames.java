@@ -4,10 +4,14 @@ import io.otedama.annotation.Internal;
 import io.otedama.chain.Address;
 import io.otedama.chain.Network;
 import io.otedama.error.AddressException;
+import io.otedama.spi.MergedName;
+import io.otedama.spi.MinerAuthenticator;
+import io.otedama.spi.SessionStore;
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Normalises worker names that start with an address. Logins accept some addresses in either case, so later lookups
@@ -56,9 +60,32 @@ public final class WorkerNames {
         }
         StringBuilder encoded = new StringBuilder(user.substring(0, account));
         for (byte b : user.substring(account).getBytes(StandardCharsets.UTF_8)) {
-            encoded.append(b < 0 ? "%" + HexFormat.of().withUpperCase().toHexDigits(b) : Character.toString(b));
+            encoded.append(b < 0 ? percentEncoded(b) : Character.toString(b));
         }
         return encoded.toString();
+    }
+
+    /**
+     * Returns a login's name with another worker part, or null if that is too long. The login's merged-mining addresses
+     * are kept. No authenticator sees the new part, so control characters are encoded too, and so is '=', with which it
+     * could name an address of its own.
+     *
+     * @param worker any bytes, as a proxy sent them
+     */
+    public static @Nullable String behindProxy(String login, byte[] worker) {
+        String displayName = MergedName.worker(login);
+        String addresses = login.substring(displayName.length());
+        StringBuilder name = new StringBuilder(MinerAuthenticator.accountOf(displayName));
+        String part = MinerPassword.hideIn("." + new String(worker, StandardCharsets.ISO_8859_1));
+        for (byte b : part.getBytes(StandardCharsets.ISO_8859_1)) {
+            name.append(b < ' ' || b > '~' || b == '=' ? percentEncoded(b) : Character.toString(b));
+        }
+        int maxChars = Math.min(SessionStore.MAX_NAME_CHARS, MergedName.MAX_CHARS - addresses.length());
+        return name.length() <= maxChars ? name + addresses : null;
+    }
+
+    private static String percentEncoded(byte b) {
+        return "%" + HexFormat.of().withUpperCase().toHexDigits(b);
     }
 
     /**

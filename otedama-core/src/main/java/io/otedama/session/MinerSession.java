@@ -49,6 +49,8 @@ public final class MinerSession {
     private @Nullable ClientCensus census;
     private @Nullable ProvenMinimum provenMinimum;
     private @Nullable Owner owner;
+    private @Nullable ProxiedWorkers proxied;
+    private double maxSharesPerSecond;
 
     private String userAgent = "";
     private String loginAddress = ""; // Cached because a closed connection may no longer know its remote address.
@@ -302,6 +304,22 @@ public final class MinerSession {
         return !workers.isEmpty();
     }
 
+    /** Returns the workers that this session's shares name. Call only after a login, and for a share with a name. */
+    @Internal
+    public ProxiedWorkers proxiedWorkers() {
+        if (proxied == null) {
+            Worker login = workers.values().iterator().next();
+            proxied = new ProxiedWorkers(terms, login, loginAddress, userAgent, difficulty.queuedShares());
+        }
+        return proxied;
+    }
+
+    /** Sets the front end's rate limit, within which vardiff asks for more shares for {@link #proxiedWorkers}. */
+    @Internal
+    public void limitShareRate(double sharesPerSecond) {
+        maxSharesPerSecond = sharesPerSecond;
+    }
+
     // ---- version rolling
 
     /** Returns the negotiated mask of header version bits, or 0 if none was negotiated. */
@@ -462,6 +480,10 @@ public final class MinerSession {
      * every 5 seconds.
      */
     public void onTick() {
+        if (proxied != null) {
+            proxied.expire();
+            difficulty.serveWorkers(proxied.activeNames(), maxSharesPerSecond);
+        }
         difficulty.onTick();
         if (provenMinimum != null) {
             provenMinimum.onTick(terms.clock().nanoTime());
@@ -515,6 +537,9 @@ public final class MinerSession {
     @Internal
     public void onShareQueued() {
         difficulty.onShareQueued();
+        if (proxied != null) {
+            proxied.onShareQueued();
+        }
     }
 
     /**
@@ -555,6 +580,9 @@ public final class MinerSession {
             if (provenMinimum != null) {
                 provenMinimum.close();
             }
+            if (proxied != null) {
+                proxied.close();
+            }
             for (Worker worker : workers.values()) {
                 worker.addresses()
                         .onDisconnect(
@@ -579,8 +607,9 @@ public final class MinerSession {
         if (closed) {
             return false;
         }
+        boolean isLoginsShare = proxied == null || proxied.onVerdict(verdict.isAccepted() ? target : null);
         if (verdict.isGoodWork() && target != null) {
-            difficulty.onShare(target, hash, verdict.isAccepted());
+            difficulty.onShare(target, hash, verdict.isAccepted() && isLoginsShare);
             if (provenMinimum != null) {
                 provenMinimum.onShare(target.difficulty());
             }

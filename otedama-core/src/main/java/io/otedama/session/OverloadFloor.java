@@ -69,7 +69,7 @@ final class OverloadFloor {
     }
 
     /** Converts a difficulty to a double without {@code BigDecimal.doubleValue}, which allocates. */
-    private static double valueOf(Difficulty difficulty) {
+    static double valueOf(Difficulty difficulty) {
         return difficulty.unscaled() * Math.pow(10, -difficulty.scale());
     }
 }

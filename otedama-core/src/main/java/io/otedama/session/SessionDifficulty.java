@@ -42,6 +42,7 @@ import org.slf4j.LoggerFactory;
  *       except {@code max_target}.
  *   <li>While share verification is overloaded, the {@link OverloadFloor} raises the wanted difficulty. It raises a
  *       fixed one only if excess shares are rejected, as they are on coins that are not derived from Bitcoin.
+ *   <li>Unless it is fixed, the {@link ProxyCeiling} lowers the wanted difficulty. Every minimum overrides it.
  *   <li>On an upstream pool's job, that pool's difficulty is a maximum too, but every minimum overrides it.
  * </ul>
  *
@@ -60,6 +61,7 @@ final class SessionDifficulty {
 
     private @Nullable ShareLoad load;
     private @Nullable OverloadFloor overloadFloor;
+    private @Nullable ProxyCeiling proxyCeiling;
     private int queuedShares;
     private int userAgentHash;
     private @Nullable Vardiff vardiff;
@@ -109,6 +111,18 @@ final class SessionDifficulty {
 
     void onVerdict() {
         queuedShares--;
+    }
+
+    int queuedShares() {
+        return queuedShares;
+    }
+
+    /** Aims at enough shares for this many workers behind a proxy, within the session's rate limit. */
+    void serveWorkers(int workers, double maxSharesPerSecond) {
+        if (proxyCeiling == null) {
+            proxyCeiling = new ProxyCeiling(terms.clock().nanoTime());
+        }
+        proxyCeiling.aimAt(workers, maxSharesPerSecond);
     }
 
     private void fix(Difficulty difficulty) {
@@ -274,8 +288,8 @@ final class SessionDifficulty {
      * Reports a valid share.
      *
      * @param hash its proof-of-work hash as a fraction of 2^256, or {@link ReplyQueue#UNKNOWN_HASH}
-     * @param credited false if the pool could not record or pay it. The share still counts for vardiff: lowering the
-     *     difficulty would flood a pool that already has a problem
+     * @param credited whether the login's worker was credited. A share that the pool could not record or pay still counts
+     *     for vardiff: lowering the difficulty would flood a pool that already has a problem
      */
     void onShare(ShareTarget target, double hash, boolean credited) {
         long nowMillis = terms.clock().epochMillis();
@@ -294,12 +308,24 @@ final class SessionDifficulty {
             overloadFloor.onShare(target.difficulty());
             updateOverloadFloor();
         }
+        if (proxyCeiling != null
+                && proxyCeiling.onShare(target.difficulty(), terms.clock().nanoTime())) {
+            requestIfPending();
+        }
         // Shares of an older difficulty are credited, but do not show the rate at the current one.
         if (vardiff != null && !fixed && target.equals(current)) {
             long now = terms.clock().nanoTime();
             vardiff.onShare(now);
-            evaluate(now);
+            // At the ceiling, the policy would propose a rise for every share. The tick still consults it.
+            if (proxyCeiling == null || belowProxyCeiling(wanted).equals(wanted)) {
+                evaluate(now);
+            }
         }
+    }
+
+    private Difficulty belowProxyCeiling(Difficulty difficulty) {
+        Difficulty ceiling = proxyCeiling == null || isFixed() ? null : proxyCeiling.difficulty();
+        return ceiling == null ? difficulty : difficulty.min(ceiling);
     }
 
     private void updateOverloadFloor() {
@@ -410,7 +436,7 @@ final class SessionDifficulty {
         min = hardware == null || isFixed() ? min : min.max(hardware);
         Difficulty portMinimum = operatorFixed == null ? port.minimum() : null;
         min = portMinimum == null ? min : min.max(portMinimum);
-        Difficulty requested = operatorFixed == null ? difficulty : operatorFixed;
+        Difficulty requested = operatorFixed == null ? belowProxyCeiling(difficulty) : operatorFixed;
         Difficulty overloadMinimum = overloadFloor == null ? null : overloadFloor.difficulty();
         requested = overloadMinimum == null ? requested : requested.max(overloadMinimum);
         requested = cap == null ? requested : requested.min(cap);

@@ -3,12 +3,20 @@ package io.otedama.session;
 import io.otedama.annotation.Internal;
 import io.otedama.job.Job;
 import io.otedama.share.FixedRoot;
+import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
 /** A decoded share, as a front end passes it to the engine. Mutable; each event loop reuses one instance. */
 public final class ShareSubmission {
     /** The submitting worker; null if the name is not authorized on this connection. */
     public @Nullable Worker worker;
+
+    /**
+     * The name of the worker behind a proxy, or null if the share has none. The lane then replaces {@link #worker}. An
+     * empty buffer stands for a name that could not be decoded, and rejects the share.
+     */
+    @Internal
+    public @Nullable ByteBuffer proxiedName;
 
     /** The job's number ({@code MiningJob.number()}), or -1 if the submitted job id is invalid. */
     public long jobNumber;

@@ -38,6 +38,7 @@ public final class Worker {
     final AtomicInteger uses = new AtomicInteger();
 
     private volatile boolean journaled;
+    private volatile boolean isProxy;
     private final WorkerStatistics statistics = new WorkerStatistics();
     private final WorkerAddresses addresses = new WorkerAddresses();
     private volatile @Nullable Object attachment;
@@ -108,6 +109,16 @@ public final class Worker {
     @Internal
     public void attach(@Nullable Object state) {
         attachment = state;
+    }
+
+    void markAsProxy() {
+        isProxy = true;
+    }
+
+    /** Returns whether this is a proxy's login whose accepted shares have all named other workers. */
+    @Internal
+    public boolean isOnlyProxy() {
+        return isProxy && !journaled;
     }
 
     /** Updates the owner after a new login. */

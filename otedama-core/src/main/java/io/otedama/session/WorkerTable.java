@@ -21,8 +21,8 @@ import org.jspecify.annotations.Nullable;
  * The registry of all workers that are connected or have been credited. Thread-safe.
  *
  * <p>Its size is bounded. A worker without a credited share is removed when its last connection and pending share are
- * gone. A credited one is evicted only when the table is full and it has not mined for 30 days. A worker that returns
- * gets a new id, so the ledger may know several ids for one name.
+ * gone. A credited one is evicted only when a new name needs room and it has not mined for 30 days. A worker that
+ * returns gets a new id, so the ledger may know several ids for one name.
  */
 @Internal
 public final class WorkerTable {
@@ -42,6 +42,7 @@ public final class WorkerTable {
     private final Map<String, Difficulty> fixedDifficulties = new ConcurrentHashMap<>();
 
     private final AtomicInteger nextId = new AtomicInteger(1);
+    private final AtomicInteger proxiedUses = new AtomicInteger();
     private long lastFailedScanMillis = -SCAN_INTERVAL_MS;
     private volatile LoginObserver logins = LoginObserver.NONE;
     private volatile SessionEvents events = SessionEvents.NONE;
@@ -73,7 +74,7 @@ public final class WorkerTable {
     public Worker acquireRemote(String name, Owner owner, boolean isRegistered, long nowMillis) {
         Worker existing = byName.get(name);
         if (existing == null && byName.size() >= maxWorkers) {
-            makeRoom(nowMillis);
+            makeRoom(maxWorkers, nowMillis);
         }
         // A session of this pool may rely on the script of the existing owner.
         Owner kept = existing != null && existing.account().equals(owner.account()) ? existing.owner() : owner;
@@ -129,23 +130,54 @@ public final class WorkerTable {
      */
     public @Nullable Worker acquire(String name, Owner owner, long nowMillis) {
         Worker worker = acquire(name, owner);
-        return worker == null && makeRoom(nowMillis) ? acquire(name, owner) : worker;
+        return worker == null && makeRoom(maxWorkers, nowMillis) ? acquire(name, owner) : worker;
+    }
+
+    /**
+     * Acquires a worker behind a proxy, which is credited exactly as the proxy's login is. Such names are added only while
+     * the table is less than half full, so that they never lock out a login. Pair with {@link #releaseProxied}.
+     *
+     * @return null if there is no room, or if the name belongs to another account
+     */
+    @Nullable
+    Worker acquireProxied(String name, Worker login, long nowMillis) {
+        int capacity = maxWorkers / 2;
+        Worker existing = byName.get(name);
+        boolean isAvailable = existing == null
+                ? byName.size() < capacity || makeRoom(capacity, nowMillis)
+                : existing.account().equals(login.account());
+        if (!isAvailable) {
+            return null;
+        }
+        // Many sessions can hold the same names, so the table's size alone does not bound their memory.
+        Worker worker = proxiedUses.incrementAndGet() <= maxWorkers
+                ? acquire(name, login.owner(), login.isRegistered(), capacity)
+                : null;
+        if (worker == null) {
+            proxiedUses.decrementAndGet();
+        }
+        return worker;
+    }
+
+    void releaseProxied(Worker worker) {
+        proxiedUses.decrementAndGet();
+        worker.release();
     }
 
     /** Evicts a batch of workers, so that not every new login has to scan the table. */
-    private synchronized boolean makeRoom(long nowMillis) {
-        int excess = byName.size() - maxWorkers + 1;
+    private synchronized boolean makeRoom(int capacity, long nowMillis) {
+        int excess = byName.size() - capacity + 1;
         if (excess > 0 && Math.abs(nowMillis - lastFailedScanMillis) >= SCAN_INTERVAL_MS) {
             byName.values().stream()
                     .filter(worker -> worker.isEvictable(nowMillis))
-                    .limit(excess + maxWorkers / 16)
+                    .limit(excess + capacity / 16)
                     .forEach(worker -> byName.computeIfPresent(
                             worker.name(), (name, existing) -> existing.isEvictable(nowMillis) ? null : existing));
-            if (byName.size() >= maxWorkers) {
+            if (byName.size() >= capacity) {
                 lastFailedScanMillis = nowMillis;
             }
         }
-        return byName.size() < maxWorkers;
+        return byName.size() < capacity;
     }
 
     /** Sets the observer of logins. Called before the pool starts. */

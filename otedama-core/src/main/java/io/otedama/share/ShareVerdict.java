@@ -44,7 +44,9 @@ public enum ShareVerdict {
     /** The job has expired, but every work source is down, so the miner has no newer one. */
     NO_WORK(21, "the pool has no valid work at the moment"),
     /** The hash that the miner sent with the share is not the share's hash. */
-    WRONG_RESULT(20, "the submitted hash is wrong");
+    WRONG_RESULT(20, "the submitted hash is wrong"),
+    /** The fields with which a Stratum V2 proxy names the share's worker are malformed. */
+    BAD_WORKER_NAME(20, "the worker name field is malformed");
 
     private final int code;
     private final String message;
@@ -83,7 +85,8 @@ public enum ShareVerdict {
             case JOB_NOT_FOUND, STALE -> RejectReason.STALE;
             case DUPLICATE -> RejectReason.DUPLICATE;
             case LOW_DIFFICULTY -> RejectReason.LOW_DIFFICULTY;
-            case WRONG_RESULT, BAD_EXTRANONCE2, BAD_VERSION_BITS, TIME_TOO_OLD, TIME_TOO_NEW -> RejectReason.MALFORMED;
+            case WRONG_RESULT, BAD_WORKER_NAME, BAD_EXTRANONCE2, BAD_VERSION_BITS, TIME_TOO_OLD, TIME_TOO_NEW ->
+                RejectReason.MALFORMED;
             default -> RejectReason.OTHER;
         };
     }

@@ -43,11 +43,12 @@ import java.util.concurrent.TimeUnit;
 /** A pipeline with lanes and jobs on which every hash is a share, without the rest of a pool. */
 final class PipelineRig implements AutoCloseable {
     static final ProofOfWork SHA256D = Objects.requireNonNull(ProofOfWorks.byName("sha256d"));
+    static final int MAX_WORKERS = 10_000;
 
     final JobTable jobs = new JobTable();
     final Accounting accounting;
     final DuplicateFilter filter;
-    final WorkerTable workers = new WorkerTable(1000);
+    final WorkerTable workers = new WorkerTable(MAX_WORKERS);
     final InMemoryMetrics metrics = new InMemoryMetrics();
     final List<Throwable> errors = new CopyOnWriteArrayList<>();
     final List<Throwable> fatal = new CopyOnWriteArrayList<>();

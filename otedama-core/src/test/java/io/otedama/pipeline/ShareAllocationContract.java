@@ -50,6 +50,9 @@ public abstract class ShareAllocationContract {
     /** Writes what the ledger holds before the payout scheme is chosen and the worker "miner" logs in. */
     void prepare(PipelineRig rig) {}
 
+    /** Called before each share is submitted. */
+    void beforeShare(PipelineRig.Miner miner) {}
+
     @ParameterizedTest
     @MethodSource("cases")
     void anAcceptedShareAllocatesLessThanOneByte(int stageThreads, String terms) throws Exception {
@@ -112,8 +115,7 @@ public abstract class ShareAllocationContract {
         rig.pipeline.publish(config, null).join();
     }
 
-    private static void mine(
-            PipelineRig rig, ShareJournal journal, PipelineRig.Miner miner, Job job, int from, int count) {
+    private void mine(PipelineRig rig, ShareJournal journal, PipelineRig.Miner miner, Job job, int from, int count) {
         for (int i = 0; i < count; i += SHARES_PER_RETENTION) {
             mine(miner, job, from + i, SHARES_PER_RETENTION);
             // Updates the journal's retention, as every new job does.
@@ -124,12 +126,13 @@ public abstract class ShareAllocationContract {
         }
     }
 
-    private static void mine(PipelineRig.Miner miner, Job job, int from, int count) {
+    private void mine(PipelineRig.Miner miner, Job job, int from, int count) {
         for (int i = 0; i < count; i++) {
             // This keeps shares from being parked, because that path may allocate.
             while (miner.tokens - miner.verdictCount >= 512) {
                 miner.loop.drainNow();
             }
+            beforeShare(miner);
             miner.submitAndUnpark(job, from + i);
         }
         while (miner.verdictCount < miner.tokens) {

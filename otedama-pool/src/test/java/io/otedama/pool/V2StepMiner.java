@@ -12,6 +12,8 @@ import io.otedama.stratum.v2.frame.FrameWriter;
 import io.otedama.stratum.v2.message.CommonMessages.SetupConnectionSuccess;
 import io.otedama.stratum.v2.message.DeclarationMessages.AllocateMiningJobToken;
 import io.otedama.stratum.v2.message.DeclarationMessages.AllocateMiningJobTokenSuccess;
+import io.otedama.stratum.v2.message.ExtensionMessages.RequestExtensions;
+import io.otedama.stratum.v2.message.ExtensionMessages.RequestExtensionsSuccess;
 import io.otedama.stratum.v2.message.Message;
 import io.otedama.stratum.v2.message.MessageType;
 import io.otedama.stratum.v2.message.MiningMessages.NewExtendedMiningJob;
@@ -25,7 +27,6 @@ import io.otedama.stratum.v2.message.MiningMessages.SetCustomMiningJobSuccess;
 import io.otedama.stratum.v2.message.MiningMessages.SetNewPrevHash;
 import io.otedama.stratum.v2.message.MiningMessages.SetTarget;
 import io.otedama.stratum.v2.message.MiningMessages.SubmitSharesError;
-import io.otedama.stratum.v2.message.MiningMessages.SubmitSharesExtended;
 import io.otedama.stratum.v2.message.MiningMessages.SubmitSharesStandard;
 import io.otedama.stratum.v2.message.MiningMessages.SubmitSharesSuccess;
 import io.otedama.stratum.v2.noise.AuthorityKey;
@@ -39,6 +40,7 @@ import java.nio.ByteOrder;
 import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -90,6 +92,7 @@ public final class V2StepMiner implements AutoCloseable {
     private long sequence;
     private long rolled;
     private int nextShareNonce;
+    private byte[] trailer = {};
 
     V2StepMiner(int port, AuthorityKey authority, ProofOfWork algorithm, Kind kind) throws Exception {
         this(port, authority, algorithm, kind, "step.miner");
@@ -143,6 +146,18 @@ public final class V2StepMiner implements AutoCloseable {
         connection.encrypted(keys.sending(), keys.receiving()).setup(protocol, 2, 2, flags);
         connection.expect(SetupConnectionSuccess.class);
         return connection;
+    }
+
+    /** Requests extensions, and returns those that the pool supports. */
+    int[] negotiate(int... extensions) throws IOException {
+        peer.send(new RequestExtensions(1, extensions));
+        return await(RequestExtensionsSuccess.class).supportedExtensions();
+    }
+
+    /** Appends these bytes to all further extended shares. */
+    V2StepMiner appending(String hex) {
+        trailer = HexFormat.of().parseHex(hex);
+        return this;
     }
 
     /** Returns the blocks found so far, in order. */
@@ -204,8 +219,15 @@ public final class V2StepMiner implements AutoCloseable {
             if (extranonceSize == 0) {
                 new SubmitSharesStandard(channel, number, work.id, unsigned, work.time, work.version).encode(out);
             } else {
-                new SubmitSharesExtended(channel, number, work.id, unsigned, work.time, work.version, extranonce)
-                        .encode(out);
+                MessageType.SUBMIT_SHARES_EXTENDED
+                        .begin(out)
+                        .putU32(channel)
+                        .putU32(number)
+                        .putU32(work.id);
+                out.putU32(unsigned).putU32(work.time).putU32(work.version);
+                out.putBytes(extranonce, extranonce.length)
+                        .putRaw(trailer, 0, trailer.length)
+                        .end();
             }
         });
     }
@@ -297,6 +319,7 @@ public final class V2StepMiner implements AutoCloseable {
             case SET_NEW_PREV_HASH -> activate(frame.as(SetNewPrevHash.class));
             case SUBMIT_SHARES_ERROR ->
                 throw new AssertionError(frame.as(SubmitSharesError.class).errorCode());
+            case REQUEST_EXTENSIONS_ERROR -> throw new AssertionError("the pool rejected the extensions");
             case SET_TARGET -> {
                 SetTarget wanted = frame.as(SetTarget.class);
                 target = wanted.channelId() == channel ? wanted.maximumTarget() : target;

@@ -202,10 +202,10 @@ class V2SharesIT extends V2ServerTest {
     void requestExtensionsErrorListsUnsupportedExtensions() throws IOException {
         startV2();
         V2Peer peer = miner(0);
-        peer.send(new RequestExtensions(7, new int[] {2, 0x4001}));
+        peer.send(new RequestExtensions(7, new int[] {3, 0x4001}));
         V2Peer.Frame frame = Objects.requireNonNull(peer.read());
         assertThat(frame.extensionType()).isEqualTo(ExtensionMessages.ID);
-        assertThat(Hex.encode(frame.payload())).isEqualTo("0700" + "0200" + "0200" + "0140" + "0000");
+        assertThat(Hex.encode(frame.payload())).isEqualTo("0700" + "0200" + "0300" + "0140" + "0000");
         peer.send(new RequestExtensions(8, new int[0]));
         assertThat(Objects.requireNonNull(peer.read()).type()).isEqualTo(MessageType.REQUEST_EXTENSIONS_SUCCESS);
         openStandard(peer, "addr.w");

@@ -108,6 +108,36 @@ final class ReferencePrograms implements AutoCloseable {
                 "--nominal-hashrate-multiplier=0.0005");
     }
 
+    /** Starts the translator, which sends all its miners' shares over one channel and names their workers. */
+    PoolProcess startTranslator(int port, Otedama pool, String user) throws IOException {
+        String settings = """
+                downstream_address = "127.0.0.1"
+                downstream_port = %d
+                min_supported_version = 2
+                max_supported_version = 2
+                downstream_extranonce2_size = 4
+                aggregate_channels = true
+                required_extensions = [2]
+
+                [downstream_difficulty_config]
+                min_individual_miner_hashrate = 100.0
+                shares_per_minute = 60.0
+                enable_vardiff = true
+                job_keepalive_interval_secs = 60
+
+                [[upstreams]]
+                address = "127.0.0.1"
+                port = %d
+                authority_pubkey = "%s"
+                user_identity = "%s"
+                """.formatted(
+                        port,
+                        pool.sv2Address().orElseThrow().getPort(),
+                        pool.sv2PublicKey().orElseThrow(),
+                        user);
+        return start("translator_sv2", "--config=" + Files.writeString(directory.resolve("translator.toml"), settings));
+    }
+
     private PoolProcess startServer(String program, String settings, ChainTemplateProvider provider, String address)
             throws IOException {
         String configuration = """

@@ -7,7 +7,9 @@ import io.otedama.share.ShareVerdict;
 import io.otedama.stratum.v2.message.ErrorCodes;
 import io.otedama.stratum.v2.message.MiningMessages.SubmitSharesError;
 import io.otedama.stratum.v2.message.SubmittedShare;
+import java.nio.ByteBuffer;
 import java.util.Locale;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Passes the shares of one Stratum V2 connection to the engine, and acknowledges or rejects them. Confined to the
@@ -26,18 +28,19 @@ final class ChannelShares {
         this.channels = connection.channels;
     }
 
-    void submit(SubmittedShare share) {
+    /** @param workerName see {@link ShareSubmission#proxiedName} */
+    void submit(SubmittedShare share, @Nullable ByteBuffer workerName) {
         MiningChannel channel = channels.find(share.channelId);
         if (channel == null) {
             reject(share.channelId, share.sequenceNumber, ErrorCodes.INVALID_CHANNEL_ID);
         } else if (share.isExtended != channel.extended || share.extranonceSize != channel.extranonceSize()) {
             respond(channel, share.sequenceNumber, ShareVerdict.BAD_EXTRANONCE2);
         } else {
-            submit(channel, share);
+            submit(channel, share, workerName);
         }
     }
 
-    private void submit(MiningChannel channel, SubmittedShare share) {
+    private void submit(MiningChannel channel, SubmittedShare share, @Nullable ByteBuffer workerName) {
         ShareSubmission submission = loop.submission;
         int highBytes = Math.max(0, share.extranonceSize - Long.BYTES);
         submission.extranonce2High = ByteArrays.bigEndian(share.extranonce, 0, highBytes);
@@ -53,6 +56,7 @@ final class ChannelShares {
         submission.hasVersionBits = true;
         submission.isWholeVersion = true;
         submission.worker = channel.worker();
+        submission.proxiedName = workerName;
         submission.minTime = channel.minTime;
         if ((submission.jobNumber & CustomWorkIntake.ID_BIT) != 0 && !findCustomJob(channel, submission)) {
             reject(channel.id, share.sequenceNumber, ErrorCodes.INVALID_JOB_ID);

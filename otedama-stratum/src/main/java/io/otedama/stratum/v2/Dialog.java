@@ -19,6 +19,11 @@ interface Dialog {
      */
     boolean onMessage(MessageReader message) throws FrameException;
 
+    /** Lets shares name their workers from now on. Returns false if this subprotocol has no shares. */
+    default boolean enableWorkerNames() {
+        return false;
+    }
+
     /** Returns whether the next message may be read. */
     default boolean isReady() {
         return true;

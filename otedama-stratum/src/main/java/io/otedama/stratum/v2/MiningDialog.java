@@ -23,9 +23,11 @@ import io.otedama.stratum.v2.message.MiningMessages.SetCustomMiningJob;
 import io.otedama.stratum.v2.message.MiningMessages.UpdateChannel;
 import io.otedama.stratum.v2.message.MiningMessages.UpdateChannelError;
 import io.otedama.stratum.v2.message.SubmittedShare;
+import io.otedama.stratum.v2.message.WorkerNameDecoder;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The server side of the Mining Protocol for one miner or proxy: opens, updates and closes channels, and dispatches
@@ -47,6 +49,9 @@ final class MiningDialog implements Dialog {
     private final SubmittedShare share = new SubmittedShare();
     private final String userAgent;
     private final boolean selectsWork;
+
+    /** Null until the client has negotiated the extension. */
+    private @Nullable WorkerNameDecoder workerNames;
 
     /**
      * @param userAgent the client's user agent, which determines its maximum coinbase size
@@ -78,7 +83,7 @@ final class MiningDialog implements Dialog {
         switch (message.type()) {
             case SUBMIT_SHARES_STANDARD, SUBMIT_SHARES_EXTENDED -> {
                 share.read(message);
-                shares.submit(share);
+                shares.submit(share, workerNames != null && share.isExtended ? workerNames.read(message) : null);
             }
             case OPEN_STANDARD_MINING_CHANNEL -> open(message.read(OpenStandardMiningChannel.class));
             case OPEN_EXTENDED_MINING_CHANNEL -> open(message.read(OpenExtendedMiningChannel.class));
@@ -92,11 +97,27 @@ final class MiningDialog implements Dialog {
         return true;
     }
 
+    @Override
+    public boolean enableWorkerNames() {
+        workerNames = new WorkerNameDecoder();
+        return true;
+    }
+
     /** Called once a second. Also closes the channels of workers that were banned through another connection. */
     @Override
     public void tick(long nowNs) {
         expelBanned();
         customWork.tick(nowNs);
+        if (workerNames != null) {
+            divideRateLimit();
+        }
+    }
+
+    private void divideRateLimit() {
+        double connectionLimit = loop.context().limits().maxRequestsPerSecond();
+        for (MiningChannel channel : channels.all()) {
+            channel.session().limitShareRate(connectionLimit / channels.size());
+        }
     }
 
     @Override

@@ -31,7 +31,9 @@ import io.otedama.stratum.v2.message.MessageReader;
 import io.otedama.stratum.v2.message.MessageType;
 import io.otedama.stratum.v2.message.Protocol;
 import io.otedama.stratum.v2.message.SetupFlags;
+import io.otedama.stratum.v2.message.WorkerNameDecoder;
 import java.net.InetAddress;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -124,14 +126,16 @@ final class V2Connection extends LoopConnection<LoopJob> implements FrameSink {
         }
     }
 
-    /**
-     * Responds to RequestExtensions. No other extension is supported, and a client that requests one must be notified
-     * of that.
-     */
+    /** Responds to RequestExtensions. Only worker names are supported, and no extension is required. */
     private void respondToExtensionRequest() throws FrameException {
         if (reader.type() == MessageType.REQUEST_EXTENSIONS) {
             RequestExtensions request = reader.read(RequestExtensions.class);
             int[] requested = request.requestedExtensions();
+            if (IntStream.of(requested).anyMatch(id -> id == WorkerNameDecoder.EXTENSION)
+                    && dialog.enableWorkerNames()) {
+                out.send(new RequestExtensionsSuccess(request.requestId(), new int[] {WorkerNameDecoder.EXTENSION}));
+                return;
+            }
             out.send(
                     requested.length == 0
                             ? new RequestExtensionsSuccess(request.requestId(), requested)

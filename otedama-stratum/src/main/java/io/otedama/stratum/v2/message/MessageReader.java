@@ -118,8 +118,16 @@ public final class MessageReader {
      */
     int copyBytes(String field, byte[] destination) throws FrameException {
         int length = count(field, destination.length);
-        System.arraycopy(payload, consume(field, length), destination, 0, length);
+        copyRaw(field, destination, length);
         return length;
+    }
+
+    void copyRaw(String field, byte[] destination, int length) throws FrameException {
+        System.arraycopy(payload, consume(field, length), destination, 0, length);
+    }
+
+    int remaining() {
+        return end - position;
     }
 
     int[] u16s(String field) throws FrameException {
@@ -160,7 +168,7 @@ public final class MessageReader {
      *
      * @return their offset in the payload
      */
-    private int consume(String field, int bytes) throws FrameException {
+    int consume(String field, int bytes) throws FrameException {
         int start = position;
         position += require(field, bytes, 1);
         return start;

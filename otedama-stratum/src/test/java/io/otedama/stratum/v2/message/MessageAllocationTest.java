@@ -26,6 +26,8 @@ class MessageAllocationTest {
     private final MessageReader reader = new MessageReader();
     private final SubmittedShare share = new SubmittedShare();
     private final byte[] extranonce = new byte[8];
+    private final WorkerNameDecoder names = new WorkerNameDecoder();
+    private final byte[] nameField = {2, 0, 1, 3, 0, 'r', 'i', 'g'};
     private long sum;
 
     @Test
@@ -53,6 +55,8 @@ class MessageAllocationTest {
             encoder.encode(writer, wire.clear());
             readShare(MessageType.SUBMIT_SHARES_STANDARD, 0);
             readShare(MessageType.SUBMIT_SHARES_EXTENDED, second);
+            sum += names.read(reader.wrap(MessageType.SUBMIT_SHARES_EXTENDED, nameField, 0, nameField.length))
+                    .remaining();
             wrap(MessageType.SUBMIT_SHARES_SUCCESS, third);
             sum += reader.u32("channel_id") + reader.u32("last_sequence_number");
         }

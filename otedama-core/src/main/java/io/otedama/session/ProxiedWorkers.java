@@ -1,0 +1,212 @@
+package io.otedama.session;
+
+import io.otedama.annotation.Internal;
+import io.otedama.chain.ShareTarget;
+import io.otedama.security.RepeatLog;
+import io.otedama.security.TokenBucket;
+import io.otedama.security.WorkerNames;
+import io.otedama.spi.PoolClock;
+import java.nio.ByteBuffer;
+import java.util.ArrayDeque;
+import java.util.Map;
+import java.util.Queue;
+import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The workers behind a proxy that logs in once and names a worker in each share. All of them belong to the login's
+ * account, and a share whose name exceeds a limit is credited to the login's own worker. Confined to the session's event
+ * loop; a known name allocates nothing.
+ *
+ * <p>A new name is provisional while its share is in the pipeline, which finds duplicates and validates expensive
+ * algorithms. It is removed again unless a share is accepted, and otherwise an hour after its last one.
+ */
+@Internal
+public final class ProxiedWorkers {
+    /** The maximum number of names in one session. */
+    public static final int MAX_NAMES = 4_096;
+
+    /** How many names that the pool does not know a session may add at once. */
+    public static final int NEW_NAME_BURST = 1_024;
+
+    /** How many it may add per second after that. */
+    public static final int NEW_NAMES_PER_SECOND = 64;
+
+    private static final long EXPIRY_NS = TimeUnit.HOURS.toNanos(1);
+    private static final long SWEEP_INTERVAL_NS = TimeUnit.MINUTES.toNanos(1);
+    private static final RepeatLog LOG = new RepeatLog(LoggerFactory.getLogger(ProxiedWorkers.class));
+
+    /** A tree, because the miner chooses the keys and could make their hash codes collide. */
+    private final Map<ByteBuffer, Entry> byName = new TreeMap<>();
+
+    /** The entry of each share in the pipeline, in the order in which verdicts arrive. */
+    private final Queue<Entry> queued = new ArrayDeque<>();
+
+    private final WorkerTable table;
+    private final PoolClock clock;
+    private final TokenBucket newNames;
+    private final String address;
+    private final String userAgent;
+    private final Entry login;
+
+    private Entry nextQueued;
+    private Worker lastCredited;
+    private int activeNames;
+    private long sweptNs;
+    private boolean limitLogged;
+
+    /** @param queuedShares the session's shares that are already in the pipeline */
+    ProxiedWorkers(SessionTerms terms, Worker loginWorker, String address, String userAgent, int queuedShares) {
+        this.table = terms.workers();
+        this.clock = terms.clock();
+        this.sweptNs = clock.nanoTime();
+        this.newNames = new TokenBucket(NEW_NAME_BURST, NEW_NAMES_PER_SECOND, sweptNs);
+        this.address = address;
+        this.userAgent = userAgent;
+        this.login = new Entry(ByteBuffer.allocate(0), loginWorker);
+        this.nextQueued = login;
+        this.lastCredited = loginWorker;
+        for (int i = 0; i < queuedShares; i++) {
+            onShareQueued();
+        }
+    }
+
+    /** Returns the worker with this name, or the login's own if the name is new. Stores nothing. */
+    public Worker find(ByteBuffer name) {
+        return byName.getOrDefault(name, login).worker;
+    }
+
+    /**
+     * Returns the finder of a block on a rejected share of this worker. The ledger knows a worker's account only after an
+     * accepted share, which the login's own worker may never have.
+     */
+    public Worker finderFor(Worker worker) {
+        return worker.isJournaled() ? worker : lastCredited;
+    }
+
+    /** Returns the worker to credit with the share that is queued next, and adds its name if that is new. */
+    public Worker admit(ByteBuffer name) {
+        Entry known = byName.get(name);
+        nextQueued = known == null ? add(name) : known;
+        return nextQueued.worker;
+    }
+
+    private Entry add(ByteBuffer name) {
+        if (byName.size() >= MAX_NAMES) {
+            return overLimit("it has " + MAX_NAMES + " names already. Divide the miners among several proxies");
+        }
+        byte[] bytes = new byte[name.remaining()];
+        name.get(name.position(), bytes);
+        String fullName = WorkerNames.behindProxy(login.worker.name(), bytes);
+        if (fullName == null) {
+            return overLimit("a name is too long once it is encoded. Use ASCII names");
+        }
+        // A farm that reconnects brings back all its names at once, and they cost the pool nothing new.
+        if (table.find(fullName) == null && !newNames.tryTake(1, clock.nanoTime())) {
+            return overLimit("new names arrive too fast. They are added with later shares");
+        }
+        Worker worker = table.acquireProxied(fullName, login.worker, clock.epochMillis());
+        if (worker == null) {
+            return overLimit("another account has the name, or the pool has too many names for its maxWorkers");
+        }
+        Entry entry = new Entry(ByteBuffer.wrap(bytes), worker);
+        byName.put(entry.name, entry);
+        return entry;
+    }
+
+    private Entry overLimit(String reason) {
+        if (!limitLogged) {
+            limitLogged = true;
+            LOG.info(
+                    reason,
+                    "Proxy '" + login.worker.displayName()
+                            + "' is credited with some shares under its own name, because " + reason);
+        }
+        return login;
+    }
+
+    void onShareQueued() {
+        nextQueued.queuedShares++;
+        queued.add(nextQueued);
+        nextQueued = login;
+    }
+
+    /**
+     * Handles the verdict on the oldest queued share.
+     *
+     * @param credited the share's target, or null if it was rejected
+     * @return whether the share belongs to the login's own worker
+     */
+    boolean onVerdict(@Nullable ShareTarget credited) {
+        Entry entry = queued.remove();
+        entry.queuedShares--;
+        if (entry.equals(login)) {
+            return true;
+        }
+        if (credited != null) {
+            onAccepted(entry, credited);
+        } else if (!entry.isActive && entry.queuedShares == 0) {
+            remove(entry);
+        }
+        return false;
+    }
+
+    private void onAccepted(Entry entry, ShareTarget target) {
+        long nowMillis = clock.epochMillis();
+        entry.lastShareNs = clock.nanoTime();
+        entry.worker.rememberDifficulty(target.difficulty(), nowMillis);
+        lastCredited = entry.worker;
+        if (!entry.isActive) {
+            entry.isActive = true;
+            activeNames++;
+            entry.isAddressListed = entry.worker.addresses().onLogin(address, nowMillis);
+            entry.worker.statistics().loggedIn(userAgent, nowMillis);
+            login.worker.markAsProxy();
+        }
+    }
+
+    /** Returns the number of names that have had a share accepted in the last hour. */
+    int activeNames() {
+        return activeNames;
+    }
+
+    void expire() {
+        long nowNs = clock.nanoTime();
+        if (nowNs - sweptNs >= SWEEP_INTERVAL_NS) {
+            sweptNs = nowNs;
+            byName.values().stream()
+                    .filter(entry -> entry.queuedShares == 0 && nowNs - entry.lastShareNs >= EXPIRY_NS)
+                    .toList()
+                    .forEach(this::remove);
+        }
+    }
+
+    void close() {
+        byName.values().stream().toList().forEach(this::remove);
+    }
+
+    private void remove(Entry entry) {
+        byName.remove(entry.name);
+        if (entry.isActive) {
+            activeNames--;
+            entry.worker.addresses().onDisconnect(address, entry.isAddressListed, clock.epochMillis());
+        }
+        table.releaseProxied(entry.worker);
+    }
+
+    private static final class Entry {
+        final ByteBuffer name;
+        final Worker worker;
+        int queuedShares;
+        long lastShareNs;
+        boolean isActive;
+        boolean isAddressListed;
+
+        Entry(ByteBuffer name, Worker worker) {
+            this.name = name;
+            this.worker = worker;
+        }
+    }
+}

@@ -1,0 +1,34 @@
+package io.otedama.pipeline;
+
+import io.otedama.spi.InMemoryJournal;
+import io.otedama.spi.ShareJournal;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.params.provider.Arguments;
+
+/** Shares with known worker names allocate nothing either. */
+class ProxiedShareAllocationIT extends ShareAllocationContract {
+    private static final int CHUNKS = 13; // Each chunk holds about 10,000 shares.
+
+    /** Few, because every worker's new best share allocates a record, with or without a proxy. */
+    private final List<ByteBuffer> names = IntStream.range(0, 16)
+            .mapToObj(i -> StandardCharsets.UTF_8.encode("rig" + i))
+            .toList();
+
+    static Stream<Arguments> cases() {
+        return Stream.of(Arguments.of(1, "prop"));
+    }
+
+    @Override
+    protected ShareJournal open() {
+        return new InMemoryJournal(CHUNKS);
+    }
+
+    @Override
+    void beforeShare(PipelineRig.Miner miner) {
+        miner.next.proxiedName = names.get(miner.tokens % names.size());
+    }
+}

@@ -1,0 +1,176 @@
+package io.otedama.pipeline;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.otedama.chain.Difficulty;
+import io.otedama.job.Job;
+import io.otedama.pow.ProofOfWorks;
+import io.otedama.session.ProxiedWorkers;
+import io.otedama.session.StaticVardiff;
+import io.otedama.session.Worker;
+import io.otedama.share.ShareVerdict;
+import io.otedama.spi.InMemoryJournal;
+import io.otedama.spi.MergedName;
+import io.otedama.spi.Owner;
+import io.otedama.testkit.VirtualClock;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Shares that name a worker behind a proxy, from the lane to the ledger. */
+class ProxiedSharesTest {
+    private static final String LOGIN = "alice.proxy";
+
+    private final VirtualClock clock = new VirtualClock(System.currentTimeMillis() / 1000);
+    private PipelineRig rig;
+    private Job job;
+
+    private PipelineRig.Miner start(String algorithm, String login) {
+        rig = new PipelineRig(
+                        PipelineRig.config().withRingSize(1 << 14),
+                        ProofOfWorks.byName(algorithm),
+                        new InMemoryJournal(256),
+                        clock,
+                        new StaticVardiff(Difficulty.MIN),
+                        Difficulty.MIN,
+                        Difficulty.MAX)
+                .started();
+        job = rig.issue(1);
+        return connect(login);
+    }
+
+    @AfterEach
+    void stop() {
+        rig.close();
+        assertThat(rig.fatal).isEmpty();
+    }
+
+    @Test
+    void aMillionNamesStayWithinTheLimitAndLoseNoCredit() {
+        PipelineRig.Miner proxy = start("sha256d", LOGIN);
+        submitNames(proxy, 1_000_000, Duration.ofMillis(1));
+
+        assertThat(rig.workers.list())
+                .hasSize(1 + ProxiedWorkers.MAX_NAMES)
+                .allMatch(worker -> worker.account().equals("alice"));
+        assertThat(rig.pipeline.query(ledger -> ledger.credits().totalShares()).join())
+                .isEqualTo(1_000_000);
+        await().until(() ->
+                rig.workers.find(LOGIN).statistics().acceptedShares() == 1_000_000 - ProxiedWorkers.MAX_NAMES);
+    }
+
+    @Test
+    void onlyNamesThatThePoolDoesNotKnowHaveARateLimit() {
+        PipelineRig.Miner proxy = start("sha256d", LOGIN);
+        submitNames(proxy, 2_000, Duration.ZERO);
+        assertThat(rig.workers.size()).isEqualTo(1 + ProxiedWorkers.NEW_NAME_BURST);
+
+        proxy.loop.lane.disconnect(proxy.session);
+        await().until(() -> rig.workers.list().stream().noneMatch(Worker::isInUse));
+        submitNames(connect(LOGIN), 2_000, Duration.ZERO);
+        assertThat(rig.workers.list()).hasSize(1 + 2_000).allMatch(Worker::isInUse);
+    }
+
+    @Test
+    void namesLeaveHalfOfThePoolsTableToLogins() {
+        submitNames(start("sha256d", LOGIN), ProxiedWorkers.MAX_NAMES, Duration.ofMillis(20));
+        submitNames(connect("bob.proxy"), ProxiedWorkers.MAX_NAMES, Duration.ofMillis(20));
+
+        assertThat(rig.workers.size()).isEqualTo(PipelineRig.MAX_WORKERS / 2);
+        assertThat(connect("carol.rig").session.isAuthorized()).isTrue();
+    }
+
+    @Test
+    void sessionsThatRepeatTheSameNamesShareOneLimit() {
+        start("sha256d", LOGIN);
+        for (int i = 0; i < 3; i++) {
+            submitNames(connect(LOGIN), ProxiedWorkers.MAX_NAMES, Duration.ofMillis(20));
+        }
+        await().until(() -> rig.workers.find(LOGIN).statistics().acceptedShares()
+                == 3 * ProxiedWorkers.MAX_NAMES - PipelineRig.MAX_WORKERS);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"sha256d", "scrypt"})
+    void rejectedSharesLeaveNoName(String algorithm) {
+        PipelineRig.Miner proxy = start(algorithm, LOGIN);
+        proxy.submitAndUnpark(job, 1); // Its verdict is still due when the first name arrives.
+        submit(proxy, "copy", 1);
+        submit(proxy, "rig", 2);
+        submit(proxy, "", 3);
+        proxy.next.hasVersionBits = true;
+        proxy.next.versionBits = 1;
+        submit(proxy, "invalid", 4);
+        proxy.awaitAll();
+
+        assertThat(IntStream.range(0, proxy.tokens).mapToObj(proxy::verdict))
+                .containsExactly(
+                        ShareVerdict.ACCEPTED,
+                        ShareVerdict.DUPLICATE,
+                        ShareVerdict.ACCEPTED,
+                        ShareVerdict.BAD_WORKER_NAME,
+                        ShareVerdict.BAD_VERSION_BITS);
+        await().untilAsserted(() ->
+                assertThat(rig.workers.list()).map(Worker::name).containsExactlyInAnyOrder(LOGIN, "alice.rig"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "bob, bob",
+        "1111111111111111111114oLvT2, 1111111111111111111114oLvT2",
+        "DOGE=thief, DOGE%3Dthief",
+        "a.NMC=N111111111111111111111111, a.NMC%3DN111111111111111111111111",
+        "rig.password=secret, rig.password%3D***"
+    })
+    void everyCoinStaysWithTheLogin(String name, String encoded) {
+        String address = "D".repeat(34);
+        Worker worker = submit(start("sha256d", LOGIN + ".DOGE=" + address), name, 1);
+
+        assertThat(worker.displayName()).isEqualTo("alice." + encoded);
+        assertThat(worker.account()).isEqualTo("alice");
+        assertThat(MergedName.account(worker.name(), "DOGE")).isEqualTo(address);
+        assertThat(MergedName.account(worker.name(), "NMC")).isEmpty();
+    }
+
+    @Test
+    void aNameThatIsTooLongOrAnotherAccountsFallsBackToTheLogin() {
+        String login = "a".repeat(Worker.MAX_NAME_CHARS - 4);
+        PipelineRig.Miner proxy = start("sha256d", login);
+        rig.workers.acquire(login + ".bob", Owner.of("bob"));
+
+        assertThat(submit(proxy, "rig", 1).name()).isEqualTo(login + ".rig");
+        assertThat(submit(proxy, "rig1", 2).name()).isEqualTo(login);
+        assertThat(submit(proxy, "bob", 3).name()).isEqualTo(login);
+    }
+
+    private PipelineRig.Miner connect(String login) {
+        PipelineRig.Miner proxy = rig.loop().miner(login);
+        proxy.session.assign(job);
+        return proxy;
+    }
+
+    private Worker submit(PipelineRig.Miner proxy, String name, long extranonce) {
+        proxy.next.proxiedName = ByteBuffer.wrap(name.getBytes(StandardCharsets.UTF_8));
+        proxy.submitAndUnpark(job, extranonce);
+        return proxy.next.worker;
+    }
+
+    private void submitNames(PipelineRig.Miner proxy, int count, Duration gap) {
+        for (int i = 0; i < count; i++) {
+            clock.advance(gap);
+            submit(proxy, "rig" + i, i);
+            if (i % 10_000 == 0) {
+                proxy.awaitAll();
+            }
+        }
+        proxy.awaitAll();
+        assertThat(proxy.count(ShareVerdict.ACCEPTED)).isEqualTo(count);
+    }
+}
