@@ -16,6 +16,7 @@ import io.otedama.pool.console.ExitCode;
 import io.otedama.pool.console.StopSignal;
 import io.otedama.pool.input.Problems;
 import io.otedama.pool.run.ClusterNode;
+import io.otedama.pool.run.FollowerHooks;
 import io.otedama.pool.run.PoolAssembly;
 import io.otedama.pool.run.PoolRun;
 import io.otedama.pool.run.RegionalServer;
@@ -153,8 +154,8 @@ public final class PoolLife {
             while (node != null) {
                 current = null;
                 onStarted.run();
-                onServing.run();
-                PoolAssembly assembly = node.awaitLeadership(() -> StartCheck.require(settings, options::written));
+                PoolAssembly assembly = node.awaitLeadership(new FollowerHooks(
+                        () -> StartCheck.require(settings, options::written), processHealth, onServing));
                 if (assembly == null) {
                     break;
                 }

@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.otedama.pool.settings.DataDirectory;
 import io.otedama.pool.testkit.ApiClient;
+import io.otedama.pool.testkit.CommandRun;
 import io.otedama.pool.testkit.PoolProcess;
 import io.otedama.testkit.FreePort;
 import io.otedama.testkit.Tags;
@@ -66,6 +67,28 @@ class ReloadIT extends HandoverTest {
         start(http, "--replace");
         assertThat(old.awaitExit()).as(old.err()).isZero();
         awaitHealth(HEALTHY);
+    }
+
+    @Test
+    @Tag(Tags.LONG)
+    void clusterFollowerResumesAndReportsItsSettings() throws Exception {
+        String cluster = "replica: {name: %s, members: [a@127.0.0.1:" + FreePort.find() + ", b@127.0.0.1:"
+                + FreePort.find() + "]}";
+        String leaderData = "--data=" + directory.resolve("leader");
+        String key = CommandRun.of("replica", "found", leaderData).out().get(0).replaceFirst(".*[ =]", "");
+        CommandRun join = CommandRun.of("replica", "join", "--data=" + directory.resolve("data"), key);
+        assertThat(join.exitCode()).as(join.err()).isZero();
+        writeSettings(cluster.formatted("a"));
+        start(leaderData, "--listen=127.0.0.1:0").awaitPort();
+        writeSettings(cluster.formatted("b"));
+        PoolProcess follower = start(http);
+        follower.awaitErr("ready to take over");
+
+        failAfterHandover(follower);
+
+        awaitHealth("RELOAD_FAILED");
+        writeSettings(cluster.formatted("b"), "payuot: solo");
+        awaitHealth("SETTINGS_INVALID");
     }
 
     /** Takes the new pool's HTTP port after its checks have passed. */

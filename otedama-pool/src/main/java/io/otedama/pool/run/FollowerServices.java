@@ -49,7 +49,7 @@ final class FollowerServices implements AutoCloseable {
     private final FollowerStatus status;
     private final @Nullable FollowerNotifier notifier;
     private final CountDownLatch closed = new CountDownLatch(1);
-    private final Runnable startCheck;
+    private final FollowerHooks hooks;
     private boolean startCheckPassed;
 
     /**
@@ -62,7 +62,7 @@ final class FollowerServices implements AutoCloseable {
         this.data = data;
         this.journal = journal;
         this.replica = replica;
-        this.startCheck = startCheck;
+        this.hooks = FollowerHooks.of(startCheck);
         // With a database server, all nodes share one store, which only the leader writes.
         store = settings.store() == null && RequiredLibraries.hasSqlite()
                 ? new FollowerStore(journal, CoinStore.ofPool(data, null).open())
@@ -72,6 +72,7 @@ final class FollowerServices implements AutoCloseable {
                 ? null
                 : new FollowedCredentials(journal, FileLedgerStore.open(DataDirectory.SNAPSHOTS.in(data)));
         status = new FollowerStatus(replica, new ProblemTimes(), credentials);
+        status.addHealth(hooks.health());
         notifier = settings.notifyTargets().isEmpty()
                 ? null
                 : new FollowerNotifier(
@@ -98,6 +99,7 @@ final class FollowerServices implements AutoCloseable {
         }
         http.open(status, output);
         http.announce(output);
+        hooks.onServing().run();
         Threads.of("otedama-follower", this::stayReady).start();
     }
 
@@ -161,7 +163,7 @@ final class FollowerServices implements AutoCloseable {
 
     private void checkStart() {
         if (!startCheckPassed && closed.getCount() > 0) {
-            startCheck.run();
+            hooks.startCheck().run();
             startCheckPassed = true;
             LOG.info("ready to take over");
         }

@@ -12,6 +12,7 @@ import io.otedama.storage.replica.Replica;
 import io.otedama.watch.ProblemTimes;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,6 +23,7 @@ final class FollowerStatus implements PoolSource {
     private final Replica replica;
     private final ProblemTimes problemTimes;
     private final @Nullable SharedCredentials credentials;
+    private volatile Supplier<@Nullable ComponentHealth> processHealth = () -> null;
 
     /**
      * @param problemTimes remembers when each health issue was first seen
@@ -31,6 +33,11 @@ final class FollowerStatus implements PoolSource {
         this.credentials = credentials;
         this.replica = replica;
         this.problemTimes = problemTimes;
+    }
+
+    /** Also reports this issue of the process, unless it is null. */
+    void addHealth(Supplier<@Nullable ComponentHealth> issue) {
+        processHealth = issue;
     }
 
     /** Whether another node is the leader. */
@@ -50,13 +57,16 @@ final class FollowerStatus implements PoolSource {
     @Override
     public PoolHealth health() {
         ComponentHealth replicaHealth = replica.health();
+        ComponentHealth issue = processHealth.get();
         return new PoolHealth(
                 PoolState.NEW,
                 true,
                 true,
                 false,
                 List.of(replicaHealth.detail()),
-                problemTimes.stamp(List.of(replicaHealth), System.currentTimeMillis()));
+                problemTimes.stamp(
+                        issue == null ? List.of(replicaHealth) : List.of(replicaHealth, issue),
+                        System.currentTimeMillis()));
     }
 
     @Override
