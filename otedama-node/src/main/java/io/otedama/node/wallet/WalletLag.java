@@ -7,11 +7,12 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Detects a wallet whose daemon is still syncing or rescanning. Its history is incomplete then, and may lack payments
+ * Detects a wallet whose daemon is still syncing or rescanning, or has no peers. Its history may then lack payments
  * that it made.
  */
 final class WalletLag {
     private static final String BEHIND = "the wallet is behind its chain: payouts wait until its daemon ";
+    private static final String OP_TRUE = "51";
 
     private final WalletRpc rpc;
 
@@ -28,9 +29,18 @@ final class WalletLag {
     Optional<String> explain(@Nullable Hash256 newest, int height) {
         JsonNode chain = callIfPermitted("getblockchaininfo");
         int blocks = chain.path("blocks").asInt(Integer.MAX_VALUE);
-        if (lacksBlocks(chain) || (isPublic(chain) && hasNoPeers())) {
-            return Optional.of(BEHIND + rpc.name() + " has synced; it has " + blocks + " of "
-                    + Math.max(blocks, chain.path("headers").asInt()) + " blocks");
+        if (needsPeers(chain) && hasNoPeers()) {
+            return Optional.of("the wallet's daemon " + rpc.name()
+                    + " has no peers: payouts wait until it has one, so check its network connection");
+        }
+        if (lacksBlocks(chain)) {
+            int headers = chain.path("headers").asInt();
+            return Optional.of(BEHIND
+                    + rpc.name()
+                    + (headers > blocks
+                            ? " has synced; it has " + blocks + " of " + headers + " blocks"
+                            : " has a recent block; it is in initial block download, and knows of no block after "
+                                    + blocks));
         }
         JsonNode scan = callIfPermitted("getwalletinfo").path("scanning");
         if (scan.isObject()) {
@@ -58,13 +68,23 @@ final class WalletLag {
 
     private boolean lacksBlocks(JsonNode chain) {
         int blocks = chain.path("blocks").asInt();
-        return (isPublic(chain) && chain.path("initialblockdownload").asBoolean())
+        return (!isRegtest(chain) && chain.path("initialblockdownload").asBoolean())
                 || (blocks < chain.path("headers").asInt() && isLongerChainKnown(blocks));
     }
 
-    /** Returns whether the chain is not regtest, which may have old blocks and no peers without being behind. */
-    private static boolean isPublic(JsonNode chain) {
-        return !chain.path("chain").asText().equals("regtest");
+    /** Regtest may have old blocks without being behind. */
+    private static boolean isRegtest(JsonNode chain) {
+        return chain.path("chain").asText().equals("regtest");
+    }
+
+    /**
+     * Returns false for regtest and for a signet without signatures, where one node can be the whole network. Older
+     * daemons do not report the challenge, but the pool mines no other signet.
+     */
+    private static boolean needsPeers(JsonNode chain) {
+        boolean isOwnSignet = chain.path("chain").asText().equals("signet")
+                && chain.path("signet_challenge").asText(OP_TRUE).equals(OP_TRUE);
+        return !isRegtest(chain) && !isOwnSignet;
     }
 
     /** Returns whether the daemon has no peers, in which case it cannot know whether newer blocks exist. */

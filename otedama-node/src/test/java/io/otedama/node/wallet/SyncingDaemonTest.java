@@ -14,10 +14,13 @@ import io.otedama.node.rpc.RpcLimits;
 import io.otedama.spi.PoolClock;
 import io.otedama.spi.TransactionState;
 import io.otedama.spi.TxOutPoint;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests a wallet whose daemon does not have all blocks yet, during initial sync or a reindex. */
 class SyncingDaemonTest {
@@ -86,7 +89,38 @@ class SyncingDaemonTest {
             stubResult("getnetworkinfo", Map.of("connections", 0));
             assertThat(lag.explain(null, 0))
                     .as("nobody has told it of new blocks")
-                    .isPresent();
+                    .get()
+                    .asString()
+                    .contains("has no peers")
+                    .doesNotContain("behind", " of ");
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "regtest, , 0, false, 104, ready",
+        "signet, 51, 0, false, 104, ready",
+        "signet, , 0, false, 104, ready",
+        "signet, 51, 0, true, 200, 104 of 200 blocks",
+        "signet, 5121ae, 0, false, 104, has no peers",
+        "testnet4, , 0, false, 104, has no peers",
+        "main, , 0, true, 200, has no peers",
+        "main, , 8, true, 200, 104 of 200 blocks",
+        "main, , 8, true, 104, knows of no block after 104"
+    })
+    void namesWhatTheDaemonLacks(
+            String chain, String challenge, int peers, boolean syncing, int headers, String expected) {
+        Map<String, Object> state = new HashMap<>(
+                Map.of("chain", chain, "blocks", 104, "headers", headers, "initialblockdownload", syncing));
+        if (challenge != null) {
+            state.put("signet_challenge", challenge);
+        }
+        stubResult("getblockchaininfo", state);
+        stubResult("getnetworkinfo", Map.of("connections", peers));
+        stubResult("getwalletinfo", Map.of("scanning", false));
+        try (JsonRpcClient client = new JsonRpcClient(node.endpoint(), RpcLimits.DEFAULT)) {
+            WalletLag lag = new WalletLag(new WalletRpc(client, Network.BITCOIN.rules(), PoolClock.system()));
+            assertThat(lag.explain(null, 0).orElse("ready")).contains(expected);
         }
     }
 
