@@ -1,12 +1,12 @@
 package io.otedama.pool.check;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.otedama.chain.Network;
 import io.otedama.node.rpc.ForbiddenException;
 import io.otedama.node.rpc.JsonRpcClient;
 import io.otedama.node.rpc.RpcException;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.StreamSupport;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,6 +31,11 @@ final class ReplacementCheck {
         this.client = client;
     }
 
+    /** Returns false for Bitcoin, whose nodes accept replacements by default and have a mempool that is slow to list. */
+    static boolean appliesTo(Network network) {
+        return !network.rules().ticker().equals(Network.BITCOIN.rules().ticker());
+    }
+
     /**
      * Returns true if the node rejects all replacements; false if it accepts them or that cannot be determined at the
      * moment.
@@ -47,17 +52,23 @@ final class ReplacementCheck {
     }
 
     private @Nullable JsonNode replaceableInput() {
-        return StreamSupport.stream(client.ask("getrawmempool").spliterator(), false)
-                .limit(MAX_INSPECTED)
-                .map(JsonNode::asText)
-                .filter(txid -> client.ask("getmempoolentry", txid)
-                        .path("bip125-replaceable")
-                        .asBoolean(false))
-                .map(txid -> client.ask("getrawtransaction", txid, true).path("vin"))
-                .flatMap(inputs -> StreamSupport.stream(inputs.spliterator(), false))
-                .filter(input -> input.path("sequence").asLong(Long.MAX_VALUE) <= MAX_RBF_SEQUENCE)
-                .findFirst()
-                .orElse(null);
+        JsonNode mempool = client.ask("getrawmempool");
+        for (int i = 0; i < Math.min(mempool.size(), MAX_INSPECTED); i++) {
+            String txid = mempool.path(i).asText();
+            JsonNode replaceable = client.ask("getmempoolentry", txid).path("bip125-replaceable");
+            if (replaceable.isMissingNode()) {
+                return null; // This daemon has that field in none of its entries.
+            }
+            if (replaceable.asBoolean()) {
+                for (JsonNode input :
+                        client.ask("getrawtransaction", txid, true).path("vin")) {
+                    if (input.path("sequence").asLong(Long.MAX_VALUE) <= MAX_RBF_SEQUENCE) {
+                        return input;
+                    }
+                }
+            }
+        }
+        return null;
     }
 
     private boolean isConflict(JsonNode spent, String address) {

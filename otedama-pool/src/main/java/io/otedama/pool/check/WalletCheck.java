@@ -18,6 +18,7 @@ import io.otedama.pool.settings.PayingWallet;
 import io.otedama.pool.settings.UpstreamSettings;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.StreamSupport;
 import org.jspecify.annotations.Nullable;
@@ -70,7 +71,10 @@ final class WalletCheck {
                         "Use the wallet of a node on " + network.name());
                 return;
             }
-            DaemonAge.Doubt versionWarning = network == null ? null : DaemonAge.doubt(new CoinRpc(client), network);
+            DaemonAge.Doubt versionWarning = network == null
+                    ? null
+                    : askForHint("its node's version", () -> DaemonAge.doubt(new CoinRpc(client), network))
+                            .orElse(null);
             if (versionWarning != null && !reportedWarnings.contains(versionWarning)) {
                 NodeReport.addVersionWarning(versionWarning, WALLET, "its node " + name, hints, hints);
             }
@@ -100,17 +104,34 @@ final class WalletCheck {
         if (address == null) {
             return;
         }
-        if (new ReplacementCheck(client).rejectsReplacements(address)) {
+        if (network != null
+                && ReplacementCheck.appliesTo(network)
+                && askForHint(
+                                "whether its node allows fee bumps",
+                                () -> new ReplacementCheck(client).rejectsReplacements(address))
+                        .orElse(false)) {
             hints.add(
                     WALLET,
                     "its node does not accept replace-by-fee, so the fee of a stuck payment cannot be bumped",
                     "Start it with mempoolreplacement=1 (litecoin.conf)");
         }
-        if (!wallet.policy().externalAddress() && !ownsAddress(client, address)) {
+        if (!wallet.policy().externalAddress()
+                && !askForHint("whether it owns the pool's address", () -> ownsAddress(client, address))
+                        .orElse(true)) {
             hints.add(
                     "address",
                     "does not belong to the payout wallet, so block rewards do not fund payments, and health will be degraded",
                     "Use an address of that wallet (getnewaddress), or set payments.externalAddress to true and fund the wallet yourself");
+        }
+    }
+
+    /** Asks a question whose worst answer is a hint, so that the lack of an answer is only a hint too. */
+    private <T> Optional<T> askForHint(String subject, Supplier<@Nullable T> question) {
+        try {
+            return Optional.ofNullable(question.get());
+        } catch (NodeException | WalletException e) {
+            hints.add(WALLET, "could not check " + subject + ": " + e.getMessage(), "Run check again later");
+            return Optional.empty();
         }
     }
 
@@ -160,8 +181,9 @@ final class WalletCheck {
     private void checkCanPay(Network network) {
         try (CoreWallet coreWallet = wallet.open(null, network)) {
             var unused = coreWallet.spendable();
-            coreWallet
-                    .lag(null, 0)
+            askForHint(
+                            "whether it is synchronised",
+                            () -> coreWallet.lag(null, 0).orElse(null))
                     .ifPresent(reason ->
                             hints.add(WALLET, reason, "Payments start automatically once the wallet is ready"));
         } catch (WalletException e) {

@@ -54,4 +54,12 @@ class ReplacementCheckTest {
         node.fault("getrawmempool", FakeNode.status(403, ""));
         assertThat(isReplacementRejected("txn-mempool-conflict")).isFalse();
     }
+
+    @Test
+    void stopsAtTheFirstEntryOfANodeThatDoesNotMarkReplaceableTransactions() {
+        stub("getrawmempool", List.of("aa", "bb", "cc"));
+        stub("getmempoolentry", Map.of("vsize", 141));
+        assertThat(isReplacementRejected("txn-mempool-conflict")).isFalse();
+        assertThat(node.calls("getmempoolentry")).isOne();
+    }
 }
