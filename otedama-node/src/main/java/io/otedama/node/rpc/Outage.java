@@ -26,6 +26,9 @@ final class Outage {
     private static final String NOT_RUNNING_REMEDY =
             "Is it running, with server=1, and may this host connect (rpcallowip)?";
 
+    private static final String BUSY_REMEDY =
+            "Is it overloaded? If other programs use it too, raise rpcthreads and, from Bitcoin Core 32 on, rpcmaxconnections";
+
     private static final String TLS_REMEDY =
             "The daemon itself uses plain http. For a TLS proxy in front of it, Java must trust the"
                     + " certificate (keytool -importcert, then start Java with -Djavax.net.ssl.trustStore=FILE)";
@@ -86,7 +89,7 @@ final class Outage {
         }
         if (e instanceof SocketTimeoutException) {
             return new Diagnosis(
-                    "did not respond to " + method + " within " + timeout.toMillis() + " ms", "", NOT_RUNNING_REMEDY);
+                    "did not respond to " + method + " within " + timeout.toMillis() + " ms", "", BUSY_REMEDY);
         }
         if (e instanceof ContentTooLongException) {
             return new Diagnosis("responded to " + method + " with " + e.getMessage(), "", ResponseBudget.REMEDY);

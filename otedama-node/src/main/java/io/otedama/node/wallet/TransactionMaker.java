@@ -394,7 +394,7 @@ final class TransactionMaker {
     private static String hint(String reason) {
         return switch (reason.split("[ ,]", 2)[0]) {
             case "dust" -> "; an output is below the dust limit";
-            case "too-long-mempool-chain" -> "; wait for the next block";
+            case "too-long-mempool-chain", "too-large-cluster" -> "; wait for the next block";
             case "txn-mempool-conflict" ->
                 "; the node will not replace the pending transaction that spends the same inputs. Wait for"
                         + " it to confirm; Litecoin Core only replaces transactions with mempoolreplacement=1";

@@ -8,8 +8,11 @@ import io.otedama.error.WalletException;
 import io.otedama.error.WalletException.Reason;
 import io.otedama.spi.TransactionState;
 import io.otedama.spi.TxOutPoint;
+import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,8 +33,8 @@ final class TransactionTracker {
     /** How many outputs to probe in the UTXO set for a transaction that the wallet does not know. */
     private static final int MAX_OUTPUTS_PROBED = 16;
 
-    /** How many unconfirmed ancestors to follow; the mempool allows no longer chain. */
-    private static final int MAX_GENERATIONS = 25;
+    /** How many generations of unconfirmed ancestors to follow: a whole mempool cluster of Bitcoin Core 31 and later. */
+    private static final int MAX_GENERATIONS = 64;
 
     private final WalletRpc rpc;
     private final WalletLag lag;
@@ -155,15 +158,24 @@ final class TransactionTracker {
      * still come back.
      */
     private int reorgDepth(List<TxOutPoint> coins) {
-        return coins.stream()
-                .map(TxOutPoint::txid)
-                .distinct()
-                .mapToInt(parent -> depth(parent, 0))
-                .max()
-                .orElse(0);
+        // Each ancestor is visited once, because the paths to it can double with every generation.
+        Set<Hash256> visited = new HashSet<>();
+        List<Hash256> parents = coins.stream().map(TxOutPoint::txid).toList();
+        int deepest = 0;
+        for (int generation = 0; !parents.isEmpty(); generation++) {
+            List<Hash256> grandparents = new ArrayList<>();
+            for (Hash256 parent : parents) {
+                if (visited.add(parent)) {
+                    deepest = Math.max(deepest, depth(parent, generation, grandparents));
+                }
+            }
+            parents = grandparents;
+        }
+        return deepest;
     }
 
-    private int depth(Hash256 parent, int generation) {
+    /** Returns the depth that this transaction itself shows, and collects the ancestors that may show more. */
+    private int depth(Hash256 parent, int generation, List<Hash256> grandparents) {
         Optional<JsonNode> walletTx = rpc.find(parent);
         int confirmations = walletTx.map(tx -> tx.path("confirmations").asInt()).orElse(1);
         if (confirmations != 0) {
@@ -173,14 +185,13 @@ final class TransactionTracker {
         if (generation == MAX_GENERATIONS || raw.isEmpty() || rpc.isInMempool(parent)) {
             return 0;
         }
-        int deepest = 0;
         for (JsonNode input : rpc.call("decoderawtransaction", raw).path("vin")) {
-            int depth = input.has("coinbase")
-                    ? coinbaseDepth(Hex.decode(input.path("coinbase").asText()))
-                    : depth(rpc.outPoint("decoderawtransaction", input).txid(), generation + 1);
-            deepest = Math.max(deepest, depth);
+            if (input.has("coinbase")) {
+                return coinbaseDepth(Hex.decode(input.path("coinbase").asText()));
+            }
+            grandparents.add(rpc.outPoint("decoderawtransaction", input).txid());
         }
-        return deepest;
+        return 0;
     }
 
     /** Returns 0 if the coinbase script has no height (before BIP 34). */

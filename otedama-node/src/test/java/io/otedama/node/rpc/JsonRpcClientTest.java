@@ -205,7 +205,11 @@ class JsonRpcClientTest {
         node.fault("*", node.hang());
 
         assertThatThrownBy(() -> client.call(Duration.ofSeconds(1), "getbestblockhash", List.of()))
-                .isInstanceOf(NodeException.class)
+                .isInstanceOfSatisfying(
+                        NodeException.class,
+                        e -> assertThat(e.remedy())
+                                .contains("rpcmaxconnections")
+                                .doesNotContain("rpcallowip"))
                 .hasMessageContaining("did not respond to getbestblockhash within 1000 ms");
     }
 

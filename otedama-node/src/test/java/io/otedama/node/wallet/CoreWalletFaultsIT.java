@@ -360,6 +360,7 @@ class CoreWalletFaultsIT {
         "tx-size, too large",
         "txn-mempool-conflict, mempoolreplacement=1",
         "too-long-mempool-chain, wait for the next block",
+        "too-large-cluster, wait for the next block",
         "scriptpubkey, scriptpubkey"
     })
     void mempoolRejectionMessageEndsWithHintForKnownReason(String reason, String expectedEnding) {
