@@ -20,6 +20,8 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * After a power failure a daemon may replay blocks for longer than any timeout, and reports throughout that it is
@@ -79,6 +81,36 @@ class NodeWaitTest {
         new NodeWait(syncing, Duration.ofNanos(1)).awaitFirstJob(jobs, true);
 
         assertThat(height).hasValue(5);
+    }
+
+    /** Each poll takes five minutes. The node says for two hours that it is syncing, without advancing. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void givesUpOnlyFifteenMinutesAfterTheNodeLastSaidThatItIsSyncing(boolean hasUpstreams) {
+        AtomicLong minutes = new AtomicLong();
+        CoinNode stalled = (CoinNode) Proxy.newProxyInstance(
+                CoinNode.class.getClassLoader(), new Class<?>[] {CoinNode.class}, (p, method, args) -> {
+                    if (!method.getName().equals("syncProgress")) {
+                        return method.invoke(new FakeNode(FakeNode.HARD_BITS), args);
+                    }
+                    return minutes.addAndGet(5) <= 120 ? 1L : 0L;
+                });
+        AtomicLong ticks = new AtomicLong();
+        NodeWait wait = new NodeWait(
+                stalled,
+                Duration.ofNanos(1),
+                () -> Duration.ofMinutes(minutes.get()).toNanos() + ticks.incrementAndGet());
+
+        assertThatThrownBy(() -> {
+                    if (hasUpstreams) {
+                        wait.awaitFirstJob(new JobTable(), true, () -> "down");
+                    } else {
+                        wait.awaitFirstJob(new JobTable(), true);
+                    }
+                })
+                .hasMessageContaining("within");
+
+        assertThat(minutes).hasValue(135);
     }
 
     private static Job anyJob() {

@@ -429,7 +429,8 @@ final class EngineAssembly {
         if (upstreams == null) {
             nodeWait.awaitFirstJob(jobs, settings.awaitsNodeSync);
         } else {
-            nodeWait.awaitFirstJob(jobs, () -> upstreams.health().detail());
+            nodeWait.awaitFirstJob(
+                    jobs, settings.awaitsNodeSync, () -> upstreams.health().detail());
         }
     }
 

@@ -18,8 +18,10 @@ public interface CoinNode extends PoolComponent {
     Network network();
 
     /**
-     * Returns a number that grows while a daemon downloads the chain, such as its height; 0 if none does. A starting pool keeps
-     * waiting for its first template as long as this grows. Must not block.
+     * Returns a positive number, such as its height plus one, while a daemon reports that it is syncing; 0 if none does. A
+     * starting pool waits for its first template as long as this is positive, and logs the detail of {@link #health}. The
+     * dashboard shows the progress of a health part with the facts {@code initialBlockDownload}, {@code height} and {@code
+     * headersAhead}. Must not block.
      */
     default long syncProgress() {
         return 0;

@@ -8,6 +8,7 @@ import io.otedama.job.JobTable;
 import io.otedama.spi.CoinNode;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -15,16 +16,16 @@ import org.slf4j.LoggerFactory;
 /**
  * Waits during startup for the node to report its network and supply the first template. Each wait has its own timeout,
  * so a long journal replay in between does not count. Closing the pool aborts it. The timeout is suspended while the
- * node reports that it is starting up, which can take minutes after a power failure, and while it makes progress in downloading
- * the chain, which takes days.
+ * node reports that it is starting up, which can take minutes after a power failure, and while it reports that it is
+ * syncing, which takes days.
  */
 public final class NodeWait {
     private static final Logger LOG = LoggerFactory.getLogger(NodeWait.class);
     private static final long NETWORK_RETRY_MS = 300;
     private static final long JOB_POLL_MS = 10;
 
-    /** A daemon on a slow disk neither advances nor responds for minutes while it writes its cache. */
-    private static final Duration SYNC_STALL_TIME = Duration.ofMinutes(15);
+    /** A daemon on a slow disk does not respond for minutes while it writes its cache. */
+    private static final Duration SYNC_SILENCE_TIME = Duration.ofMinutes(15);
 
     /** The node of a new private chain claims to be downloading, but serves a template at once. */
     private static final Duration FIRST_SYNC_LOG_DELAY = Duration.ofSeconds(2);
@@ -33,19 +34,25 @@ public final class NodeWait {
 
     private final CoinNode node;
     private final Duration timeout;
+    private final LongSupplier nanoTime;
     private long deadlineNs; // accessed only by the thread that starts the pool
     private boolean waitLogged; // accessed only by the thread that starts the pool
-    private long syncProgress; // accessed only by the thread that starts the pool
-    private long nextSyncLogNs = System.nanoTime(); // accessed only by the thread that starts the pool
+    private boolean syncSeen; // accessed only by the thread that starts the pool
+    private long nextSyncLogNs; // accessed only by the thread that starts the pool
     private volatile boolean abandoned;
 
     public NodeWait(CoinNode node, Duration timeout) {
+        this(node, timeout, System::nanoTime);
+    }
+
+    public NodeWait(CoinNode node, Duration timeout, LongSupplier nanoTime) {
+        this.nanoTime = nanoTime;
         this.node = node;
         this.timeout = timeout;
     }
 
     private long deadline() {
-        return System.nanoTime() + TimeUnit.NANOSECONDS.convert(timeout);
+        return nanoTime.getAsLong() + TimeUnit.NANOSECONDS.convert(timeout);
     }
 
     /** Makes a wait in progress fail shortly. Thread-safe. */
@@ -79,16 +86,9 @@ public final class NodeWait {
      * @throws NodeException if the node supplies no template in time; the message includes the node's health detail
      */
     public void awaitFirstJob(JobTable jobs, boolean awaitsSync) {
-        deadlineNs = deadline();
-        while (jobs.newest() == null) {
-            if (awaitsSync) {
-                followSync();
-            }
-            if (isPastDeadline() && !isStarting()) {
-                throw new NodeException("no block template within " + timeout.toSeconds() + " s: "
-                        + node.health().detail());
-            }
-            pause(JOB_POLL_MS);
+        if (!hasJobInTime(jobs, awaitsSync)) {
+            throw new NodeException("no block template within " + timeout.toSeconds() + " s: "
+                    + node.health().detail());
         }
     }
 
@@ -98,28 +98,33 @@ public final class NodeWait {
      * @param sourceStates describes the state of every source
      * @throws PoolException if no source supplies a job in time
      */
-    public void awaitFirstJob(JobTable jobs, Supplier<String> sourceStates) {
-        deadlineNs = deadline();
-        while (jobs.newest() == null) {
-            if (isPastDeadline()) {
-                throw new PoolException("the pool could not start mining: no job within " + timeout.toSeconds() + " s: "
-                        + sourceStates.get());
-            }
-            pause(JOB_POLL_MS);
+    public void awaitFirstJob(JobTable jobs, boolean awaitsSync, Supplier<String> sourceStates) {
+        if (!hasJobInTime(jobs, awaitsSync)) {
+            throw new PoolException("the pool could not start mining: no job within " + timeout.toSeconds() + " s: "
+                    + sourceStates.get());
         }
     }
 
-    private void followSync() {
-        long progress = node.syncProgress();
-        long now = System.nanoTime();
-        if (progress > syncProgress) {
-            if (syncProgress == 0) {
-                nextSyncLogNs = now + FIRST_SYNC_LOG_DELAY.toNanos();
+    private boolean hasJobInTime(JobTable jobs, boolean awaitsSync) {
+        deadlineNs = deadline();
+        while (jobs.newest() == null) {
+            if (awaitsSync && node.syncProgress() > 0) {
+                onSyncing();
+            } else if (isPastDeadline() && !isStarting()) {
+                return false;
             }
-            syncProgress = progress;
-            deadlineNs = timeout.compareTo(SYNC_STALL_TIME) > 0 ? deadline() : now + SYNC_STALL_TIME.toNanos();
+            pause(JOB_POLL_MS);
         }
-        if (progress > 0 && now - nextSyncLogNs >= 0) {
+        return true;
+    }
+
+    private void onSyncing() {
+        long now = nanoTime.getAsLong();
+        deadlineNs = timeout.compareTo(SYNC_SILENCE_TIME) > 0 ? deadline() : now + SYNC_SILENCE_TIME.toNanos();
+        if (!syncSeen) {
+            syncSeen = true;
+            nextSyncLogNs = now + FIRST_SYNC_LOG_DELAY.toNanos();
+        } else if (now - nextSyncLogNs >= 0) {
             nextSyncLogNs = now + SYNC_LOG_INTERVAL.toNanos();
             LOG.info("Waiting for the node to synchronise: {}", node.health().detail());
         }
@@ -147,7 +152,7 @@ public final class NodeWait {
     }
 
     private boolean isPastDeadline() {
-        return System.nanoTime() - deadlineNs > 0;
+        return nanoTime.getAsLong() - deadlineNs > 0;
     }
 
     private void pause(long millis) {

@@ -116,11 +116,9 @@ final class DaemonWatch {
             ChainState state = daemon.call(rpc -> rpc.chainState());
             daemon.latencyNs(clock.nanoTime() - startNs);
             if (isDownloading(state)) {
+                String problem = describeDownload(state, daemon.call(CoinRpc::peers));
                 daemon.requireFullVerification();
-                daemon.probe(Probe.failed(
-                        state,
-                        daemon.name() + " is still downloading the block chain, height " + state.height()
-                                + (hasAllKnownBlocks(state) ? STALLED_CHAIN_HINT : " of " + state.headers())));
+                daemon.probe(Probe.failed(state, daemon.name() + problem));
             } else {
                 daemon.probe(previous.withState(state, clock.nanoTime(), checkVersion(daemon, previous, state)));
             }
@@ -130,6 +128,14 @@ final class DaemonWatch {
             }
             daemon.probe(Probe.failed(null, String.valueOf(e.getMessage())));
         }
+    }
+
+    private static String describeDownload(ChainState state, int peers) {
+        if (peers == 0) {
+            return " has no peers to download the block chain from, and is at height " + state.height();
+        }
+        return " is still downloading the block chain, height " + state.height()
+                + (hasAllKnownBlocks(state) ? STALLED_CHAIN_HINT : " of " + state.headers());
     }
 
     /**

@@ -34,14 +34,9 @@ record Probe(
         return state == null ? -1 : state.height();
     }
 
-    /**
-     * See {@link io.otedama.spi.CoinNode#syncProgress}. A new daemon shows no height for minutes, while it downloads the headers
-     * for the first time. One that has all the blocks it knows of is not downloading, whatever it says.
-     */
+    /** See {@link io.otedama.spi.CoinNode#syncProgress}. */
     long syncProgress() {
-        boolean isSyncing =
-                state != null && state.initialDownload() && (state.headers() > state.height() || state.height() == 0);
-        return state != null && isSyncing ? 1L + state.height() + state.headers() : 0;
+        return state != null && state.initialDownload() ? 1L + state.height() + state.headers() : 0;
     }
 
     /** Returns the branch problem if there is one, otherwise the version problem; empty if there is neither. */

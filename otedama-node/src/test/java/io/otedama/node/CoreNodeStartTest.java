@@ -14,6 +14,7 @@ import io.otedama.node.TestNodes.Recorder;
 import io.otedama.spi.ComponentHealth.Status;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -146,6 +147,21 @@ class CoreNodeStartTest {
 
             fake.chain().headersAhead(0);
             await().atMost(SOON).until(() -> !recorder.isEmpty());
+        }
+    }
+
+    @Test
+    void nodeThatSaysItIsSyncingIsAwaitedAndItsLackOfPeersIsNamed() {
+        try (FakeNode fake = new FakeNode(Network.BITCOIN);
+                CoreNode node = TestNodes.builder(fake).build()) {
+            fake.chain().initialDownload(true);
+            fake.fault("getnetworkinfo", request -> FakeNode.reply(request, 200, Map.of("connections", 0), null));
+            node.start();
+            assertThat(node.syncProgress()).isPositive();
+            assertThat(node.health().detail()).contains("has no peers");
+
+            fake.chain().initialDownload(false);
+            await().atMost(SOON).until(() -> node.syncProgress() == 0);
         }
     }
 

@@ -57,8 +57,7 @@ public record MinerNotice(
         return health.components().stream()
                 .filter(component -> component.component().equals("node"))
                 .flatMap(node -> node.parts().stream())
-                .filter(daemon -> Boolean.parseBoolean(daemon.facts().get("initialBlockDownload"))
-                        && number(daemon, "headersAhead") > 0)
+                .filter(daemon -> Boolean.parseBoolean(daemon.facts().get("initialBlockDownload")))
                 .max(Comparator.comparingLong(daemon -> number(daemon, "height")))
                 .map(daemon -> NO_WORK + " " + syncProgress(daemon))
                 .orElse(NO_WORK);
@@ -66,6 +65,9 @@ public record MinerNotice(
 
     private static String syncProgress(ComponentHealth daemon) {
         long height = number(daemon, "height");
+        if (number(daemon, "headersAhead") == 0) {
+            return String.format(Locale.ROOT, "The pool's node is still synchronising, and is at block %,d.", height);
+        }
         return String.format(
                 Locale.ROOT,
                 "The pool's node is still downloading the block chain: block %,d of %,d.",

@@ -38,8 +38,16 @@ class SyncNoticeTest {
     }
 
     @Test
-    void aNodeWithoutBlocksToDownloadShowsNoProgress() {
-        assertThat(notices(daemon(400_000, 0, true), daemon(400_000, 1, false)))
+    void aNodeThatStillChecksHeadersIsShownWithoutATarget() {
+        assertThat(notices(daemon(0, 0, true)))
+                .singleElement()
+                .asString()
+                .endsWith("still synchronising, and is at block 0.");
+    }
+
+    @Test
+    void aSynchronisedNodeShowsNoProgress() {
+        assertThat(notices(daemon(400_000, 1, false)))
                 .singleElement()
                 .asString()
                 .contains("no work")

@@ -1,6 +1,7 @@
 package io.otedama.monero.node;
 
 import io.otedama.error.NodeException;
+import io.otedama.monero.rpc.SyncState;
 import io.otedama.spi.ComponentHealth;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
@@ -29,6 +30,7 @@ final class DaemonPoller {
     private volatile @Nullable Work work;
     private volatile @Nullable NodeException problem;
     private volatile @Nullable UnsupportedForkException fork;
+    private volatile @Nullable SyncState download;
     private volatile long polledNs = System.nanoTime();
     private long fetchedNs;
 
@@ -46,8 +48,11 @@ final class DaemonPoller {
     }
 
     void poll() {
+        SyncState sync = null;
         try {
-            DaemonStatus status = requireUsable(daemon.status());
+            DaemonStatus status = requirePoolNetwork(daemon.status());
+            sync = status.sync();
+            requireUsable(sync);
             Work cached = work;
             if (cached == null
                     || !cached.template().parent().equals(status.tip())
@@ -64,24 +69,28 @@ final class DaemonPoller {
             work = null;
             report(new NodeException(daemon.name() + " could not be polled: " + e, e));
         }
+        download = sync == null || sync.synced() ? null : sync;
         polledNs = System.nanoTime();
     }
 
-    private DaemonStatus requireUsable(DaemonStatus status) {
+    private DaemonStatus requirePoolNetwork(DaemonStatus status) {
         if (!status.networkType().equals(networkType)) {
             throw new NodeException(
                     daemon.name() + " is on " + status.networkType() + ", but the pool mines " + networkType,
                     "Remove it from nodes",
                     null);
         }
-        if (!status.synced()) {
-            throw new NodeException(daemon.name() + " is still synchronizing", "Wait until it has caught up", null);
+        return status;
+    }
+
+    private void requireUsable(SyncState sync) {
+        if (!sync.synced()) {
+            throw new NodeException(daemon.name() + " " + sync.problem(), sync.remedy(), null);
         }
-        if (!status.connected() && !networkType.equals(DaemonStatus.REGTEST)) {
+        if (!sync.connected() && !networkType.equals(DaemonStatus.REGTEST)) {
             throw new NodeException(
                     daemon.name() + " has no peers, so it cannot relay blocks", "Check its network connection", null);
         }
-        return status;
     }
 
     private void report(@Nullable NodeException newProblem) {
@@ -115,12 +124,28 @@ final class DaemonPoller {
         return fork;
     }
 
+    /** See {@link io.otedama.spi.CoinNode#syncProgress}. */
+    long syncProgress() {
+        SyncState sync = download;
+        return sync == null ? 0 : 1 + sync.height();
+    }
+
     ComponentHealth health() {
         NodeException lastProblem = problem;
         Work newest = work();
         if (newest != null) {
             return ComponentHealth.up(
                     daemon.name(), "template for height " + newest.template().height());
+        }
+        SyncState sync = download;
+        if (sync != null) {
+            String target = sync.blocksAhead() == 0 ? "" : " of " + (sync.height() + sync.blocksAhead());
+            return ComponentHealth.down(
+                            daemon.name(), daemon.name() + " " + sync.problem() + ", height " + sync.height() + target)
+                    .withRemedy(sync.remedy())
+                    .with("height", sync.height())
+                    .with("headersAhead", sync.blocksAhead())
+                    .with("initialBlockDownload", true);
         }
         if (lastProblem != null) {
             return ComponentHealth.down(daemon.name(), lastProblem.problem()).withRemedy(lastProblem.remedy());

@@ -2,6 +2,7 @@ package io.otedama.monero.node;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.otedama.chain.Hash256;
+import io.otedama.monero.rpc.SyncState;
 import java.math.BigInteger;
 
 /**
@@ -9,24 +10,18 @@ import java.math.BigInteger;
  *
  * @param networkType {@code mainnet}, {@code testnet}, {@code stagenet} or {@code fakechain}
  * @param chainWork the cumulative difficulty of its chain
- * @param synced whether it has caught up with its peers
- * @param connected whether it has a peer to relay blocks to
  */
-record DaemonStatus(String networkType, Hash256 tip, BigInteger chainWork, boolean synced, boolean connected) {
+record DaemonStatus(String networkType, Hash256 tip, BigInteger chainWork, SyncState sync) {
     static final String REGTEST = "fakechain";
 
     /** @throws IllegalArgumentException if a field is missing or malformed */
     static DaemonStatus of(JsonNode info) {
-        // A restricted RPC port hides the connection counts.
-        boolean connected = info.path("restricted").asBoolean()
-                || info.path("outgoing_connections_count").asInt() > 0
-                || info.path("incoming_connections_count").asInt() > 0;
+        info.required("synchronized"); // Otherwise the pool would wait forever for a daemon that is too old.
         return new DaemonStatus(
                 info.required("nettype").asText(),
                 Hash256.ofDisplay(info.required("top_block_hash").asText()),
                 parseWideNumber(info.required("wide_cumulative_difficulty")),
-                info.required("synchronized").asBoolean(),
-                connected);
+                SyncState.of(info));
     }
 
     /** Reads a 128-bit number, which the daemon writes in hexadecimal after {@code 0x}. */

@@ -8,6 +8,7 @@ import io.otedama.error.NodeException;
 import io.otedama.internal.Threads;
 import io.otedama.monero.chain.MoneroAddresses;
 import io.otedama.monero.randomx.RandomX;
+import io.otedama.monero.rpc.SyncState;
 import io.otedama.spi.BlockSubmitter;
 import io.otedama.spi.ChainView;
 import io.otedama.spi.ChainView.BlockPosition;
@@ -27,6 +28,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -145,6 +147,11 @@ public final class MoneroNode implements CoinNode {
     }
 
     @Override
+    public long syncProgress() {
+        return pollers.stream().mapToLong(DaemonPoller::syncProgress).sum();
+    }
+
+    @Override
     public TemplateSource templates() {
         return new TemplateSource() {
             @Override
@@ -188,8 +195,9 @@ public final class MoneroNode implements CoinNode {
     private <T> T querySynchronized(Function<MoneroDaemon, T> lookup) {
         if (pollers.isEmpty()) {
             return callWithFailover(daemons, daemon -> {
-                if (!daemon.status().synced()) {
-                    throw new NodeException(daemon.name() + " is still synchronizing");
+                SyncState sync = daemon.status().sync();
+                if (!sync.synced()) {
+                    throw new NodeException(daemon.name() + " " + sync.problem());
                 }
                 return lookup.apply(daemon);
             });
@@ -212,10 +220,14 @@ public final class MoneroNode implements CoinNode {
         long usable = parts.stream()
                 .filter(part -> part.status() == ComponentHealth.Status.UP)
                 .count();
-        return overallHealth(usable).withParts(parts);
+        String problems = parts.stream()
+                .filter(part -> part.status() != ComponentHealth.Status.UP)
+                .map(part -> "; " + part.detail())
+                .collect(Collectors.joining());
+        return overallHealth(usable, problems).withParts(parts);
     }
 
-    private ComponentHealth overallHealth(long usable) {
+    private ComponentHealth overallHealth(long usable, String problems) {
         NodeException fork = pollers.stream()
                 .map(DaemonPoller::unsupportedFork)
                 .filter(Objects::nonNull)
@@ -236,7 +248,7 @@ public final class MoneroNode implements CoinNode {
                             "block templates cannot be published",
                             "See the log for the error.");
         }
-        String detail = usable + " of " + daemons.size() + " daemons are usable";
+        String detail = usable + " of " + daemons.size() + " daemons are usable" + problems;
         if (usable == daemons.size()) {
             return ComponentHealth.up(NAME, detail);
         }

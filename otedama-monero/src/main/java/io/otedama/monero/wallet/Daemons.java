@@ -6,6 +6,7 @@ import io.otedama.error.NodeException;
 import io.otedama.error.WalletException;
 import io.otedama.error.WalletException.Reason;
 import io.otedama.monero.rpc.MoneroRpc;
+import io.otedama.monero.rpc.SyncState;
 import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -45,7 +46,7 @@ final class Daemons implements AutoCloseable {
                 if (!info.path("nettype").asText().equals(networkType)) {
                     failures.add(rpc.name() + " is not on " + networkType);
                 } else if (!info.path("synchronized").asBoolean()) {
-                    failures.add(rpc.name() + " is still synchronizing");
+                    failures.add(rpc.name() + " " + SyncState.of(info).problem());
                 } else {
                     return new Daemon(rpc, info.required("height").asInt() - 1);
                 }

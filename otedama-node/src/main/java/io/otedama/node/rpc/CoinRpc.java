@@ -331,6 +331,15 @@ public final class CoinRpc {
         }
     }
 
+    /** Returns how many peers the daemon has, or -1 if it does not say. It serves diagnostics, and so never throws. */
+    public int peers() {
+        try {
+            return client.ask("getnetworkinfo").path("connections").asInt(-1);
+        } catch (NodeException e) {
+            return -1;
+        }
+    }
+
     /** Returns the daemon's name for its network, such as {@code main}, {@code test} or {@code regtest}. */
     public String chainName() {
         return client.ask(GET_BLOCKCHAIN_INFO).path("chain").asText("");

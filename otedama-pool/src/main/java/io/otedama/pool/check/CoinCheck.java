@@ -20,7 +20,7 @@ sealed interface CoinCheck permits BitcoinCheck, FamilyCheck {
      */
     static CoinCheck of(PoolSettings settings, Problems problems, Problems hints, Consumer<String> lines) {
         return settings.coin() instanceof FamilySettings family
-                ? new FamilyCheck(family, settings.address(), problems, lines)
+                ? new FamilyCheck(family, settings.address(), problems, hints, lines)
                 : new BitcoinCheck((BitcoinSettings) settings.coin(), settings, problems, hints, lines);
     }
 

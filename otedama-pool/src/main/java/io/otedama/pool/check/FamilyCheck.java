@@ -29,16 +29,27 @@ import org.jspecify.annotations.Nullable;
  */
 final class FamilyCheck implements CoinCheck {
     private static final long TEMPLATE_TIMEOUT_MS = 30_000;
+    private static final long SYNC_POLL_MS = 500;
 
     private final FamilySettings family;
     private final String poolAddress;
     private final Problems problems;
+    private final Problems hints;
     private final Consumer<String> lines;
 
-    FamilyCheck(FamilySettings family, @Nullable String poolAddress, Problems problems, Consumer<String> lines) {
+    private boolean hasSyncingNode;
+    private boolean hasReadyNode;
+
+    FamilyCheck(
+            FamilySettings family,
+            @Nullable String poolAddress,
+            Problems problems,
+            Problems hints,
+            Consumer<String> lines) {
         this.family = family;
         this.poolAddress = Objects.toString(poolAddress, "");
         this.problems = problems;
+        this.hints = hints;
         this.lines = lines;
     }
 
@@ -47,7 +58,7 @@ final class FamilyCheck implements CoinCheck {
         List<Network> chains = new ArrayList<>();
         for (int i = 0; i < family.daemons().size(); i++) {
             URI daemon = family.daemons().get(i);
-            requestTemplate("nodes[" + i + "]", family.withOnly(daemon)).ifPresent(chains::add);
+            requestTemplate("nodes[" + i + "]", family.withOnly(daemon), true).ifPresent(chains::add);
         }
         List<String> names = chains.stream().map(Network::name).distinct().toList();
         if (names.size() > 1) {
@@ -58,7 +69,7 @@ final class FamilyCheck implements CoinCheck {
 
     @Override
     public @Nullable Network checkAnyNode() {
-        return requestTemplate("nodes", family).orElse(null);
+        return requestTemplate("nodes", family, false).orElse(null);
     }
 
     /** {@code ChainRules.ofFamily} takes a constant subsidy, so the height does not matter. */
@@ -67,8 +78,12 @@ final class FamilyCheck implements CoinCheck {
         return chain.subsidy(0);
     }
 
-    /** Waits for a block template from one of the daemons, and returns their chain if they report it. */
-    private Optional<Network> requestTemplate(String key, FamilySettings daemons) {
+    /**
+     * Waits for a block template from one of the daemons, and returns their chain if they report it.
+     *
+     * @param maySync whether a daemon that is still syncing passes. A start waits for it, but a reload must not
+     */
+    private Optional<Network> requestTemplate(String key, FamilySettings daemons, boolean maySync) {
         try (CoinNode node = daemons.openNode(poolAddress)) {
             Network chain = node.network();
             if (poolAddress.isEmpty()) { // A regional server whose main pool has not replied.
@@ -77,8 +92,18 @@ final class FamilyCheck implements CoinCheck {
             CompletableFuture<@Nullable TemplateUpdate> firstTemplate = new CompletableFuture<>();
             node.templates().subscribe(firstTemplate::complete);
             node.start();
-            TemplateUpdate update =
-                    Timeouts.orElse(firstTemplate, TEMPLATE_TIMEOUT_MS, null).join();
+            TemplateUpdate update = null;
+            for (long waitedMs = 0; update == null && waitedMs < TEMPLATE_TIMEOUT_MS; waitedMs += SYNC_POLL_MS) {
+                update = Timeouts.orElse(firstTemplate, SYNC_POLL_MS, null).join();
+                if (update == null && maySync && node.syncProgress() > 0) {
+                    hints.add(
+                            key,
+                            "gives no block template yet: " + node.health().detail(),
+                            "You can start the pool; it waits until a daemon has synchronized");
+                    hasSyncingNode = true;
+                    return Optional.of(chain);
+                }
+            }
             if (update == null) {
                 ComponentHealth health = node.health();
                 String reason = health.parts().isEmpty()
@@ -86,6 +111,7 @@ final class FamilyCheck implements CoinCheck {
                         : health.parts().get(0).detail();
                 problems.add(key, "gives no block template: " + reason, "Check that the daemon is synchronized");
             } else {
+                hasReadyNode = true;
                 lines.accept("node " + update.source() + " chain=" + chain.name() + " height="
                         + (update.template().height() - 1) + " algorithm=" + chain.algorithm() + " work=yes");
             }
@@ -114,8 +140,10 @@ final class FamilyCheck implements CoinCheck {
                         "does not belong to the wallet, so block rewards would not reach it",
                         "Use the wallet's own address, or set payments.externalAddress to true and fund the wallet yourself");
             }
-            lines.accept("wallet " + settings.name() + " spendable="
-                    + CoinUnit.of(chain).format(wallet.spendable()));
+            if (!hasSyncingNode || hasReadyNode) { // The balance is unknown until a daemon has the chain.
+                lines.accept("wallet " + settings.name() + " spendable="
+                        + CoinUnit.of(chain).format(wallet.spendable()));
+            }
         } catch (ConfigurationException e) {
             problems.addForNewKeys(e.problems());
         } catch (PoolException e) {

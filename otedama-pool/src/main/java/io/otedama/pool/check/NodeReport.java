@@ -9,7 +9,6 @@ import io.otedama.node.DaemonAge;
 import io.otedama.node.UnknownChain;
 import io.otedama.node.rpc.ChainState;
 import io.otedama.node.rpc.CoinRpc;
-import io.otedama.node.rpc.ForbiddenException;
 import io.otedama.node.rpc.JsonRpcClient;
 import io.otedama.node.rpc.NodeEndpoint;
 import io.otedama.node.rpc.NodeTemplate;
@@ -133,7 +132,7 @@ record NodeReport(
                 network,
                 state.height(),
                 !state.initialDownload(),
-                peers(client),
+                rpc.peers(),
                 work,
                 failure,
                 DaemonAge.doubt(rpc, network));
@@ -150,14 +149,6 @@ record NodeReport(
         return failure instanceof RpcException rpcError
                 && rpcError.code() == RpcException.INITIAL_DOWNLOAD
                 && state.headers() <= state.height();
-    }
-
-    private static int peers(JsonRpcClient client) {
-        try {
-            return client.ask("getnetworkinfo").path("connections").asInt(-1);
-        } catch (RpcException | ForbiddenException e) {
-            return -1;
-        }
     }
 
     boolean suppliesTemplates() {

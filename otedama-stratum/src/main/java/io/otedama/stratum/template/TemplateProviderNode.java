@@ -116,6 +116,11 @@ public final class TemplateProviderNode implements CoinNode {
     }
 
     @Override
+    public long syncProgress() {
+        return node.syncProgress();
+    }
+
+    @Override
     public TemplateSource templates() {
         return relay;
     }

@@ -1,10 +1,14 @@
 package io.otedama.stratum.template;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.otedama.chain.BlockTemplate;
 import io.otedama.chain.Hash256;
 import io.otedama.contract.TemplateSourceContract;
+import io.otedama.spi.CoinNode;
 import io.otedama.spi.TemplateSource;
 import io.otedama.testkit.FakeNode;
+import org.junit.jupiter.api.Test;
 
 class TemplateProviderSourceTest extends TemplateSourceContract {
     @Override
@@ -45,5 +49,12 @@ class TemplateProviderSourceTest extends TemplateSourceContract {
                 provider.close();
             }
         };
+    }
+
+    /** An inherited default would hide what the wrapped node reports, such as that it is syncing. */
+    @Test
+    void overridesEveryMethodOfTheWrappedNode() {
+        assertThat(TemplateProviderNode.class.getMethods())
+                .noneMatch(method -> method.getDeclaringClass() == CoinNode.class);
     }
 }
