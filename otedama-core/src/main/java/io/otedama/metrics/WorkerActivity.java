@@ -1,5 +1,6 @@
 package io.otedama.metrics;
 
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -13,16 +14,33 @@ import org.jspecify.annotations.Nullable;
  * @param lastRejection why its latest rejected share was rejected; null if there was none
  * @param creditedHashes the work of all its credited shares in expected hashes, including earlier runs; approximate,
  *     for display only
+ * @param difficultyNotice a sentence on the limit that overrode its latest requested difficulty; empty if none did
  */
 public record WorkerActivity(
         String userAgent,
         long firstLoginMillis,
         long rejectedInARow,
         @Nullable RejectReason lastRejection,
-        double creditedHashes) {
+        double creditedHashes,
+        String difficultyNotice) {
     /** A worker that has not logged in since the pool started. */
     public static final WorkerActivity NONE = new WorkerActivity("", 0, 0, null, 0);
 
     /** Longer user agents are truncated. */
     public static final int MAX_USER_AGENT_CHARS = 80;
+
+    /** Fills in what a report from an older pool lacks. */
+    public WorkerActivity {
+        difficultyNotice = Objects.requireNonNullElse(difficultyNotice, "");
+    }
+
+    /** Creates the activity of a worker whose requested difficulty, if any, was granted. */
+    public WorkerActivity(
+            String userAgent,
+            long firstLoginMillis,
+            long rejectedInARow,
+            @Nullable RejectReason lastRejection,
+            double creditedHashes) {
+        this(userAgent, firstLoginMillis, rejectedInARow, lastRejection, creditedHashes, "");
+    }
 }

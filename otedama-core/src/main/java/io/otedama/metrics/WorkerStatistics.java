@@ -23,6 +23,7 @@ public final class WorkerStatistics {
 
     private volatile BestShares best = BestShares.NONE;
     private volatile String userAgent = "";
+    private volatile String difficultyNotice = "";
     private final AtomicLong firstLoginMillis = new AtomicLong();
     private volatile @Nullable RejectReason lastRejection;
     private final AtomicLong rejectedInARow = new AtomicLong();
@@ -83,7 +84,18 @@ public final class WorkerStatistics {
     public WorkerActivity activity() {
         long consecutiveRejections = acceptedAtRejection.get() == accepted.get() ? rejectedInARow.get() : 0;
         return new WorkerActivity(
-                userAgent, firstLoginMillis.get(), consecutiveRejections, lastRejection, creditedHashes());
+                userAgent,
+                firstLoginMillis.get(),
+                consecutiveRejections,
+                lastRejection,
+                creditedHashes(),
+                difficultyNotice);
+    }
+
+    /** Sets {@link WorkerActivity#difficultyNotice}. Thread-safe. */
+    @Internal
+    public void setDifficultyNotice(String notice) {
+        difficultyNotice = notice;
     }
 
     /**

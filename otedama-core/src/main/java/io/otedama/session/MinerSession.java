@@ -117,8 +117,14 @@ public final class MinerSession {
      * @param userAgent as sent; may be empty
      */
     public void identify(String userAgent) {
+        identify(userAgent, false);
+    }
+
+    /** @param isExtendedChannel whether the firmware itself reads the jobs of a Stratum V2 extended channel */
+    @Internal
+    public void identify(String userAgent, boolean isExtendedChannel) {
         if (firmware == null) {
-            Firmware detected = terms.firmware().of(userAgent);
+            Firmware detected = terms.firmware().of(userAgent, isExtendedChannel);
             if (census != null) {
                 census.add(clientClass(), -1);
                 census.add(detected.clientClass(), 1);
@@ -412,6 +418,15 @@ public final class MinerSession {
      */
     public void easiestTarget(Target maxTarget) {
         difficulty.setClientFloor(Difficulty.notEasierThan(maxTarget, terms.multiplier()));
+    }
+
+    /**
+     * Returns a message for the miner if a limit overrides its requested difficulty, and otherwise an empty string. A
+     * session gets at most one, and none before its first job.
+     */
+    @Internal
+    public String takeDifficultyNotice() {
+        return difficulty.takeNotice();
     }
 
     /** Sets the miner's {@code minimum-difficulty} (BIP 310), replacing any previous one. */

@@ -46,6 +46,9 @@ import org.slf4j.LoggerFactory;
  *   <li>On an upstream pool's job, that pool's difficulty is a maximum too, but every minimum overrides it.
  * </ul>
  *
+ * <p>A request that a {@link DifficultyLimit} overrides is reported once per session to the miner, and once per worker to
+ * the log.
+ *
  * <p>Values that the pool chooses itself are rounded down to a power of two: source 5, and the replacement for a
  * difficulty above the network's.
  */
@@ -67,6 +70,10 @@ final class SessionDifficulty {
     private @Nullable Vardiff vardiff;
     private Difficulty wanted;
     private @Nullable Difficulty lastSuggestion;
+    private @Nullable Difficulty minersRequest;
+    private boolean isRequestFixed;
+    private String notice = "";
+    private boolean isNoticeTaken;
     private Difficulty floor;
     private @Nullable Difficulty extensionFloor;
     private @Nullable Difficulty passwordFloor;
@@ -135,12 +142,17 @@ final class SessionDifficulty {
         if (options.minimum() != null) {
             passwordFloor = options.minimum();
         }
+        if (options.fixed() != null) {
+            minersRequest = options.fixed();
+            isRequestFixed = true;
+        }
         if (options.fixed() != null && port.fixed() == null) {
             fix(options.fixed());
             fixedByMiner = true;
         } else if (options.start() != null) {
             suggest(options.start());
         }
+        reviewRequest();
         requestIfPending();
     }
 
@@ -153,11 +165,16 @@ final class SessionDifficulty {
             wanted = suggested;
             requestIfPending();
         }
+        if (!isRequestFixed && !Objects.equals(suggested, minersRequest)) {
+            minersRequest = suggested;
+            reviewRequest();
+        }
     }
 
     /** Sets the {@code minimum-difficulty} of BIP 310, replacing the previous one. */
     void setExtensionFloor(Difficulty minimum) {
         extensionFloor = minimum;
+        reviewRequest();
         requestIfPending();
     }
 
@@ -227,6 +244,9 @@ final class SessionDifficulty {
         ShareTarget target = SharedTargets.shareTarget(next, terms.multiplier());
         current = target;
         history.add(job.number(), target);
+        if (previous == null || fixedByMiner) {
+            reviewRequest();
+        }
         long now = terms.clock().nanoTime();
         if (vardiff == null) {
             vardiff = policy.open(now);
@@ -234,6 +254,81 @@ final class SessionDifficulty {
             vardiff.onChanged(now);
         }
         return true;
+    }
+
+    /** Compares the miner's request with what it gets. All limits are known from the first job on. */
+    private void reviewRequest() {
+        if (current == null || worker == null) {
+            return;
+        }
+        notice = describeOverride();
+        worker.statistics().setDifficultyNotice(notice);
+        if (!notice.isEmpty() && worker.claimDifficultyNotice()) {
+            LOG.info("overridden difficulty", "Worker '" + worker.displayName() + "': " + notice);
+        }
+    }
+
+    /** A miner's own minimum is part of its request, not a limit. */
+    private String describeOverride() {
+        Difficulty ownMinimum = Objects.requireNonNullElse(extensionFloor, Difficulty.MIN)
+                .max(Objects.requireNonNullElse(passwordFloor, Difficulty.MIN));
+        Difficulty requested = minersRequest == null ? ownMinimum : minersRequest.max(ownMinimum);
+        Difficulty granted = clamp(fixed ? wanted : requested);
+        int change = granted.compareTo(requested);
+        boolean isGranted =
+                change == 0 || (change > 0 && (minersRequest == null || Objects.equals(granted, clientFloor)));
+        DifficultyLimit limit = isGranted ? null : limitAt(granted, change > 0);
+        return limit == null ? "" : limit.notice(requested, granted);
+    }
+
+    /** Returns null if no limit is reached, so that the difference is part of vardiff. */
+    private @Nullable DifficultyLimit limitAt(Difficulty granted, boolean isRaised) {
+        Difficulty operatorFixed = worker == null ? null : worker.fixedDifficulty();
+        if (granted.equals(terms.minDifficulty()) && granted.equals(terms.maxDifficulty())) {
+            return DifficultyLimit.POOL_FIXED;
+        }
+        if (operatorFixed != null) {
+            return DifficultyLimit.WORKER_FIXED;
+        }
+        if (port.fixed() != null) {
+            return DifficultyLimit.PORT_FIXED;
+        }
+        return isRaised ? minimumBehind(granted) : maximumBehind(granted);
+    }
+
+    private DifficultyLimit minimumBehind(Difficulty granted) {
+        if (reaches(floor, granted)) {
+            return floor.equals(terms.minDifficulty()) ? DifficultyLimit.POOL_MINIMUM : DifficultyLimit.FIRMWARE;
+        }
+        if (reaches(port.minimum(), granted)) {
+            return DifficultyLimit.PORT_MINIMUM;
+        }
+        return reaches(hardwareFloor.under(upstreamCap), granted)
+                ? DifficultyLimit.HARDWARE_FLOOR
+                : DifficultyLimit.OVERLOAD;
+    }
+
+    private @Nullable DifficultyLimit maximumBehind(Difficulty granted) {
+        if (reaches(granted, terms.maxDifficulty())) {
+            return DifficultyLimit.POOL_MAXIMUM;
+        }
+        if (upstreamCap != null && reaches(granted, upstreamCap)) {
+            return DifficultyLimit.UPSTREAM;
+        }
+        return reaches(granted, networkPowerOfTwo) ? DifficultyLimit.NETWORK : null;
+    }
+
+    private static boolean reaches(@Nullable Difficulty value, Difficulty threshold) {
+        return value != null && value.compareTo(threshold) >= 0;
+    }
+
+    /** Returns the first notice of an overridden request once, and otherwise an empty string. */
+    String takeNotice() {
+        if (isNoticeTaken || notice.isEmpty()) {
+            return "";
+        }
+        isNoticeTaken = true;
+        return notice;
     }
 
     /** Reports that the miner has started a custom job at the current difficulty. */
@@ -352,6 +447,7 @@ final class SessionDifficulty {
     private void handOverToVardiff() {
         fixed = false;
         fixedByMiner = false;
+        isRequestFixed = false;
         requestedRateLimit = null;
         if (vardiff != null) {
             vardiff.onChanged(terms.clock().nanoTime()); // Vardiff has not seen any of the shares so far.

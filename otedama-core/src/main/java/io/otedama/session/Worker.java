@@ -39,6 +39,7 @@ public final class Worker {
 
     private volatile boolean journaled;
     private volatile boolean isProxy;
+    private boolean isDifficultyNoticeLogged;
     private final WorkerStatistics statistics = new WorkerStatistics();
     private final WorkerAddresses addresses = new WorkerAddresses();
     private volatile @Nullable Object attachment;
@@ -239,6 +240,13 @@ public final class Worker {
 
     void rememberHardwareFloor(HardwareFloor.Detected detected) {
         hardwareFloor = detected;
+    }
+
+    /** Returns true for the first caller, who logs that a limit overrides this worker's requested difficulty. */
+    synchronized boolean claimDifficultyNotice() {
+        boolean isFirst = !isDifficultyNoticeLogged;
+        isDifficultyNoticeLogged = true;
+        return isFirst;
     }
 
     /** Returns the starting difficulty for a reconnect, or null if the worker has no recent share. */

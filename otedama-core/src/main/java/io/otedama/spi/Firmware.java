@@ -7,7 +7,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * The capabilities and quirks of a miner firmware or service: one row of the {@link FirmwareTable}. Immutable.
  *
- * @param userAgent the lower-case prefix of its user agent or, after a leading {@code *}, a substring
+ * @param userAgent the lower-case prefix of its user agent or, after a leading {@code *}, a substring; either may
+ *     follow {@code extended:}
  * @param clientClass its coinbase size limit
  * @param lowest its minimum share difficulty, which may be above or below the pool's; null to use the pool's
  * @param first its initial share difficulty; null to use the pool's
@@ -28,6 +29,9 @@ public record Firmware(
         boolean reconnectsWhenAsked,
         String source,
         boolean takesAnyExtranonce2) {
+    /** Restricts a row to Stratum V2 extended channels, whose jobs carry the coinbase in one frame. */
+    private static final String EXTENDED = "extended:";
+
     /** The profile of firmware that is not in the table. */
     public static final Firmware UNKNOWN =
             new Firmware("", ClientClass.UNKNOWN, null, null, Rolling.ASKS, 1, true, "not in the firmware table");
@@ -67,11 +71,24 @@ public record Firmware(
         NEEDS
     }
 
-    /** Returns the number of characters of the user agent that this row matches, or 0 if it does not match. */
-    int matchLength(String lowerCaseUserAgent) {
-        if (userAgent.startsWith("*")) {
-            return lowerCaseUserAgent.contains(userAgent.substring(1)) ? userAgent.length() - 1 : 0;
+    /**
+     * Returns how well this row matches, or 0 if it does not. A longer match ranks higher, and of two equally long ones, the
+     * row for extended channels.
+     */
+    int matchRank(String lowerCaseUserAgent, boolean isExtendedChannel) {
+        boolean isForExtended = userAgent.startsWith(EXTENDED);
+        String pattern = patternOf(userAgent);
+        boolean isSubstring = pattern.startsWith("*");
+        String text = isSubstring ? pattern.substring(1) : pattern;
+        boolean matches = isSubstring ? lowerCaseUserAgent.contains(text) : lowerCaseUserAgent.startsWith(text);
+        if (!matches || (isForExtended && !isExtendedChannel)) {
+            return 0;
         }
-        return lowerCaseUserAgent.startsWith(userAgent) ? userAgent.length() : 0;
+        return 2 * text.length() + (isForExtended ? 1 : 0);
+    }
+
+    /** Returns the first column of a row without its restriction to extended channels. */
+    static String patternOf(String column) {
+        return column.startsWith(EXTENDED) ? column.substring(EXTENDED.length()).strip() : column;
     }
 }

@@ -87,7 +87,8 @@ final class FirmwareReader {
             cells[i] = cells[i].strip();
         }
         String userAgent = cells[0].toLowerCase(Locale.ROOT);
-        if (userAgent.isEmpty() || userAgent.equals("*")) {
+        String pattern = Firmware.patternOf(userAgent);
+        if (pattern.isEmpty() || pattern.equals("*")) {
             throw lineError("names no user agent", "Write the start of the user agent, such as `nerdminer`");
         }
         Difficulty lowest = parseDifficultyCell(cells[2]);

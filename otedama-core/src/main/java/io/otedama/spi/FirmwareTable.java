@@ -123,20 +123,25 @@ public final class FirmwareTable {
 
     /** Returns the profile that matches a user agent, or {@link Firmware#UNKNOWN}. */
     public Firmware of(String userAgent) {
+        return of(userAgent, false);
+    }
+
+    /** Like {@link #of(String)}, and on a Stratum V2 extended channel also considers the rows for those. */
+    public Firmware of(String userAgent, boolean isExtendedChannel) {
         String name = userAgent.toLowerCase(Locale.ROOT);
         Firmware found = null;
-        int longest = 0;
+        int bestRank = 0;
         for (Firmware row : rows) {
-            int matchLength = row.matchLength(name);
-            if (matchLength > longest) {
+            int rank = row.matchRank(name, isExtendedChannel);
+            if (rank > bestRank) {
                 found = row;
-                longest = matchLength;
+                bestRank = rank;
             }
         }
         if (found != null) {
             return found;
         }
-        return behind == null ? Firmware.UNKNOWN : behind.of(userAgent);
+        return behind == null ? Firmware.UNKNOWN : behind.of(userAgent, isExtendedChannel);
     }
 
     /** Returns all rows, in matching order. */

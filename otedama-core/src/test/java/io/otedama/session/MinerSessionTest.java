@@ -11,8 +11,10 @@ import io.otedama.spi.ClientClass;
 import io.otedama.spi.JobVariant;
 import io.otedama.spi.MinerAuthenticator;
 import io.otedama.testkit.VirtualClock;
+import java.math.BigInteger;
 import java.time.Duration;
 import java.util.List;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -28,6 +30,10 @@ class MinerSessionTest {
     private long jobNumber;
 
     private MinerSession session() {
+        return session(PortDifficulty.POOL);
+    }
+
+    private MinerSession session(PortDifficulty port) {
         SessionTerms terms = new SessionTerms(
                 vardiff,
                 1,
@@ -49,7 +55,8 @@ class MinerSessionTest {
                     public void onVerdictsDelivered() {}
                 },
                 1,
-                terms);
+                terms,
+                port);
     }
 
     private Job job(int bits) {
@@ -342,5 +349,55 @@ class MinerSessionTest {
         assertThat(s.authorize("alice." + "矿".repeat(14), "x"))
                 .as("too long once encoded")
                 .isNull();
+    }
+
+    /** Returns what the miner is told, after checking that it is told once and that its page agrees. */
+    private String noticeFor(PortDifficulty port, String password, Consumer<MinerSession> request) {
+        MinerSession s = session(port);
+        Worker worker = s.authorize("alice", password);
+        request.accept(s);
+        assertThat(s.takeDifficultyNotice()).as("before the first job").isEmpty();
+        s.assign(job());
+        String notice = s.takeDifficultyNotice();
+        assertThat(worker.statistics().activity().difficultyNotice()).isEqualTo(notice);
+        s.assign(job());
+        assertThat(s.takeDifficultyNotice()).isEmpty();
+        return notice;
+    }
+
+    @Test
+    void overriddenRequestNamesItsLimit() {
+        PortDifficulty pool = PortDifficulty.POOL;
+        floor = Difficulty.of(1);
+        vardiff = new PoissonVardiff(VardiffConfig.defaults());
+        assertThat(noticeFor(pool, "x", s -> s.suggestDifficulty(Difficulty.of("0.0001"))))
+                .isEqualTo("Requested difficulty 0.0001 was raised to 1 by the pool's minimum (difficulty.min).");
+        assertThat(noticeFor(pool, "", s -> s.nominalHashrate(BigInteger.valueOf(1_000_000))))
+                .contains("difficulty.min");
+        assertThat(noticeFor(pool, "x", s -> s.minimumDifficulty(Difficulty.of(200_000))))
+                .contains("lowered", "difficulty.max");
+        assertThat(noticeFor(pool.withMinimum(Difficulty.of(8)), "sd=2", s -> {}))
+                .contains("ports[].min");
+        assertThat(noticeFor(PortDifficulty.fixed(Difficulty.of(8)), "d=2", s -> {}))
+                .contains("ports[].difficulty");
+        ceiling = Difficulty.MAX;
+        assertThat(noticeFor(pool, "d=2000000000000", s -> {})).contains("network difficulty");
+        assertThat(noticeFor(pool, "d=2", s -> s.authorize("alice", "").fixDifficulty(Difficulty.of(4))))
+                .contains("for this worker");
+        ceiling = floor;
+        assertThat(noticeFor(pool, "d=2", s -> {})).contains("the pool's fixed difficulty");
+    }
+
+    @Test
+    void grantedRequestsAndAMinersOwnLimitsCauseNoNotice() {
+        PortDifficulty pool = PortDifficulty.POOL;
+        for (String password : List.of("x", "d=100", "md=0.000001", "md=64,sd=2")) {
+            assertThat(noticeFor(pool, password, s -> {})).as(password).isEmpty();
+        }
+        assertThat(noticeFor(pool, "d=100", s -> s.suggestDifficulty(Difficulty.MIN)))
+                .isEmpty();
+        assertThat(noticeFor(
+                        pool, "sd=2", s -> s.easiestTarget(Difficulty.of(64).toTarget(1))))
+                .isEmpty();
     }
 }

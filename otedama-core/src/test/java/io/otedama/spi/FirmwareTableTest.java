@@ -50,6 +50,35 @@ class FirmwareTableTest {
         assertThat(litecoin.of("bfgminer/5.5.0").lowest()).isEqualTo(Difficulty.of(16));
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "NMMiner/v1.8.26, 0.0001",
+        "NerdAxe/BM1366/v1.0.37, 64",
+        "NerdAxe/BM1373/v1.1, 512",
+        "NerdAxeGaia/BM1373, 512",
+        "Q1373/BM1373, 1024"
+    })
+    void devicesGetTheMinimumOfTheirBoard(String userAgent, String lowest) {
+        assertThat(FirmwareTable.builtIn("sha256d", null).of(userAgent).lowest())
+                .isEqualTo(Difficulty.of(lowest));
+    }
+
+    @Test
+    void rowForExtendedChannelsAppliesOnlyThere() throws IOException {
+        FirmwareTable table = tableWith("Extended: Acme | 250 | - | - | no | 1 | asked | mine");
+        assertThat(table.of("acme/1", true).clientClass().maxCoinbaseBytes()).isEqualTo(250);
+        assertThat(table.of("acme/1")).isSameAs(Firmware.UNKNOWN);
+        assertThat(table.of("bitaxe/BM1370", true).clientClass().maxCoinbaseBytes())
+                .isEqualTo(750);
+        assertThat(table.of("bitaxe/BM1370").clientClass().maxCoinbaseBytes()).isEqualTo(6500);
+
+        FirmwareTable upgraded = tableWith("bitaxe | 6500 | - | - | no | 1 | asked | mine");
+        assertThat(upgraded.of("bitaxe/BM1370", true).clientClass().maxCoinbaseBytes())
+                .isEqualTo(6500);
+        assertThatThrownBy(() -> tableWith("extended: | 250 | - | - | no | 1 | asked | mine"))
+                .hasMessageContaining("names no user agent");
+    }
+
     @Test
     void noRowGoesBelowConfiguredMinimum() {
         FirmwareTable table = FirmwareTable.builtIn("sha256d", Difficulty.of(2));

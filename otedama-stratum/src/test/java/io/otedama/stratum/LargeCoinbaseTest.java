@@ -133,11 +133,11 @@ class LargeCoinbaseTest extends V2ServerTest {
                 ProxyConfig.of(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), List.of(pool))));
         proxy.start();
         MinerSocket small = logIn(closeAfterTest(new MinerSocket(proxy.localAddress())), SMALL_COINBASE_AGENT);
-        MinerSocket large = logIn(closeAfterTest(new MinerSocket(proxy.localAddress())), LARGE_COINBASE_AGENT);
+        MinerSocket large = logIn(closeAfterTest(new MinerSocket(proxy.localAddress())), "bitaxe/BM1370/v2.14.2");
         readUpTo(small, NOTIFY);
         readUpTo(large, NOTIFY);
 
-        engine.publish(job(5));
+        engine.publish(job(30));
 
         readUpTo(large, NOTIFY);
         assertThat(readUpTo(small, "client.show_message")).contains(ERROR_CODE);

@@ -61,6 +61,35 @@ class MethodsIT extends ServerTest {
                 .contains("pong");
     }
 
+    @ParameterizedTest
+    @CsvSource({"d=0.0001,difficulty.min", "sd=0.0001,difficulty.min", "d=2000000,was lowered", "md=2000000,was lowered"
+    })
+    void overriddenPasswordOptionIsReportedAfterFirstJob(String password, String expected) throws IOException {
+        engine.publish(FakeJob.newBlock(1));
+        miner.request("{\"id\":1,\"method\":\"mining.authorize\",\"params\":[\"addr.w\",\"" + password + "\"]}");
+        miner.request("{\"id\":2,\"method\":\"mining.subscribe\",\"params\":[]}");
+        assertThat(miner.read()).contains("mining.set_difficulty");
+        assertThat(miner.read()).contains("mining.notify");
+        assertThat(miner.request("{\"id\":3,\"method\":\"mining.ping\",\"params\":[]}"))
+                .contains("client.show_message", expected);
+    }
+
+    @Test
+    void overriddenSuggestionIsReportedOnceEvenIfNoJobFollows() throws IOException {
+        String suggest = "{\"id\":3,\"method\":\"mining.suggest_difficulty\",\"params\":[%s]}";
+        engine.publish(FakeJob.newBlock(1));
+        miner.request(suggest.formatted("0.001"));
+        assertThat(miner.handshake(false).read()).contains("mining.set_difficulty");
+        assertThat(miner.read()).contains("mining.notify");
+
+        assertThat(miner.request(suggest.formatted("0.0001"))).contains("true");
+        assertThat(miner.request(suggest.formatted("0.0002")))
+                .contains("client.show_message", "0.0001 was raised to 0.001");
+        assertThat(miner.read()).contains("true");
+        assertThat(miner.request("{\"id\":4,\"method\":\"mining.ping\",\"params\":[]}"))
+                .contains("pong");
+    }
+
     @Test
     void rejectedWorkerGetsErrorCode24() throws IOException {
         assertThat(miner.request("{\"id\":1,\"method\":\"mining.authorize\",\"params\":[\"banned\",\"x\"]}"))

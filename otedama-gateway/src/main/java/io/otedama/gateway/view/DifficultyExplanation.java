@@ -16,6 +16,10 @@ final class DifficultyExplanation {
      * @param multiplier the share multiplier of the proof-of-work algorithm
      */
     static String explain(WorkerSnapshot worker, long multiplier) {
+        return (worker.activity().difficultyNotice() + " " + explainCurrent(worker, multiplier)).strip();
+    }
+
+    private static String explainCurrent(WorkerSnapshot worker, long multiplier) {
         Difficulty fixed = worker.fixedDifficulty();
         if (fixed != null) {
             return "The operator fixed it at " + fixed

@@ -71,6 +71,11 @@ abstract class MinerPeer extends Peer {
             case "mining.set_version_mask" ->
                 versionMask = Integer.parseUnsignedInt(params.get(0).textValue(), 16);
             case "mining.notify" -> onJob(params);
+            case "client.show_message" -> {
+                if (!params.path(0).asText().startsWith("Requested difficulty")) {
+                    swarm.violation(this, "got the message " + params);
+                }
+            }
             default -> swarm.violation(this, "got " + method);
         }
     }

@@ -202,6 +202,14 @@ final class V1Connection extends LoopConnection<EncodedJob> implements LineSink,
                 }
             }
         }
+        sendDifficultyNotice();
+    }
+
+    private void sendDifficultyNotice() {
+        String notice = session == null ? "" : session.takeDifficultyNotice();
+        if (!notice.isEmpty()) {
+            out.write(NotifyEncoder.message(notice));
+        }
     }
 
     /**
@@ -370,6 +378,7 @@ final class V1Connection extends LoopConnection<EncodedJob> implements LineSink,
         }
         out.writeShared(encoded.line(job.variant(session.clientClass(), session.owner()), clean));
         lastJobNumber = job.number();
+        sendDifficultyNotice();
     }
 
     // ---- the guard

@@ -161,7 +161,7 @@ final class MiningDialog implements Dialog {
             MiningChannel channel = new MiningChannel(channels.nextId(), extended, selectsWork, connection);
             channel.maxTarget = maxTarget;
             if (admit(requestId, channel, user)) {
-                prepare(channel.session(), hashrate, maxTarget);
+                prepare(channel, hashrate, maxTarget);
                 completeOpen(requestId, channel, minExtranonceSize);
             }
         }
@@ -233,8 +233,9 @@ final class MiningDialog implements Dialog {
     }
 
     /** Configures the session before its first job is assigned. */
-    private void prepare(MinerSession session, float hashrate, Target maxTarget) {
-        session.identify(userAgent);
+    private void prepare(MiningChannel channel, float hashrate, Target maxTarget) {
+        MinerSession session = channel.session();
+        session.identify(userAgent, channel.extended && !connection.isOwnClient);
         session.allowVersionRolling();
         session.nominalHashrate(hashes(hashrate));
         session.easiestTarget(maxTarget);

@@ -66,6 +66,9 @@ final class V2Connection extends LoopConnection<LoopJob> implements FrameSink {
     private boolean awaitingFirstMessage;
     private String userAgent = "";
 
+    /** Whether the client is this project's. The edge proxy names its miner's device, but reads the frames itself. */
+    boolean isOwnClient;
+
     V2Connection(
             V2Loop loop, Channel channel, InetAddress address, PortDifficulty port, FrameCipher in, V2Outbound out) {
         super(loop, channel, address, out);
@@ -328,6 +331,7 @@ final class V2Connection extends LoopConnection<LoopJob> implements FrameSink {
             }
             SetupConnection setup = message.read(SetupConnection.class);
             userAgent = setup.vendor() + "/" + setup.hardwareVersion();
+            isOwnClient = setup.firmware().startsWith("otedama/");
 
             if (setup.minVersion() > Protocol.VERSION || setup.maxVersion() < Protocol.VERSION) {
                 reject(0, ErrorCodes.PROTOCOL_VERSION_MISMATCH);

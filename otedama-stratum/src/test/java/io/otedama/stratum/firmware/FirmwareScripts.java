@@ -160,9 +160,9 @@ final class FirmwareScripts {
                             .sendsInvalidShares(22)
                             .mines(3)),
             new Script<>(
-                    "Bitaxe: frames of 8,192 bytes, one extended channel",
-                    "bitaxeorg/ESP-Miner main/tasks/stratum_v2_task.c:28",
-                    miner -> miner.readsFramesUpTo(8_192)
+                    "Bitaxe 2.14: frames of 2,048 bytes, one extended channel",
+                    "bitaxeorg/ESP-Miner v2.14.2 main/tasks/stratum_v2_task.c:27",
+                    miner -> miner.readsFramesUpTo(2_048)
                             .setsUp("bitaxe", "BM1370", 0)
                             .opensExtendedChannel(1e3f, 2)
                             .mines(3)),
