@@ -158,7 +158,16 @@ final class ClusterHealth {
         return leader == null || leader.isWitness() ? Role.WAITS : Role.FOLLOWS;
     }
 
+    /** A node without a vote starts no election, so Ratis would name its lost leader forever. */
+    static boolean hasLostLeader(DivisionInfo info) {
+        return info.isListener()
+                && info.getRoleInfoProto().getFollowerInfo().getLeaderInfo().getLastRpcElapsedTimeMs() > UNREACHABLE_AFTER_MS;
+    }
+
     private static @Nullable Member leader(Division group) {
+        if (hasLostLeader(group.getInfo())) {
+            return null;
+        }
         return RaftPeers.current(group.getRaftConf()).stream()
                 .filter(peer -> peer.getId().equals(group.getInfo().getLeaderId()))
                 .map(RaftPeers::toMember)

@@ -87,7 +87,8 @@ final class LeaderReport implements AutoCloseable {
                     unverifiedSequence = journal.durableSequence();
                 }
             }
-            if (leader != null) {
+            // A request to a lost leader would hold up a takeover until it timed out.
+            if (leader != null && !ClusterHealth.hasLostLeader(division.getInfo())) {
                 reportTo(RaftPeers.current(division.getRaftConf()), leader.toString());
             }
         } catch (IOException | RuntimeException e) {
