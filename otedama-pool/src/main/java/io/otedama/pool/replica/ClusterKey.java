@@ -3,6 +3,8 @@ package io.otedama.pool.replica;
 import io.otedama.chain.Hex;
 import io.otedama.error.ConfigurationException;
 import io.otedama.internal.ByteArrays;
+import io.otedama.internal.Directories;
+import io.otedama.internal.WholeFile;
 import io.otedama.pool.settings.DataDirectory;
 import io.otedama.security.SecretFile;
 import io.otedama.security.TlsFiles;
@@ -141,6 +143,15 @@ public final class ClusterKey {
         } catch (IOException e) {
             throw new ConfigurationException("--data", file + " cannot be written: " + e, "Name another directory");
         }
+    }
+
+    /** Discards a stopped node's Raft state and key, and makes it the founder of a cluster with this key. */
+    void refound(Path data) throws IOException {
+        if (Files.exists(DataDirectory.REPLICA_MEMBERS.in(data))) {
+            Directories.delete(DataDirectory.REPLICA_MEMBERS.in(data));
+        }
+        WholeFile.write(DataDirectory.FOUNDS_GROUP.in(data), new byte[0]);
+        WholeFile.writeSecret(DataDirectory.GROUP_KEY.in(data), (text + "\n").getBytes(StandardCharsets.US_ASCII));
     }
 
     /**

@@ -49,6 +49,7 @@ import picocli.CommandLine.Parameters;
             ReplicaCommands.Status.class,
             ReplicaCommands.Remove.class,
             ReplicaCommands.Promote.class,
+            TakeOverCommand.class,
             ReplicaCommands.WitnessCommand.class
         })
 public final class ReplicaCommands extends CommandGroup {

@@ -1,11 +1,15 @@
 package io.otedama.pool.request;
 
+import io.otedama.internal.WholeFile;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.Arrays;
 import java.util.List;
 import java.util.UUID;
+import java.util.function.Function;
 
 /** The names that one request has in the course of its life. */
 record RequestFiles(Path directory, String id) {
@@ -28,6 +32,20 @@ record RequestFiles(Path directory, String id) {
                 .filter(name -> name.endsWith(REQUEST))
                 .map(name -> new RequestFiles(directory, name.substring(0, name.length() - REQUEST.length())))
                 .toList();
+    }
+
+    /** Claims the request, and writes the response to the claimed file's content. */
+    void serve(Function<Path, String> responder) throws IOException {
+        try {
+            Files.move(request(), claimed(), StandardCopyOption.ATOMIC_MOVE);
+        } catch (NoSuchFileException e) {
+            return; // The sender has withdrawn the request.
+        }
+        try {
+            WholeFile.writeUnforced(response(), responder.apply(claimed()));
+        } finally {
+            Files.deleteIfExists(claimed());
+        }
     }
 
     Path request() {

@@ -9,7 +9,6 @@ import io.otedama.internal.BoundedFile;
 import io.otedama.internal.Directories;
 import io.otedama.internal.MemoryBudget;
 import io.otedama.internal.Threads;
-import io.otedama.internal.WholeFile;
 import io.otedama.pool.request.RequestCodec.Request;
 import io.otedama.pool.settings.DataDirectory;
 import io.otedama.security.RepeatLog;
@@ -17,9 +16,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.concurrent.ScheduledExecutorService;
@@ -88,30 +85,10 @@ public final class RequestInbox implements AutoCloseable {
     private void poll() {
         try {
             for (RequestFiles files : RequestFiles.unclaimed(directory)) {
-                if (claim(files)) {
-                    respond(files);
-                }
+                files.serve(this::responseTo);
             }
         } catch (IOException | RuntimeException | Error e) {
             repeats.warn("requests", "Cannot process a command's request in " + directory + ": " + e);
-        }
-    }
-
-    /** Returns false if the sender has withdrawn the request. */
-    private static boolean claim(RequestFiles files) throws IOException {
-        try {
-            Files.move(files.request(), files.claimed(), StandardCopyOption.ATOMIC_MOVE);
-            return true;
-        } catch (NoSuchFileException e) {
-            return false;
-        }
-    }
-
-    private void respond(RequestFiles files) throws IOException {
-        try {
-            WholeFile.writeUnforced(files.response(), responseTo(files.claimed()));
-        } finally {
-            Files.deleteIfExists(files.claimed());
         }
     }
 

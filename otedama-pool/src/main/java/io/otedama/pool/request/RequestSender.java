@@ -33,7 +33,15 @@ public final class RequestSender {
     }
 
     RequestSender(Path data, Duration claimTimeout) {
-        this.directory = DataDirectory.REQUESTS.in(data);
+        this(data, DataDirectory.REQUESTS, claimTimeout);
+    }
+
+    RequestSender(Path data, DataDirectory inbox) {
+        this(data, inbox, CLAIM_TIMEOUT);
+    }
+
+    private RequestSender(Path data, DataDirectory inbox, Duration claimTimeout) {
+        this.directory = inbox.in(data);
         this.journal = DataDirectory.JOURNAL.in(data);
         this.claimTimeout = claimTimeout;
     }
@@ -54,9 +62,10 @@ public final class RequestSender {
     }
 
     private <R> Optional<R> exchange(Request request, Class<R> reportType) {
-        if (!Files.isDirectory(directory)) {
-            return Optional.empty();
-        }
+        return Files.isDirectory(directory) ? exchange(RequestCodec.encode(request), reportType) : Optional.empty();
+    }
+
+    <R> Optional<R> exchange(String request, Class<R> reportType) {
         RequestFiles files = RequestFiles.create(directory);
         submit(files, request);
         try {
@@ -69,9 +78,9 @@ public final class RequestSender {
         }
     }
 
-    private void submit(RequestFiles files, Request request) {
+    private void submit(RequestFiles files, String request) {
         try {
-            WholeFile.writeUnforced(files.request(), RequestCodec.encode(request));
+            WholeFile.writeUnforced(files.request(), request);
         } catch (IOException e) {
             throw new PoolException(
                     "cannot send the request to the running pool, and nothing was written. Run the"

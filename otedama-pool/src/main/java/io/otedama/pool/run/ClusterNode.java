@@ -1,16 +1,21 @@
 package io.otedama.pool.run;
 
 import io.otedama.PoolHealth;
+import io.otedama.error.ConfigurationException;
 import io.otedama.error.PoolException;
+import io.otedama.pool.backup.BackupFence;
 import io.otedama.pool.console.CommandOutput;
 import io.otedama.pool.console.StopSignal;
 import io.otedama.pool.console.ThreadBreak;
 import io.otedama.pool.replica.ClusterKey;
 import io.otedama.pool.replica.ReplicaEngine;
+import io.otedama.pool.replica.Takeover;
 import io.otedama.pool.request.RequestInbox;
+import io.otedama.pool.request.TakeoverInbox;
 import io.otedama.pool.settings.DataDirectory;
 import io.otedama.pool.settings.PoolSettings;
 import io.otedama.pool.settings.ReplicaSettings;
+import io.otedama.spi.StorePosition;
 import io.otedama.storage.journal.BackedUpMark;
 import io.otedama.storage.journal.Durability;
 import io.otedama.storage.journal.FileJournal;
@@ -24,7 +29,12 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -36,15 +46,30 @@ import org.slf4j.LoggerFactory;
 public final class ClusterNode implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(ClusterNode.class);
     private static final Duration JOIN_RETRY_DELAY = Duration.ofSeconds(1);
+    private static final Duration BACKUP_WAIT = Duration.ofSeconds(3);
 
     private final PoolSettings settings;
     private final String name;
     private final CommandOutput output;
     private final StopSignal stop;
     private final FileJournal journal;
-    private final Replica replica;
     private final Path data;
     private final ProblemTimes problemTimes = new ProblemTimes();
+    private final TakeoverInbox takeovers;
+
+    /** The backup's last record before this node started, which any later leader of this cluster has. */
+    private final Optional<StorePosition> backedUp;
+
+    /** Both are replaced by a takeover. */
+    private volatile ReplicaConfig config;
+
+    private volatile Replica replica;
+
+    /** Completing it ends the wait for leadership. It is done whenever this node is not waiting. */
+    private volatile CompletableFuture<Order> nextOrder = new CompletableFuture<>();
+
+    /** A takeover that has passed its checks, for the node's own thread to commit. */
+    private record Order(Takeover takeover, CompletableFuture<Takeover.Report> result) {}
 
     private ClusterNode(PoolSettings settings, Path data, ReplicaConfig config, CommandOutput output, StopSignal stop) {
         this.settings = settings;
@@ -52,31 +77,44 @@ public final class ClusterNode implements AutoCloseable {
         this.name = config.self();
         this.output = output;
         this.stop = stop;
+        this.config = config;
+        this.takeovers = new TakeoverInbox(data, this::onTakeoverRequest);
+        this.backedUp = BackupFence.lastRecord(settings.backup(), BACKUP_WAIT);
         // The Raft log makes each batch durable, so an fsync of the journal would only delay the response.
         this.journal = PoolAssembly.openJournal(settings, data, Durability.OPERATING_SYSTEM);
-        Replica started = null;
         try {
             RequestInbox.deleteStale(data); // This node may have been the leader when it was killed.
+            takeovers.deleteStale();
             if (settings.backup().hasTarget()) {
                 BackedUpMark.createIfMissing(journal.disk());
             }
-            Path founderMarker = DataDirectory.FOUNDS_GROUP.in(data);
-            started = Replica.isMember(config)
-                    ? Replica.start(config, journal)
-                    : Files.exists(founderMarker) ? Replica.found(config, journal) : Replica.join(config, journal);
-            this.replica = started;
-            replica.leaveNotes(() -> BlockNotes.pending(data));
-            replica.compareSettings(MoneySettings.of(settings));
-            Files.deleteIfExists(founderMarker);
-        } catch (IOException | RuntimeException e) {
-            if (started != null) {
-                started.close();
+            if (Files.exists(DataDirectory.FOUNDS_GROUP.in(data))) {
+                Replica.discardUnfinishedFounding(config);
             }
+            this.replica = startReplica();
+        } catch (IOException | RuntimeException e) {
             journal.close();
             throw e instanceof RuntimeException unchecked
                     ? unchecked
                     : new PoolException("Cannot start the cluster node: " + e, e);
         }
+        takeovers.start();
+    }
+
+    private Replica startReplica() {
+        Map<String, String> moneySettings = MoneySettings.of(settings);
+        Replica started = Replica.isMember(config)
+                ? Replica.start(config, journal)
+                : Files.exists(DataDirectory.FOUNDS_GROUP.in(data)) ? Replica.found(config, journal) : Replica.join(config, journal);
+        started.leaveNotes(() -> BlockNotes.pending(data));
+        started.compareSettings(moneySettings);
+        return started;
+    }
+
+    private static ReplicaConfig configOf(PoolSettings settings, Path data) {
+        ReplicaSettings node = Objects.requireNonNull(settings.replica());
+        boolean isFounder = Files.exists(DataDirectory.FOUNDS_GROUP.in(data));
+        return ClusterKey.ofActiveNode(data).config(node.name(), (isFounder ? node.asFounder() : node).roster(), data);
     }
 
     /**
@@ -99,13 +137,9 @@ public final class ClusterNode implements AutoCloseable {
             var unusedConfig =
                     settings.regions().open(settings); // Fail now rather than when this node has to take over.
         }
-        boolean isFounder = Files.exists(DataDirectory.FOUNDS_GROUP.in(data));
-        ReplicaConfig config = ClusterKey.ofActiveNode(data)
-                .config(
-                        replicaSettings.name(),
-                        (isFounder ? replicaSettings.asFounder() : replicaSettings).roster(),
-                        data);
-        if (isFounder || Replica.isMember(config)) {
+        Takeover.resume(settings).ifPresent(report -> output.printResult(report.line()));
+        ReplicaConfig config = configOf(settings, data);
+        if (Files.exists(DataDirectory.FOUNDS_GROUP.in(data)) || Replica.isMember(config)) {
             return new ClusterNode(settings, data, config, output, stop);
         }
         output.printResult("replica: " + replicaSettings.name() + " joins");
@@ -137,27 +171,107 @@ public final class ClusterNode implements AutoCloseable {
      */
     public @Nullable PoolAssembly awaitLeadership(Runnable startCheck) {
         output.printResult("replica: " + name + " follows");
-        ReplicatedJournal leaderJournal;
-        try (FollowerServices followerServices = new FollowerServices(settings, data, journal, replica, startCheck)) {
-            followerServices.start(output);
-            // Interrupt only the wait, so that the HTTP server and the store open and close cleanly.
-            try (ThreadBreak interrupter = new ThreadBreak()) {
-                var unused = stop.requested().thenRun(interrupter);
-                leaderJournal = replica.awaitLeadership();
+        ReplicatedJournal leaderJournal = null;
+        while (leaderJournal == null) {
+            if (nextOrder.isCancelled()) {
+                nextOrder = new CompletableFuture<>();
             }
-            // The gateway saves them when it closes, and the next one uses them while the pool starts.
-            followerServices.readCredentials();
-        } catch (InterruptedException e) {
-            return null;
-        } catch (MemberRemovedException e) {
-            throw ClusterKey.markRemoved(data);
+            leaderJournal = follow(startCheck);
+            if (!nextOrder.cancel(false)) {
+                Order order = nextOrder.join();
+                if (leaderJournal == null && !stop.isRequested()) {
+                    commit(order);
+                }
+                order.result.cancel(false);
+                nextOrder = cancelled();
+            } else if (leaderJournal == null) {
+                return null;
+            }
         }
+        requireNotFenced();
+        finishFounding();
         output.printResult("replica: " + name + " leads");
         PoolAssembly assembly = PoolAssembly.of(settings, leaderJournal, null);
         replica.cannotLead("");
         assembly.pool().addHealth(replica::health);
         leaderJournal.onNote(note -> BlockNotes.recover(assembly.pool(), note));
         return assembly;
+    }
+
+    /** Returns null if a stop signal or a takeover has ended the wait. */
+    private @Nullable ReplicatedJournal follow(Runnable startCheck) {
+        try (FollowerServices followerServices = new FollowerServices(settings, data, journal, replica, startCheck)) {
+            followerServices.start(output);
+            ReplicatedJournal leaderJournal;
+            // Interrupt only the wait, so that the HTTP server and the store open and close cleanly.
+            try (ThreadBreak interrupter = new ThreadBreak()) {
+                var unused = stop.requested().thenRun(interrupter);
+                var unusedOrder = nextOrder.thenRun(interrupter);
+                leaderJournal = replica.awaitLeadership();
+            }
+            // The gateway saves them when it closes, and the next one uses them while the pool starts.
+            followerServices.readCredentials();
+            return leaderJournal;
+        } catch (InterruptedException e) {
+            return null;
+        } catch (MemberRemovedException e) {
+            throw ClusterKey.markRemoved(data);
+        }
+    }
+
+    /** Runs on the inbox's thread, so that this node keeps following during the checks. */
+    private Takeover.Report onTakeoverRequest(boolean isFenced) {
+        Order order = new Order(new Takeover(settings, journal, isFenced), new CompletableFuture<>());
+        order.takeover.check(config);
+        if (!nextOrder.complete(order)) {
+            order.result.cancel(false);
+        }
+        try {
+            return order.result.join();
+        } catch (CancellationException e) {
+            throw new PoolException("this node has been elected or stopped meanwhile, and nothing was changed", e);
+        } catch (CompletionException e) {
+            throw e.getCause() instanceof PoolException known ? known : e;
+        }
+    }
+
+    private void commit(Order order) {
+        try {
+            replica.close();
+            Takeover.Report report = order.takeover.commit();
+            output.printResult(report.line());
+            config = configOf(settings, data);
+            replica = startReplica();
+            order.result.complete(report);
+        } catch (RuntimeException e) {
+            order.result.completeExceptionally(e);
+            throw e;
+        }
+    }
+
+    private static CompletableFuture<Order> cancelled() {
+        return CompletableFuture.failedFuture(new CancellationException());
+    }
+
+    /** The backup would stop this pool too, but only after it had accepted shares that nobody will credit. */
+    private void requireNotFenced() {
+        if (backedUp.isPresent() && BackupFence.lacks(journal, backedUp.get())) {
+            throw new ConfigurationException(
+                    "data",
+                    data + " is out of date, or is another pool's: its cluster lacks record " + backedUp.get().sequence()
+                            + " of the backup in " + settings.backup().location(),
+                    "If another node has taken over, move this directory away, and run `replica join` with that node's key."
+                            + " Otherwise run restore into an empty directory, or give this pool a backup.to of its own");
+        }
+    }
+
+    /** Until its first election, only the marker says that a founder needs no other node's vote. */
+    private void finishFounding() {
+        try {
+            Files.deleteIfExists(DataDirectory.FOUNDS_GROUP.in(data));
+        } catch (IOException e) {
+            throw new PoolException("Cannot start the cluster node: " + e, e);
+        }
     }
 
     /** The health of this node while it runs no pool. Thread-safe. */
@@ -173,6 +287,10 @@ public final class ClusterNode implements AutoCloseable {
     /** Stops this node. The other cluster nodes keep running. */
     @Override
     public void close() {
+        if (!nextOrder.cancel(false)) {
+            nextOrder.join().result.cancel(false);
+        }
+        takeovers.close();
         try {
             replica.close();
         } finally {

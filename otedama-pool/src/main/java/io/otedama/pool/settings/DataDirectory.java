@@ -68,6 +68,8 @@ public enum DataDirectory {
     GROUP_KEY("replica/group.key"),
     /** Marks the founding node until it has created the cluster. */
     FOUNDS_GROUP("replica/founds"),
+    /** Marks a node that has begun to take over from its cluster, until it is the founder of a new one. */
+    TAKEOVER("replica/takeover"),
     /** Marks a node that was removed from its cluster, until the operator lets it rejoin. */
     LEFT_GROUP("replica/removed"),
     /** The container image keeps the plug-ins here. They must be in place before a restore replays the ledger. */

@@ -310,7 +310,7 @@ public final class PoolLocation {
      * Returns the settings file to read, or null. A pool.yaml that happens to be in the working directory must not
      * supply the wallet for another data directory.
      */
-    private @Nullable Path file() {
+    public @Nullable Path file() {
         if (config != null) {
             return config;
         }

@@ -51,7 +51,7 @@ public final class FileJournal implements ShareJournal {
     private final GroupCommit commit;
     private final SegmentArchiver archiver;
     private final boolean dropsOldRecords;
-    private final long restoredSequence;
+    private volatile long restoredSequence;
     private final @Nullable ScheduledExecutorService forceScheduler;
     private boolean closed;
     private volatile long retainedSequence = 1;
@@ -130,6 +130,14 @@ public final class FileJournal implements ShareJournal {
     @Override
     public long restoredSequence() {
         return restoredSequence;
+    }
+
+    /** Marks this journal as a copy that may lack the original's later records. No pool may be running on it. */
+    @Internal
+    public void markRestored() throws IOException {
+        force();
+        RestoreMarker.write(disk, durableSequence());
+        restoredSequence = durableSequence();
     }
 
     @Override

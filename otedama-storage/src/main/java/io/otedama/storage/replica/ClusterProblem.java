@@ -50,7 +50,8 @@ enum ClusterProblem {
             Status.DEGRADED,
             "CLUSTER_NO_LEADER",
             "the cluster has no leader",
-            "Start the nodes that are down, and open their ports to each other."),
+            "Start the nodes that are down, and open their ports to each other. If their majority is lost, run"
+ + " `replica take-over` on a remaining node."),
     WITNESS_LEADS(
             Status.DEGRADED,
             "CLUSTER_WITNESS_LEADS",

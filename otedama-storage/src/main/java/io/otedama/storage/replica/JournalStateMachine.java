@@ -309,7 +309,7 @@ final class JournalStateMachine extends BaseStateMachine {
             throw new IOException(
                     "its journal lacks records " + (journal.durableSequence() + 1) + " to " + previousLastSequence
                             + ", and no other cluster node provides them. Start another node first. If none has them,"
-                            + " delete the folder replica, and run `replica found`");
+                            + " run `replica take-over`");
         }
     }
 

@@ -85,7 +85,7 @@ public final class Membership {
     }
 
     /** Queries a node's view of the cluster. Returns empty if the node does not respond. */
-    private static Optional<GroupInfoReply> queryNode(ReplicaClient client, RaftPeer peer) {
+    static Optional<GroupInfoReply> queryNode(ReplicaClient client, RaftPeer peer) {
         try {
             return Optional.of(client.info(peer));
         } catch (IOException e) {
@@ -113,7 +113,7 @@ public final class Membership {
     /**
      * Returns the nodes listed in a response. During a membership change, these are the nodes of the old configuration.
      */
-    private static List<RaftPeer> peersOf(GroupInfoReply response) {
+    static List<RaftPeer> peersOf(GroupInfoReply response) {
         return response.getConf().stream()
                 .flatMap(conf -> conf.getOldPeersCount() > 0
                         ? Stream.of(conf.getOldPeersList(), conf.getOldListenersList())
@@ -136,7 +136,7 @@ public final class Membership {
         return response.getLogInfoProto().getApplied().getIndex();
     }
 
-    private static MemberState stateOf(RaftPeer peer, Optional<GroupInfoReply> response) {
+    static MemberState stateOf(RaftPeer peer, Optional<GroupInfoReply> response) {
         return response.map(its -> new MemberState(RaftPeers.toMember(peer), roleOf(its), appliedOf(its)))
                 .orElseGet(() -> new MemberState(RaftPeers.toMember(peer), Role.AWAY, -1));
     }

@@ -7,6 +7,7 @@ import io.otedama.spi.BootRecord;
 import io.otedama.spi.ComponentHealth;
 import io.otedama.storage.journal.FileJournal;
 import io.otedama.storage.replica.Membership.Role;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -62,6 +63,11 @@ public final class Replica implements AutoCloseable {
      */
     public static boolean isMember(ReplicaConfig config) {
         return new ReplicaDirectory(config).isMember();
+    }
+
+    /** Deletes the Raft state of a founder that was killed before its first vote, so that it can {@link #found} the cluster again. */
+    public static void discardUnfinishedFounding(ReplicaConfig config) throws IOException {
+        new ReplicaDirectory(config).discardIfUnused();
     }
 
     /**

@@ -67,6 +67,12 @@ final class ReplicaDirectory {
         Files.deleteIfExists(markFile());
     }
 
+    void discardIfUnused() throws IOException {
+        if (!hasVote() && !Files.exists(markFile())) {
+            FileUtils.deleteFully(logDirectory());
+        }
+    }
+
     void finishJoin() throws IOException {
         Files.delete(joinMarker());
     }
