@@ -258,6 +258,44 @@ public final class ClusterHost implements Host {
         awaitConvergence();
     }
 
+    /**
+     * Has a follower fall behind, and take over after the loss of the other nodes. Those return with their disks and their quorum, and
+     * must not run a pool. The next start joins them to the new cluster.
+     *
+     * @param lastWork what the follower misses; returns whether all of it is backed up
+     */
+    public void loseRegion(BooleanSupplier lastWork) {
+        change(() -> {
+            awaitConvergence();
+            PoolNode standby = poolNodes.stream().filter(node -> node != leader).findFirst().orElseThrow();
+            standby.stop();
+            if (!lastWork.getAsBoolean()) {
+                start(standby);
+                awaitConvergence();
+                return;
+            }
+            world.setIsolated(true);
+            stop();
+            leader = standby;
+            key = null;
+            world.note(command("replica", "take-over").get(0));
+            returnFenced(nodes.stream().filter(node -> node != standby).toList());
+        });
+    }
+
+    private void returnFenced(List<Node> oldNodes) {
+        oldNodes.forEach(this::start);
+        List<PoolNode> oldPools = poolNodes.stream().filter(Node::isRunning).toList();
+        boolean hasElected = SimulatedTime.waitFor(
+                () -> oldPools.stream().anyMatch(node -> node.hasExited() || node.wasElected()), SimulatedTime.PATIENCE);
+        if (!hasElected || oldPools.stream().anyMatch(PoolNode::wasElected)) {
+            throw new AssertionError("the old region's leader did not stop itself before it started a pool");
+        }
+        world.note("the old region returns, and is fenced");
+        oldNodes.forEach(Node::stop);
+        oldNodes.forEach(Node::replaceDisk);
+    }
+
     private void beginOutage(Node node, SplittableRandom random) {
         int steps = random.nextInt(1, LONGEST_REPAIR_STEPS);
         world.note("node " + node.name() + " is down for at least " + steps + " steps");

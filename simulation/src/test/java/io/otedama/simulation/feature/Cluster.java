@@ -4,7 +4,7 @@ import io.otedama.simulation.cluster.ClusterHost;
 import io.otedama.simulation.world.Feature;
 import io.otedama.simulation.world.World;
 
-/** A high-availability cluster instead of one server, and the failures of its followers. */
+/** A high-availability cluster instead of one server, and the failures of its followers or its majority. */
 public final class Cluster implements Feature {
     @Override
     public void install(World world) {
@@ -15,12 +15,26 @@ public final class Cluster implements Feature {
         world.setHost(cluster);
         world.addFault("follower-down", fault -> cluster.crashFollower(fault, false));
         world.addFault("follower-loses-disk", fault -> cluster.crashFollower(fault, true));
+        world.addFault("lost-region", fault -> loseRegion(world, cluster));
         world.on(World.Hook.BEFORE_TIMERS, () -> excuseIssues(world, cluster));
 
         boolean removesLostNodes = world.choices().chance("removesLostNodes", 50);
         world.operator().on("^Start it, and open its port", issue -> cluster.startRepairedNode(removesLostNodes));
         world.operator().on("^Keep the leader running until", issue -> cluster.awaitCatchUp());
         world.operator().waitsOn("^Run `check` with its settings");
+    }
+
+    /** Excuses nothing, and the oracle forgets no share. */
+    private static void loseRegion(World world, ClusterHost cluster) {
+        if (!world.choices().isChosen("continuousBackup") || cluster.hasOutage()
+                || !world.isReachable(world.coin()) || !world.fleet().hasWorkingSource()) {
+            world.note("skipped because there is no continuous backup, or a node or the source of work is down");
+            return;
+        }
+        cluster.loseRegion(() -> {
+            world.fleet().mine();
+            return world.operator().attempt(() -> world.poolCoin(world.coin()).treasury().operatorLedger().awaitBackup());
+        });
     }
 
     private static void excuseIssues(World world, ClusterHost cluster) {
