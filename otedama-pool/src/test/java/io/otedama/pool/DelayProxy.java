@@ -71,12 +71,15 @@ final class DelayProxy implements AutoCloseable {
     }
 
     private void deliver(ScheduledExecutorService line, Delivery delivery) {
-        var unused = line.schedule(() -> {
-            if (!isCut) {
-                delivery.run();
-            }
-            return true;
-        }, DELAY_MS, TimeUnit.MILLISECONDS);
+        var unused = line.schedule(
+                () -> {
+                    if (!isCut) {
+                        delivery.run();
+                    }
+                    return true;
+                },
+                DELAY_MS,
+                TimeUnit.MILLISECONDS);
     }
 
     /** Also drops what is in flight. */

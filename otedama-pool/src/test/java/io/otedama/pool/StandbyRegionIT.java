@@ -30,7 +30,11 @@ class StandbyRegionIT extends BackupOnLitecoin {
         RealDaemon oldDaemon = daemonWithACopyOfTheWallet();
         String settings = chain.paying("automatic") + PPS + BackupHost.backupTo(target);
         TwoRegions regions = track(new TwoRegions(
-                directory, List.of("a"), settings.replace(chain.rpcUrl().getAuthority(), oldDaemon.node().rpcUrl().getAuthority()), settings));
+                directory,
+                List.of("a"),
+                settings.replace(
+                        chain.rpcUrl().getAuthority(), oldDaemon.node().rpcUrl().getAuthority()),
+                settings));
         regions.start();
         BackupHost standby = regions.host("s");
         assertRejected(standby, "the cluster is alive");
@@ -42,8 +46,12 @@ class StandbyRegionIT extends BackupOnLitecoin {
         regions.cut();
         chain.generate(1);
         relayBlocks(oldDaemon);
-        String txid = await().pollInterval(BackupHost.POLL).until(() -> oldDaemon.call("getrawmempool"), pending -> !pending.isEmpty()).get(0).asText();
-        chain.callPoolWallet("sendrawtransaction", oldDaemon.call("getrawtransaction", txid).asText());
+        String txid = await().pollInterval(BackupHost.POLL)
+                .until(() -> oldDaemon.call("getrawmempool"), pending -> !pending.isEmpty())
+                .get(0)
+                .asText();
+        chain.callPoolWallet(
+                "sendrawtransaction", oldDaemon.call("getrawtransaction", txid).asText());
         long twoShares = await().pollInterval(BackupHost.POLL).until(() -> chain.received(alice), paid -> paid > 0);
         assertRejected(standby, "a pool is still backing up");
         chain.mineShares(regions.leader(), bob, 2);
@@ -52,7 +60,8 @@ class StandbyRegionIT extends BackupOnLitecoin {
         // A frozen region keeps its leader and its claim, like one that is cut off from the backup too.
         regions.signalMainRegion("STOP");
         assertThat(standby.count(RecordType.PAYMENT_INTENT)).isZero();
-        assertThat(standby.run("replica", "take-over")).matches("replica: took-over=s records=\\d+ behind=[1-9]\\d* time=\\S+ fenced=true");
+        assertThat(standby.run("replica", "take-over"))
+                .matches("replica: took-over=s records=\\d+ behind=[1-9]\\d* time=\\S+ fenced=true");
         chain.generate(1);
         awaitPaid(standby, bob, twoShares);
 

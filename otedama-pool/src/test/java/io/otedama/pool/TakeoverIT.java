@@ -40,8 +40,9 @@ class TakeoverIT {
 
     private void startCluster(String backup) throws Exception {
         node = RegtestServer.start(RegtestChain.builder().build());
-        String settings = "nodes: %s\naddress: %s\npayout: pplns\n%sreplica: {members: [a@127.0.0.1:%d, s@127.0.0.1:%d], "
-                .formatted(node.url(), ADDRESS, backup, FreePort.find(), FreePort.find());
+        String settings =
+                "nodes: %s\naddress: %s\npayout: pplns\n%sreplica: {members: [a@127.0.0.1:%d, s@127.0.0.1:%d], "
+                        .formatted(node.url(), ADDRESS, backup, FreePort.find(), FreePort.find());
         leader = new BackupHost(directory.resolve("a"), settings + "name: a}\n");
         standby = new BackupHost(directory.resolve("s"), settings + "name: s, votes: false}\n");
         key = leader.run("replica", "found");
@@ -67,8 +68,11 @@ class TakeoverIT {
 
     private void awaitHealth(String text) {
         String adminKey = standby.pool().err().replaceFirst("(?s).*(otk_\\S+).*", "$1");
-        await().ignoreException(IOException.class).untilAsserted(() ->
-                assertThat(standby.request(adminKey, "GET", "/health/live", "").body().toString()).contains(text));
+        await().ignoreExceptionsInstanceOf(IOException.class)
+                .untilAsserted(() -> assertThat(standby.request(adminKey, "GET", "/health/live", "")
+                                .body()
+                                .toString())
+                        .contains(text));
     }
 
     @Test
@@ -82,7 +86,9 @@ class TakeoverIT {
         assertRejected("replica take-over", "cannot be fenced through " + target);
         Files.move(directory.resolve("unmounted"), target);
 
-        assertThat(standby.run("replica", "take-over")).startsWith("replica: took-over=s").endsWith("fenced=true");
+        assertThat(standby.run("replica", "take-over"))
+                .startsWith("replica: took-over=s")
+                .endsWith("fenced=true");
 
         awaitHealth("\"troubles\":[]");
         assertRejected("replica take-over", "s is its leader");
@@ -124,12 +130,15 @@ class TakeoverIT {
 
         killWhen(
                 PoolProcess.start(PoolMain.class, "replica", "take-over", "--config", data + ".yaml"),
-                () -> Files.exists(DataDirectory.TAKEOVER.in(data)) || Files.exists(DataDirectory.FOUNDS_GROUP.in(data)));
+                () -> Files.exists(DataDirectory.TAKEOVER.in(data))
+                        || Files.exists(DataDirectory.FOUNDS_GROUP.in(data)));
         long last = leader.lastSequence();
         killWhen(standby.launchProcess(), () -> standby.lastSequence() > last);
         killWhen(standby.launchProcess(), () -> !Files.exists(raft.resolve("applied")));
         killWhen(standby.launchProcess(), () -> !Files.exists(DataDirectory.TAKEOVER.in(data)));
-        killWhen(standby.launchProcess(), () -> Files.exists(raft) && raft.toFile().list().length > 0);
+        killWhen(
+                standby.launchProcess(),
+                () -> Files.exists(raft) && raft.toFile().list().length > 0);
         standby.launchProcess().awaitLine("replica: s follows"::equals);
         standby.kill();
 

@@ -34,10 +34,11 @@ class TakeoverMeasurement {
     @Test
     void loseTheMainRegion() throws Exception {
         try (BackupChain chain = new BackupChain(directory)) {
-            String settings = chain.paying("automatic") + "payout: pplns\nbackup: {to: " + Files.createDirectory(directory.resolve("target")) + "}\n";
+            String settings = chain.paying("automatic") + "payout: pplns\nbackup: {to: "
+                    + Files.createDirectory(directory.resolve("target")) + "}\n";
             try (TwoRegions regions = new TwoRegions(directory, TwoRegions.MAIN, settings, settings)) {
                 regions.start();
-regions.process("s").awaitErr("ready to take over");
+                regions.process("s").awaitErr("ready to take over");
                 measure(regions, chain);
             }
         }
@@ -50,12 +51,14 @@ regions.process("s").awaitErr("ready to take over");
         String tip = chain.callPoolWallet("getbestblockhash").asText();
         long lossNs;
         try (ShareMiner miner = new ShareMiner(leader.stratumPort(), address)) {
-            CompletableFuture<?> mining = CompletableFuture.runAsync(() -> {
-                while (Threads.sleep(20)) {
-                    miner.mine(tip, false);
-                    acknowledgedNs.add(System.nanoTime());
-                }
-            }, task -> Threads.expendable("miner", task).start());
+            CompletableFuture<?> mining = CompletableFuture.runAsync(
+                    () -> {
+                        while (Threads.sleep(20)) {
+                            miner.mine(tip, false);
+                            acknowledgedNs.add(System.nanoTime());
+                        }
+                    },
+                    task -> Threads.expendable("miner", task).start());
             await().atMost(Duration.ofMinutes(5)).until(() -> mining.isDone() || acknowledgedNs.size() >= SHARES);
             assertThat(mining).isNotDone();
             lossNs = System.nanoTime();

@@ -49,7 +49,8 @@ final class TwoRegions implements AutoCloseable {
             boolean votes = MAIN.contains(name);
             String replica = "replica: {name: %s, votes: %s, members: [%s, %s, %s]}\n"
                     .formatted(name, votes, members.get("a"), members.get("b"), members.get("s"));
-            hosts.put(name, new BackupHost(directory.resolve(name), (votes ? mainSettings : standbySettings) + replica));
+            hosts.put(
+                    name, new BackupHost(directory.resolve(name), (votes ? mainSettings : standbySettings) + replica));
         }
     }
 
@@ -67,7 +68,8 @@ final class TwoRegions implements AutoCloseable {
     }
 
     void join(String name, String key) throws InterruptedException {
-        assertThat(CommandRun.of("replica", "join", "--data", data(name), key).exitCode()).isZero();
+        assertThat(CommandRun.of("replica", "join", "--data", data(name), key).exitCode())
+                .isZero();
         launch(name).awaitLine(line -> line.matches("replica: . (follows|votes)"));
     }
 
@@ -77,7 +79,8 @@ final class TwoRegions implements AutoCloseable {
 
     PoolProcess launch(String name) {
         PoolProcess process = name.equals("w")
-                ? command(name, "replica", "witness", "--data", data(name), "--ask", members.get("a"), members.get(name))
+                ? command(
+                        name, "replica", "witness", "--data", data(name), "--ask", members.get("a"), members.get(name))
                 : command(name, "run", "--config", data(name) + ".yaml");
         processes.put(name, process);
         return process;
@@ -89,7 +92,9 @@ final class TwoRegions implements AutoCloseable {
 
     private PoolProcess command(String node, String... words) {
         return PoolProcess.start(
-                PoolMain.class, Map.of("JAVA_TOOL_OPTIONS", "-Djdk.net.hosts.file=" + directory.resolve(region(node))), words);
+                PoolMain.class,
+                Map.of("JAVA_TOOL_OPTIONS", "-Djdk.net.hosts.file=" + directory.resolve(region(node))),
+                words);
     }
 
     BackupHost host(String name) {
@@ -102,8 +107,13 @@ final class TwoRegions implements AutoCloseable {
 
     /** Returns the host in the main region whose pool runs. On a busy computer, that need not be the founder. */
     BackupHost leader() {
-        return await("a leader").until(() -> Stream.of(host("a"), host("b"))
-                .filter(host -> Files.exists(DataDirectory.REQUESTS.in(host.data()))).findFirst(), Optional::isPresent).orElseThrow();
+        return await("a leader")
+                .until(
+                        () -> Stream.of(host("a"), host("b"))
+                                .filter(host -> Files.exists(DataDirectory.REQUESTS.in(host.data())))
+                                .findFirst(),
+                        Optional::isPresent)
+                .orElseThrow();
     }
 
     void cut() {
@@ -116,7 +126,10 @@ final class TwoRegions implements AutoCloseable {
 
     void signalMainRegion(String signal) throws IOException, InterruptedException {
         String pids = voters.stream().map(name -> " " + process(name).pid()).collect(Collectors.joining());
-        assertThat(new ProcessBuilder("sh", "-c", "kill -" + signal + pids).start().waitFor()).isZero();
+        assertThat(new ProcessBuilder("sh", "-c", "kill -" + signal + pids)
+                        .start()
+                        .waitFor())
+                .isZero();
     }
 
     @Override

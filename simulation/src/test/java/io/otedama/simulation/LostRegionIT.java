@@ -18,12 +18,19 @@ class LostRegionIT {
                     + "approvals=false,smallCapacity=false,payer=wallet,payoutHours=1,threshold=1000000,operatorSteps=2,miners=2,";
 
     @ParameterizedTest
-    @ValueSource(strings = {"witness=true,family=false,merged=true,accounts=true,scheme=pplns", "witness=false,family=true,accounts=false,scheme=pps"})
+    @ValueSource(
+            strings = {
+                "witness=true,family=false,merged=true,accounts=true,scheme=pplns",
+                "witness=false,family=true,accounts=false,scheme=pps"
+            })
     void aFollowerTakesOverAndEveryShareIsPaidOnce(String choices) {
-        Result result = Shrinker.runOrFail(Scenario.of(4, CLUSTER + choices).withHistory(Event.parse("30:lost-region,61:lost-region")));
+        Result result = Shrinker.runOrFail(
+                Scenario.of(4, CLUSTER + choices).withHistory(Event.parse("30:lost-region,61:lost-region")));
 
         assertThat(result.received()).isPositive();
         assertThat(result.notes()).anyMatch(note -> note.matches(".*took-over=.* behind=[1-9].*"));
-        assertThat(result.notes()).filteredOn(note -> note.contains("is fenced")).hasSize(2);
+        assertThat(result.notes())
+                .filteredOn(note -> note.contains("is fenced"))
+                .hasSize(2);
     }
 }

@@ -68,9 +68,11 @@ public final class BackupFence implements AutoCloseable {
         LogName end = end();
         Duration requestTime = Duration.ofNanos(System.nanoTime() - startNs);
         try (LedgerStore snapshots = FileLedgerStore.open(DataDirectory.SNAPSHOTS.in(data))) {
-            String recorded = OfflineLedger.latest(journal, snapshots, sequence -> {}, note -> {}).backupLocation();
+            String recorded = OfflineLedger.latest(journal, snapshots, sequence -> {}, note -> {})
+                    .backupLocation();
             if (!recorded.equals(store.location())) {
-                throw new IOException("the journal names " + (JournalBackup.isTarget(recorded) ? recorded : "no target") + " instead");
+                throw new IOException("the journal names " + (JournalBackup.isTarget(recorded) ? recorded : "no target")
+                        + " instead");
             }
         }
         try {
@@ -136,9 +138,10 @@ public final class BackupFence implements AutoCloseable {
         }
         shared.add(object.last());
         if (!JournalPositions.contains(journal, shared.get(0))) {
-            throw new PoolException("the backup in " + store.location() + " has another history than this journal, so the pool has"
-                    + " continued elsewhere. Move this data directory away, and run `replica join`. "
- + "If that pool is lost too, run restore into an empty directory");
+            throw new PoolException(
+                    "the backup in " + store.location() + " has another history than this journal, so the pool has"
+                            + " continued elsewhere. Move this data directory away, and run `replica join`. "
+                            + "If that pool is lost too, run restore into an empty directory");
         }
         return List.copyOf(missing);
     }
@@ -171,7 +174,9 @@ public final class BackupFence implements AutoCloseable {
         try (BackupStore probed = BackupStore.forProbe(settings.openTarget(), settings.keyBytes())) {
             FutureTask<Optional<StorePosition>> read = new FutureTask<>(() -> {
                 Optional<LogName> end = probed.logEnd();
-                return end.isEmpty() ? Optional.empty() : Optional.of(probed.log(end.get()).last());
+                return end.isEmpty()
+                        ? Optional.empty()
+                        : Optional.of(probed.log(end.get()).last());
             });
             Threads.of("otedama-backup-end", read).start();
             return read.get(timeout.toMillis(), TimeUnit.MILLISECONDS);

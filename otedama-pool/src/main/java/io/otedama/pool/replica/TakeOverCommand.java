@@ -23,8 +23,9 @@ import picocli.CommandLine.Option;
 /** The {@code replica take-over} command: has the running node carry out a {@link Takeover}, or does so for a stopped one. */
 @Command(
         name = "take-over",
-        description = "Makes this node the leader of a new cluster after the old one has lost its quorum, for example with"
-                + " its region. The old nodes are fenced through the continuous backup, so they can no longer pay.")
+        description =
+                "Makes this node the leader of a new cluster after the old one has lost its quorum, for example with"
+                        + " its region. The old nodes are fenced through the continuous backup, so they can no longer pay.")
 final class TakeOverCommand extends PoolCommand {
     private static final Duration START_WAIT = Duration.ofMinutes(2);
     private static final long POLL_NS = 50_000_000;
@@ -34,8 +35,9 @@ final class TakeOverCommand extends PoolCommand {
 
     @Option(
             names = "--unfenced",
-            description = "Take over without a continuous backup. You must make sure that the old nodes never run again."
-                    + " The ledger becomes an old copy.")
+            description =
+                    "Take over without a continuous backup. You must make sure that the old nodes never run again."
+                            + " The ledger becomes an old copy.")
     private boolean isUnfenced;
 
     @Override
@@ -49,8 +51,9 @@ final class TakeOverCommand extends PoolCommand {
         output().printResult(report.line());
         output().printMessage(report.describe());
         output().printMessage(isRunning ? awaitPool(data, journal) : "Start this node now");
-        output().printMessage("Update replica.members, and remove `votes: false`. `replica found` prints the new key, with which other"
-                + " nodes join from empty data directories");
+        output().printMessage(
+                        "Update replica.members, and remove `votes: false`. `replica found` prints the new key, with which other"
+                                + " nodes join from empty data directories");
         return ExitCode.OK;
     }
 
@@ -66,7 +69,9 @@ final class TakeOverCommand extends PoolCommand {
         PoolSettings settings = file == null ? null : PoolOptions.ofFile(file).load();
         if (settings == null || settings.replica() == null || !isSame(data, settings.data())) {
             throw new ConfigurationException(
-                    "--config", "must name the settings of the stopped cluster node in " + data, "Give that file, or start the node first");
+                    "--config",
+                    "must name the settings of the stopped cluster node in " + data,
+                    "Give that file, or start the node first");
         }
         return settings;
     }
@@ -82,9 +87,14 @@ final class TakeOverCommand extends PoolCommand {
     private String awaitPool(Path data, Path journal) {
         Path inbox = DataDirectory.REQUESTS.in(data); // Only a running pool has one.
         var unused = Threads.poll(
-                () -> Files.exists(inbox) || !FileJournal.isInUse(journal) || stopSignal().isRequested(), START_WAIT, POLL_NS);
+                () -> Files.exists(inbox)
+                        || !FileJournal.isInUse(journal)
+                        || stopSignal().isRequested(),
+                START_WAIT,
+                POLL_NS);
         if (!Files.exists(inbox)) {
-            throw new PoolException("this node has taken over, but its pool has not started. See its log, and run `check`");
+            throw new PoolException(
+                    "this node has taken over, but its pool has not started. See its log, and run `check`");
         }
         return "The pool is running on this node";
     }

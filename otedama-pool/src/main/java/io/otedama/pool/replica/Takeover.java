@@ -44,7 +44,8 @@ import org.slf4j.LoggerFactory;
 public final class Takeover {
     private static final Logger LOG = LoggerFactory.getLogger(Takeover.class);
     private static final String UNFENCED = "unfenced";
-    private static final String UNFENCED_REMEDY = "make sure that the other nodes can never run again, and use --unfenced";
+    private static final String UNFENCED_REMEDY =
+            "make sure that the other nodes can never run again, and use --unfenced";
     private static final String NEW_TARGET = "name a new, empty target and restart this node";
 
     private final BackupSettings backup;
@@ -61,7 +62,8 @@ public final class Takeover {
      * @param replicatedMillis the time of the last record that this node had itself
      * @param lastMillis the time of the last record
      */
-    public record Report(String node, long records, long fetched, long replicatedMillis, long lastMillis, boolean fenced) {
+    public record Report(
+            String node, long records, long fetched, long replicatedMillis, long lastMillis, boolean fenced) {
         /** Returns the line for standard output. */
         public String line() {
             return "replica: took-over=" + node + " records=" + records + " behind=" + fetched + " time="
@@ -78,7 +80,9 @@ public final class Takeover {
             return (fenced ? lag : "It is unknown how far behind this node was") + "; " + age.describe()
                     + ", and any later shares are lost. "
                     + (fenced ? "The old nodes can no longer pay" : "The old nodes must never run again")
-                    + (fenced && !age.isStale() ? "" : ". The ledger is an old copy: health lists the remaining steps of its restore");
+                    + (fenced && !age.isStale()
+                            ? ""
+                            : ". The ledger is an old copy: health lists the remaining steps of its restore");
         }
     }
 
@@ -97,7 +101,8 @@ public final class Takeover {
         if (!Files.exists(marker)) {
             return Optional.empty();
         }
-        LOG.warn("Resuming an interrupted takeover. To abandon it, move the data directory away, and run `replica join`");
+        LOG.warn(
+                "Resuming an interrupted takeover. To abandon it, move the data directory away, and run `replica join`");
         try {
             return Optional.of(ofStoppedNode(settings, !Files.readString(marker).equals(UNFENCED)));
         } catch (IOException e) {
@@ -108,7 +113,8 @@ public final class Takeover {
     static Report ofStoppedNode(PoolSettings settings, boolean isFenced) {
         Path data = Objects.requireNonNull(settings.data());
         DataDirectory.requireNoUnfinishedRestore(data);
-        try (FileJournal journal = FileJournal.open(DataDirectory.existingJournal(data), settings.journal().config())) {
+        try (FileJournal journal = FileJournal.open(
+                DataDirectory.existingJournal(data), settings.journal().config())) {
             Takeover takeover = new Takeover(settings, journal, isFenced);
             takeover.check(ClusterKey.ofActiveNode(data).config(takeover.node.name(), takeover.node.roster(), data));
             return takeover.commit();
@@ -118,9 +124,10 @@ public final class Takeover {
     /** @throws PoolException if the cluster is evidently alive, or cannot be fenced */
     public void check(ReplicaConfig config) {
         if (!Files.exists(DataDirectory.TAKEOVER.in(data)) && !Replica.isMember(config)) {
-            throw new PoolException(Files.exists(DataDirectory.FOUNDS_GROUP.in(data))
-                    ? "this node already founds a cluster at its next start. Start it"
-                    : "this node has not finished joining its cluster. Restore a backup instead");
+            throw new PoolException(
+                    Files.exists(DataDirectory.FOUNDS_GROUP.in(data))
+                            ? "this node already founds a cluster at its next start. Start it"
+                            : "this node has not finished joining its cluster. Restore a backup instead");
         }
         // Both checks wait for silence, so they run together.
         FutureTask<Boolean> target = new FutureTask<>(this::checkTarget, true);
@@ -132,7 +139,9 @@ public final class Takeover {
             }
             var unused = target.get();
         } catch (ExecutionException e) {
-            throw e.getCause() instanceof PoolException known ? known : new PoolException("the backup cannot be checked: " + e.getCause(), e);
+            throw e.getCause() instanceof PoolException known
+                    ? known
+                    : new PoolException("the backup cannot be checked: " + e.getCause(), e);
         } catch (IOException e) {
             throw new PoolException("the cluster cannot be queried: " + e.getMessage(), e);
         } catch (InterruptedException e) {
@@ -144,8 +153,9 @@ public final class Takeover {
     private void checkTarget() {
         if (!backup.hasTarget()) {
             if (isFenced) {
-                throw new PoolException("without a continuous backup, nothing can stop the other nodes from paying too. Give this node"
-                        + " the cluster's backup section. If there is none, " + UNFENCED_REMEDY);
+                throw new PoolException(
+                        "without a continuous backup, nothing can stop the other nodes from paying too. Give this node"
+                                + " the cluster's backup section. If there is none, " + UNFENCED_REMEDY);
             }
             return;
         }
@@ -153,12 +163,14 @@ public final class Takeover {
             if (isFenced) {
                 fence.check();
             } else if (!fence.isTargetEmpty()) {
-                throw new PoolException(backup.location() + " has a backup, so leave out --unfenced. If that backup is unusable, " + NEW_TARGET);
+                throw new PoolException(backup.location()
+                        + " has a backup, so leave out --unfenced. If that backup is unusable, " + NEW_TARGET);
             }
         } catch (IOException e) {
             throw new PoolException(
                     "the other nodes cannot be fenced through " + backup.location() + ": " + BackupStore.explain(e)
-                            + ". Check the backup section and the target. If the backup is lost, " + NEW_TARGET + "; then " + UNFENCED_REMEDY,
+                            + ". Check the backup section and the target. If the backup is lost, " + NEW_TARGET
+                            + "; then " + UNFENCED_REMEDY,
                     e);
         }
     }
@@ -176,9 +188,16 @@ public final class Takeover {
             Files.delete(marker);
             WholeFile.fsyncDirectory(DataDirectory.REPLICA.in(data));
         } catch (IOException | PoolException e) {
-            throw new PoolException("the takeover is unfinished, and this node's next start resumes it: " + BackupStore.explain(e), e);
+            throw new PoolException(
+                    "the takeover is unfinished, and this node's next start resumes it: " + BackupStore.explain(e), e);
         }
-        return new Report(node.name(), last, last - replicated, BackupGap.timeOf(journal, replicated), BackupGap.timeOf(journal, last), isFenced);
+        return new Report(
+                node.name(),
+                last,
+                last - replicated,
+                BackupGap.timeOf(journal, replicated),
+                BackupGap.timeOf(journal, last),
+                isFenced);
     }
 
     private long cutJournal() throws IOException {

@@ -69,9 +69,11 @@ public final class TakeoverInbox implements AutoCloseable {
 
     private String responseTo(Path request) {
         try {
-            return RequestCodec.encodeReport(handler.takeOver(!Files.readString(request).equals(UNFENCED)));
+            return RequestCodec.encodeReport(
+                    handler.takeOver(!Files.readString(request).equals(UNFENCED)));
         } catch (IOException e) {
-            return RequestCodec.encodeFailure(new PoolException("the node cannot read the request. Run the command as the pool's user: " + e, e));
+            return RequestCodec.encodeFailure(
+                    new PoolException("the node cannot read the request. Run the command as the pool's user: " + e, e));
         } catch (PoolException e) {
             return RequestCodec.encodeFailure(e);
         }

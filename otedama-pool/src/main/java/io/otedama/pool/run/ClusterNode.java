@@ -105,7 +105,9 @@ public final class ClusterNode implements AutoCloseable {
         Map<String, String> moneySettings = MoneySettings.of(settings);
         Replica started = Replica.isMember(config)
                 ? Replica.start(config, journal)
-                : Files.exists(DataDirectory.FOUNDS_GROUP.in(data)) ? Replica.found(config, journal) : Replica.join(config, journal);
+                : Files.exists(DataDirectory.FOUNDS_GROUP.in(data))
+                        ? Replica.found(config, journal)
+                        : Replica.join(config, journal);
         started.leaveNotes(() -> BlockNotes.pending(data));
         started.compareSettings(moneySettings);
         return started;
@@ -258,8 +260,9 @@ public final class ClusterNode implements AutoCloseable {
         if (backedUp.isPresent() && BackupFence.lacks(journal, backedUp.get())) {
             throw new ConfigurationException(
                     "data",
-                    data + " is out of date, or is another pool's: its cluster lacks record " + backedUp.get().sequence()
-                            + " of the backup in " + settings.backup().location(),
+                    data + " is out of date, or is another pool's: its cluster lacks record "
+                            + backedUp.get().sequence() + " of the backup in "
+                            + settings.backup().location(),
                     "If another node has taken over, move this directory away, and run `replica join` with that node's key."
                             + " Otherwise run restore into an empty directory, or give this pool a backup.to of its own");
         }

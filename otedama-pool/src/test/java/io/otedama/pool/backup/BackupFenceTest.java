@@ -54,7 +54,8 @@ class BackupFenceTest {
     }
 
     private static long raise(JournalWriter replica) throws IOException {
-        try (BackupFence fence = new BackupFence(new BackupStore(replica.target, KEY), Duration.ofSeconds(1), replica.file, replica.data)) {
+        try (BackupFence fence = new BackupFence(
+                new BackupStore(replica.target, KEY), Duration.ofSeconds(1), replica.file, replica.data)) {
             return fence.raise();
         }
     }
@@ -72,11 +73,15 @@ class BackupFenceTest {
         try (JournalWriter standby = replicaWith(replicated)) {
             int kept = Math.max(7, replicated);
             assertThat(raise(standby)).isEqualTo(kept);
-            assertThat(JournalWriter.records(standby.data).subList(0, kept)).isEqualTo(JournalWriter.records(leader.data).subList(0, kept));
+            assertThat(JournalWriter.records(standby.data).subList(0, kept))
+                    .isEqualTo(JournalWriter.records(leader.data).subList(0, kept));
             assertFenced();
 
             long last = standby.start(true).appendAndBackUp(1);
-            assertThat(JournalWriter.restore(target, KEY, directory.resolve("restored"), false).copied().records()).isEqualTo(last);
+            assertThat(JournalWriter.restore(target, KEY, directory.resolve("restored"), false)
+                            .copied()
+                            .records())
+                    .isEqualTo(last);
         }
     }
 
@@ -121,7 +126,8 @@ class BackupFenceTest {
 
     @Test
     void yieldsToALeaderThatIsElectedJustAfterTheClaim() throws IOException {
-        try (JournalWriter standby = replicaWith(7); JournalWriter nextLeader = replicaWith(10)) {
+        try (JournalWriter standby = replicaWith(7);
+                JournalWriter nextLeader = replicaWith(10)) {
             standby.target.before = request -> {
                 if (request.startsWith("put log/")) {
                     nextLeader.start(true).appendAndBackUp(1);
@@ -135,7 +141,8 @@ class BackupFenceTest {
 
     @Test
     void ofTwoStandbysOnlyTheLastCanRun() throws IOException {
-        try (JournalWriter first = replicaWith(7); JournalWriter second = replicaWith(7)) {
+        try (JournalWriter first = replicaWith(7);
+                JournalWriter second = replicaWith(7)) {
             raise(first);
             raise(second);
             assertThatThrownBy(() -> first.start(true)).hasMessageContaining("is out of date");

@@ -161,7 +161,8 @@ final class ClusterHealth {
     /** A node without a vote starts no election, so Ratis would name its lost leader forever. */
     static boolean hasLostLeader(DivisionInfo info) {
         return info.isListener()
-                && info.getRoleInfoProto().getFollowerInfo().getLeaderInfo().getLastRpcElapsedTimeMs() > UNREACHABLE_AFTER_MS;
+                && info.getRoleInfoProto().getFollowerInfo().getLeaderInfo().getLastRpcElapsedTimeMs()
+                        > UNREACHABLE_AFTER_MS;
     }
 
     private static @Nullable Member leader(Division group) {

@@ -51,7 +51,7 @@ enum ClusterProblem {
             "CLUSTER_NO_LEADER",
             "the cluster has no leader",
             "Start the nodes that are down, and open their ports to each other. If their majority is lost, run"
- + " `replica take-over` on a remaining node."),
+                    + " `replica take-over` on a remaining node."),
     WITNESS_LEADS(
             Status.DEGRADED,
             "CLUSTER_WITNESS_LEADS",

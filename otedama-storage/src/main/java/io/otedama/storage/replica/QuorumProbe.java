@@ -42,7 +42,9 @@ public final class QuorumProbe {
             if (isMembershipKnown) {
                 peers = Membership.peersOf(new Membership(config).mostRecent(responses.values()));
             }
-            unasked = peers.stream().filter(peer -> !responses.containsKey(peer.getId())).toList();
+            unasked = peers.stream()
+                    .filter(peer -> !responses.containsKey(peer.getId()))
+                    .toList();
         }
         if (!isMembershipKnown) {
             return Optional.empty();
@@ -57,7 +59,9 @@ public final class QuorumProbe {
 
     /** @param storedIndex the last Raft entry that this node has applied, in case it is stopped */
     static Optional<String> objection(String self, long storedIndex, List<MemberState> nodes) {
-        List<MemberState> voters = nodes.stream().filter(node -> node.member().kind() != Kind.OBSERVER).toList();
+        List<MemberState> voters = nodes.stream()
+                .filter(node -> node.member().kind() != Kind.OBSERVER)
+                .toList();
         for (MemberState voter : voters) {
             if (voter.role() == Role.LEADS || voter.role() == Role.FOLLOWS) {
                 return Optional.of("the cluster is alive: " + voter.member().name()
@@ -74,7 +78,8 @@ public final class QuorumProbe {
             return Optional.of("the cluster still has a quorum: " + String.join(", ", available)
                     + ". Let these nodes run and reach each other, and they elect a leader");
         }
-        long applied = nodes.stream().filter(isSelf).mapToLong(MemberState::applied).reduce(storedIndex, Math::max);
+        long applied =
+                nodes.stream().filter(isSelf).mapToLong(MemberState::applied).reduce(storedIndex, Math::max);
         return nodes.stream()
                 .filter(node -> !node.member().isWitness() && node.applied() > applied)
                 .max(Comparator.comparingLong(MemberState::applied))
@@ -85,12 +90,17 @@ public final class QuorumProbe {
     private static Map<RaftPeerId, Optional<GroupInfoReply>> query(ReplicaConfig config, List<RaftPeer> peers)
             throws IOException {
         try (ReplicaClient client = new ReplicaClient(config, peers, null)) {
-            Executor ownThread = task -> Threads.of("otedama-replica-probe", task).start();
+            Executor ownThread =
+                    task -> Threads.of("otedama-replica-probe", task).start();
             Map<RaftPeerId, CompletableFuture<Optional<GroupInfoReply>>> pending = new HashMap<>();
             for (RaftPeer peer : peers) {
-                pending.put(peer.getId(), CompletableFuture.supplyAsync(() -> Membership.queryNode(client, peer), ownThread));
+                pending.put(
+                        peer.getId(),
+                        CompletableFuture.supplyAsync(() -> Membership.queryNode(client, peer), ownThread));
             }
-            return pending.entrySet().stream().collect(Collectors.toMap(Map.Entry::getKey, entry -> entry.getValue().join()));
+            return pending.entrySet().stream()
+                    .collect(Collectors.toMap(
+                            Map.Entry::getKey, entry -> entry.getValue().join()));
         }
     }
 }

@@ -25,7 +25,8 @@ class QuorumProbeTest {
         "s, AWAY, WAITS, AWAY, 11, b is ahead",
         "b, AWAY, WAITS, AWAY, 9, s is ahead"
     })
-    void objectsWhileTheClusterOrABetterNodeCanContinue(String self, Role a, Role b, Role w, long applied, String expected) {
+    void objectsWhileTheClusterOrABetterNodeCanContinue(
+            String self, Role a, Role b, Role w, long applied, String expected) {
         List<MemberState> nodes = List.of(
                 node("a", Kind.MACHINE, a, applied),
                 node("b", Kind.MACHINE, b, applied),

@@ -267,7 +267,10 @@ public final class ClusterHost implements Host {
     public void loseRegion(BooleanSupplier lastWork) {
         change(() -> {
             awaitConvergence();
-            PoolNode standby = poolNodes.stream().filter(node -> node != leader).findFirst().orElseThrow();
+            PoolNode standby = poolNodes.stream()
+                    .filter(node -> node != leader)
+                    .findFirst()
+                    .orElseThrow();
             standby.stop();
             if (!lastWork.getAsBoolean()) {
                 start(standby);
@@ -287,7 +290,8 @@ public final class ClusterHost implements Host {
         oldNodes.forEach(this::start);
         List<PoolNode> oldPools = poolNodes.stream().filter(Node::isRunning).toList();
         boolean hasElected = SimulatedTime.waitFor(
-                () -> oldPools.stream().anyMatch(node -> node.hasExited() || node.wasElected()), SimulatedTime.PATIENCE);
+                () -> oldPools.stream().anyMatch(node -> node.hasExited() || node.wasElected()),
+                SimulatedTime.PATIENCE);
         if (!hasElected || oldPools.stream().anyMatch(PoolNode::wasElected)) {
             throw new AssertionError("the old region's leader did not stop itself before it started a pool");
         }

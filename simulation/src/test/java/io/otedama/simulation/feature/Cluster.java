@@ -26,14 +26,20 @@ public final class Cluster implements Feature {
 
     /** Excuses nothing, and the oracle forgets no share. */
     private static void loseRegion(World world, ClusterHost cluster) {
-        if (!world.choices().isChosen("continuousBackup") || cluster.hasOutage()
-                || !world.isReachable(world.coin()) || !world.fleet().hasWorkingSource()) {
+        if (!world.choices().isChosen("continuousBackup")
+                || cluster.hasOutage()
+                || !world.isReachable(world.coin())
+                || !world.fleet().hasWorkingSource()) {
             world.note("skipped because there is no continuous backup, or a node or the source of work is down");
             return;
         }
         cluster.loseRegion(() -> {
             world.fleet().mine();
-            return world.operator().attempt(() -> world.poolCoin(world.coin()).treasury().operatorLedger().awaitBackup());
+            return world.operator()
+                    .attempt(() -> world.poolCoin(world.coin())
+                            .treasury()
+                            .operatorLedger()
+                            .awaitBackup());
         });
     }
 
