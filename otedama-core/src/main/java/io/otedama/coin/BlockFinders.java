@@ -7,7 +7,6 @@ import io.otedama.session.Worker;
 import io.otedama.session.WorkerTable;
 import io.otedama.spi.Owner;
 import io.otedama.spi.PoolClock;
-import io.otedama.spi.WorkerRecord;
 import java.util.Optional;
 
 /**
@@ -29,17 +28,10 @@ public final class BlockFinders {
     }
 
     public Optional<Worker> of(TrackedBlock block) {
-        return workers.list().stream().filter(w -> w.id() == block.workerId()).findFirst();
-    }
-
-    /**
-     * Journals the finder's WORKER record if necessary. A block's record may precede its finder's first share, or be
-     * the only record of that worker.
-     */
-    void journalFinder(TrackedBlock block) {
-        of(block).filter(worker -> !worker.isJournaled()).ifPresent(worker -> {
-            var unused = pipeline.publish(record(worker));
-        });
+        return pipeline.recentFinder(block.workerId())
+                .or(() -> workers.list().stream()
+                        .filter(w -> w.id() == block.workerId())
+                        .findFirst());
     }
 
     /**
@@ -55,7 +47,7 @@ public final class BlockFinders {
         }
         try {
             if (!worker.isJournaled()) {
-                pipeline.write(record(worker));
+                pipeline.write(worker.toRecord(clock.epochMillis()));
                 // Not earlier, because one of this worker's shares may be ahead in the ring buffer.
                 worker.markJournaled(true);
             }
@@ -63,9 +55,5 @@ public final class BlockFinders {
         } finally {
             workers.release(worker);
         }
-    }
-
-    private WorkerRecord record(Worker worker) {
-        return worker.toRecord(clock.epochMillis());
     }
 }

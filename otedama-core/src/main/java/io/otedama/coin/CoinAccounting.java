@@ -278,7 +278,6 @@ public final class CoinAccounting implements BlockStatusListener, AutoCloseable 
      * @return completes when the block is journaled
      */
     public CompletableFuture<?> onFound(TrackedBlock block) {
-        context.finders().journalFinder(block);
         return onFound(block, clock.epochMillis());
     }
 

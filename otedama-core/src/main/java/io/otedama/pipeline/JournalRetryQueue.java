@@ -9,6 +9,7 @@ import io.otedama.spi.RecordView;
 import io.otedama.spi.ShareJournal;
 import java.util.ArrayDeque;
 import java.util.Iterator;
+import java.util.function.BiConsumer;
 
 /**
  * Queues job and block records until the next journal write, usually because a write failed. They cannot be dropped:
@@ -25,9 +26,14 @@ final class JournalRetryQueue {
         this.errors = errors;
     }
 
-    /** Appends all queued records ahead of the event's own record. Stops at the first that the journal rejects. */
-    void appendTo(ShareJournal journal, ShareEvent event) {
+    /**
+     * Appends all queued records ahead of the event's own record. Stops at the first that the journal rejects.
+     *
+     * @param beforeEach appends whatever must precede a record
+     */
+    void appendTo(ShareJournal journal, ShareEvent event, BiConsumer<ShareEvent, RecordView> beforeEach) {
         for (RecordView record = queue.peek(); record != null; record = queue.peek()) {
+            beforeEach.accept(event, record);
             record.assignSequence(journal.append(record));
             event.preceding.add(record);
             queue.remove();
@@ -63,7 +69,7 @@ final class JournalRetryQueue {
 
     /**
      * Whether a record is retried. The others need not be: a worker's registration is written again with its next
-     * share, no job uses a rejected coinbase split, and a failed boot record aborts the startup.
+     * share or block, no job uses a rejected coinbase split, and a failed boot record aborts the startup.
      */
     private static boolean isRetried(RecordView record) {
         return switch (unwrap(record).type()) {

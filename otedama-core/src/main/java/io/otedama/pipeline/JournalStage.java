@@ -26,6 +26,7 @@ import io.otedama.spi.ShareJournal;
 import io.otedama.spi.WorkerRecord;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.BiConsumer;
 
 /**
  * The pipeline stage that appends records to the journal and flushes once per batch.
@@ -48,6 +49,10 @@ final class JournalStage implements Stage {
     private final JournalRetryQueue retryQueue;
     private final BestShareRecords bestShares;
     private final PipelineMetrics metrics;
+    private final RecentFinders finders;
+
+    /** A field, so that it is not allocated for every share. */
+    private final BiConsumer<ShareEvent, RecordView> beforeRetry = this::introduceFinder;
 
     /** The merge-mined blocks already recorded. Each is recorded once, although further shares may solve it too. */
     private final Set<Hash256> recordedMergedBlocks = RecentMap.synchronizedSet(MAX_RECENT_BLOCKS);
@@ -82,8 +87,10 @@ final class JournalStage implements Stage {
             ErrorHandler errors,
             PipelineMetrics metrics,
             BestShareRecords bestShares,
+            RecentFinders finders,
             int maxBatch) {
         this.bestShares = bestShares;
+        this.finders = finders;
         this.journal = journal;
         this.filter = filter;
         this.clock = clock;
@@ -106,12 +113,13 @@ final class JournalStage implements Stage {
         // Track the event even if it is rejected, because its preceding records may be in the journal.
         unflushed[count++] = event;
         try {
-            retryQueue.appendTo(journal, event);
+            retryQueue.appendTo(journal, event, beforeRetry);
             if (event.remote != null) {
                 appendRemote(event, event.remote);
             } else if (record == null) {
                 appendShare(event);
             } else {
+                introduceFinder(event, record);
                 event.journalSequence = journal.append(record);
                 record.assignSequence(event.journalSequence);
                 if (record.type() == RecordType.BOOT) {
@@ -155,6 +163,7 @@ final class JournalStage implements Stage {
             oldestNs = event.receivedNs;
         }
         if (!event.candidate.solvedAlong.isEmpty()) {
+            finders.add(worker); // The lane may not have got that far yet.
             event.candidate.solvedAlong.forEach(block -> queueMergedBlock(block, job, worker.id()));
         }
     }
@@ -168,6 +177,13 @@ final class JournalStage implements Stage {
         for (RemoteBatch.Item item : batch.items) {
             item.record().assignSequence(journal.append(item.record()));
             batch.journaled++;
+        }
+    }
+
+    private void introduceFinder(ShareEvent event, RecordView record) {
+        Worker finder = finders.of(record);
+        if (finder != null) {
+            introduce(event, finder);
         }
     }
 

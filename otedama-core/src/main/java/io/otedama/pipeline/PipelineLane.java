@@ -104,7 +104,7 @@ final class PipelineLane implements IngressLane {
                     ? enqueue(session, submission, receivedNs)
                     : rejectHashed(session, submission.worker, verdict);
         } finally { // Submit a block whatever else fails, but only after its share, which the ledger has to see first.
-            ValidateStage.submitSolution(scratch);
+            ValidateStage.submitSolution(scratch, submission.worker, pipeline.finders);
             if (verdict.isAccepted()) {
                 pipeline.sampler().onValid(session, submission.worker, scratch);
             }
@@ -113,7 +113,7 @@ final class PipelineLane implements IngressLane {
 
     private void findProxiedWorker(ProxiedWorkers proxied, ShareSubmission submission, ByteBuffer name) {
         submission.worker = proxied.find(name);
-        scratch.workerId = proxied.finderFor(submission.worker).id();
+        scratch.workerId = submission.worker.id();
         if (!name.hasRemaining() && scratch.refusal == null) {
             scratch.refusal = ShareVerdict.BAD_WORKER_NAME;
         }
@@ -304,7 +304,7 @@ final class PipelineLane implements IngressLane {
         ingress.parked.decrementAndGet();
         if (validator == null) {
             new ShareValidator(ingress.algorithm).validate(share.candidate, clock.epochMillis() / 1000);
-            ValidateStage.submitSolution(share.candidate);
+            ValidateStage.submitSolution(share.candidate, share.worker, pipeline.finders);
         }
     }
 

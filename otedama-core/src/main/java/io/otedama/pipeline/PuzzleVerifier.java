@@ -118,7 +118,8 @@ final class PuzzleVerifier implements AutoCloseable {
         }
     }
 
-    private static void submitBlock(PuzzleShare share) {
+    private void submitBlock(PuzzleShare share) {
+        pipeline.finders.add(share.origin().worker());
         Job job = share.job();
         job.solutions()
                 .onSolution(new Solution(

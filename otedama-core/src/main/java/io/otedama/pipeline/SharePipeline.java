@@ -20,6 +20,7 @@ import io.otedama.metrics.FlightEvents;
 import io.otedama.metrics.HashrateEstimate;
 import io.otedama.metrics.PipelineStageEvent;
 import io.otedama.pow.ProofOfWork;
+import io.otedama.session.Worker;
 import io.otedama.share.DuplicateFilter;
 import io.otedama.spi.ComponentHealth;
 import io.otedama.spi.JournalSource;
@@ -83,6 +84,7 @@ public final class SharePipeline implements BooksGate, AutoCloseable {
     final ErrorHandler errors;
     final AtomicInteger sessions = new AtomicInteger();
     final VerifierLoad verifierLoad;
+    final RecentFinders finders = new RecentFinders();
     private final List<BatchEventProcessor<ShareEvent>> processors = new ArrayList<>();
     private final List<Thread> threads = new ArrayList<>();
     private final AtomicBoolean failed = new AtomicBoolean();
@@ -150,7 +152,7 @@ public final class SharePipeline implements BooksGate, AutoCloseable {
         List<List<Stage>> groups = List.of(
                 List.of(
                         new DedupeStage(filter, refusals),
-                        new JournalStage(journal, filter, clock, errors, metrics, bestShares, maxBatch)),
+                        new JournalStage(journal, filter, clock, errors, metrics, bestShares, finders, maxBatch)),
                 List.of(account, new ReplyStage(metrics, clock)),
                 List.of(new PublishStage(metrics, clock, this::shareObserver)));
         List<Stage> allStages = groups.stream().flatMap(List::stream).toList();
@@ -175,7 +177,8 @@ public final class SharePipeline implements BooksGate, AutoCloseable {
         }
         Sequence[] validated = new Sequence[count];
         for (int i = 0; i < count; i++) {
-            validated[i] = add(entry, new ValidateStage(fastestHasher, verifierLoad, sampler, clock, i, count));
+            validated[i] =
+                    add(entry, new ValidateStage(fastestHasher, verifierLoad, sampler, finders, clock, i, count));
         }
         return ring.newBarrier(validated);
     }
@@ -303,6 +306,16 @@ public final class SharePipeline implements BooksGate, AutoCloseable {
             event.kind = ShareEvent.Kind.REMOTE;
             event.remote = batch;
         });
+    }
+
+    /** Makes sure that this worker is journaled before the block that it has found. Thread-safe. */
+    public void addFinder(Worker finder) {
+        finders.add(finder);
+    }
+
+    /** Returns the finder of a recent block, even if it has left the worker table. Thread-safe. */
+    public Optional<Worker> recentFinder(int workerId) {
+        return Optional.ofNullable(finders.find(workerId));
     }
 
     private CompletableFuture<Long> enqueue(Consumer<ShareEvent> fill) {

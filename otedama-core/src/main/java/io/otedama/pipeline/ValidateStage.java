@@ -6,10 +6,12 @@ import io.otedama.job.Job;
 import io.otedama.job.MergedCommitment;
 import io.otedama.job.Solution;
 import io.otedama.pow.ProofOfWork;
+import io.otedama.session.Worker;
 import io.otedama.share.ShareCandidate;
 import io.otedama.share.ShareValidator;
 import io.otedama.share.ShareVerdict;
 import io.otedama.spi.PoolClock;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One of N parallel share validators for expensive algorithms, each handling every N-th event. Shares that are already
@@ -29,6 +31,7 @@ final class ValidateStage implements EventHandler<ShareEvent> {
     private final FastestHasher fastestHasher;
     private final VerifierLoad load;
     private final ShareSampler sampler;
+    private final RecentFinders finders;
     private final PoolClock clock;
     private final int index;
     private final int validatorCount;
@@ -61,6 +64,7 @@ final class ValidateStage implements EventHandler<ShareEvent> {
             FastestHasher fastestHasher,
             VerifierLoad load,
             ShareSampler sampler,
+            RecentFinders finders,
             PoolClock clock,
             int index,
             int validatorCount) {
@@ -69,6 +73,7 @@ final class ValidateStage implements EventHandler<ShareEvent> {
         this.validator = new ShareValidator(algorithm);
         this.load = load;
         this.sampler = sampler;
+        this.finders = finders;
         this.clock = clock;
         this.index = index;
         this.validatorCount = validatorCount;
@@ -93,7 +98,7 @@ final class ValidateStage implements EventHandler<ShareEvent> {
         long endNs = clock.nanoTime();
         for (int i = 0; i < shares; i++) {
             events[i].verdict = verdicts[i];
-            submitSolution(candidates[i]);
+            submitSolution(candidates[i], events[i].worker, finders);
             if (verdicts[i].isAccepted()) {
                 sampler.onValid(events[i].session, events[i].worker, candidates[i]);
             }
@@ -115,10 +120,13 @@ final class ValidateStage implements EventHandler<ShareEvent> {
      * Passes a solved candidate to its job's sinks. Called right after validation, here or on a lane, and before any
      * other rule is applied.
      */
-    static void submitSolution(ShareCandidate candidate) {
+    static void submitSolution(ShareCandidate candidate, @Nullable Worker worker, RecentFinders finders) {
         Job job = candidate.job;
         if (!candidate.isSolution || job == null) {
             return;
+        }
+        if (worker != null) {
+            finders.add(worker);
         }
         Solution solution = candidate.toSolution();
         if (candidate.isBlock) {

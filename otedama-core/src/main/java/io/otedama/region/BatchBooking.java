@@ -219,8 +219,9 @@ final class BatchBooking {
     }
 
     private void bookBlock(BatchEntry.Block found) {
-        int finder =
-                found.login() == null ? UNKNOWN_WORKER : acquire(found.login()).id();
+        int finder = found.login() == null
+                ? UNKNOWN_WORKER
+                : acquireFinder(found.login()).id();
         long splitId = found.paysFinder() ? CoinbaseSplitSource.OWNER_SPLIT : CoinbaseSplitSource.POOL_SPLIT;
         TrackedBlock block = new TrackedBlock(
                 found.hash(), found.height(), BlockRecord.REMOTE_JOB, finder, found.coinbaseValue(), splitId);
@@ -242,6 +243,12 @@ final class BatchBooking {
                         && lacksRegion(accounting.blocks().find(found.hash())))) {
             coin.gate().write(RegionNoteRecord.blockFound(nowMillis, origin.server(), found.hash()));
         }
+    }
+
+    private Worker acquireFinder(BatchEntry.Login login) {
+        Worker finder = acquire(login);
+        ledger.pipeline().addFinder(finder);
+        return finder;
     }
 
     private static boolean lacksRegion(BlockBook.@Nullable Entry block) {

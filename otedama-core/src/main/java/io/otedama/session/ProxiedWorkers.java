@@ -52,7 +52,6 @@ public final class ProxiedWorkers {
     private final Entry login;
 
     private Entry nextQueued;
-    private Worker lastCredited;
     private int activeNames;
     private long sweptNs;
     private boolean limitLogged;
@@ -67,7 +66,6 @@ public final class ProxiedWorkers {
         this.userAgent = userAgent;
         this.login = new Entry(ByteBuffer.allocate(0), loginWorker);
         this.nextQueued = login;
-        this.lastCredited = loginWorker;
         for (int i = 0; i < queuedShares; i++) {
             onShareQueued();
         }
@@ -76,14 +74,6 @@ public final class ProxiedWorkers {
     /** Returns the worker with this name, or the login's own if the name is new. Stores nothing. */
     public Worker find(ByteBuffer name) {
         return byName.getOrDefault(name, login).worker;
-    }
-
-    /**
-     * Returns the finder of a block on a rejected share of this worker. The ledger knows a worker's account only after an
-     * accepted share, which the login's own worker may never have.
-     */
-    public Worker finderFor(Worker worker) {
-        return worker.isJournaled() ? worker : lastCredited;
     }
 
     /** Returns the worker to credit with the share that is queued next, and adds its name if that is new. */
@@ -157,7 +147,6 @@ public final class ProxiedWorkers {
         long nowMillis = clock.epochMillis();
         entry.lastShareNs = clock.nanoTime();
         entry.worker.rememberDifficulty(target.difficulty(), nowMillis);
-        lastCredited = entry.worker;
         if (!entry.isActive) {
             entry.isActive = true;
             activeNames++;

@@ -41,6 +41,10 @@ class JournalRetryQueueTest {
         return new JobRecord().encode(bytes(), number, new PlainJob(number, Hash256.ZERO, 0x207fffff), 50, 50, 0);
     }
 
+    private void retry(ShareEvent event) {
+        queue.appendTo(journal, event, (retrying, record) -> {});
+    }
+
     private List<Long> times() {
         List<Long> times = new ArrayList<>();
         journal.flush();
@@ -59,7 +63,7 @@ class JournalRetryQueueTest {
         queue.addFirst(block(1));
         queue.add(block(4));
         ShareEvent event = new ShareEvent();
-        queue.appendTo(journal, event);
+        retry(event);
         assertThat(times()).containsExactly(1L, 2L, 3L, 4L);
         assertThat(event.preceding).extracting(RecordView::sequence).containsExactly(1L, 2L, 3L, 4L);
         assertThat(queue.size()).isZero();
@@ -72,9 +76,9 @@ class JournalRetryQueueTest {
         }
         journal.failAppend = n -> n == 3;
         ShareEvent event = new ShareEvent();
-        assertThatThrownBy(() -> queue.appendTo(journal, event)).isInstanceOf(JournalException.class);
+        assertThatThrownBy(() -> retry(event)).isInstanceOf(JournalException.class);
         assertThat(event.preceding).hasSize(2);
-        queue.appendTo(journal, event);
+        retry(event);
         assertThat(times()).containsExactly(1L, 2L, 3L, 4L, 5L);
     }
 
@@ -94,7 +98,7 @@ class JournalRetryQueueTest {
         assertThat(queue.add(MergedRecord.of("dogecoin", block(7)))).isTrue();
         assertThat(queue.add(MergedRecord.of("dogecoin", new WorkerRecord().encode(bytes(), 1, 1, "alice", "alice"))))
                 .isFalse();
-        queue.appendTo(journal, new ShareEvent());
+        retry(new ShareEvent());
         assertThat(times()).containsExactly(7L);
     }
 
@@ -127,7 +131,7 @@ class JournalRetryQueueTest {
         queue.add(block(7));
         queue.add(job(JournalRetryQueue.MAX_QUEUED + 1));
         queue.addFirst(job(0)); // A rolled-back job is the oldest, so it is the one dropped.
-        queue.appendTo(journal, new ShareEvent());
+        retry(new ShareEvent());
         assertThat(times())
                 .hasSize(JournalRetryQueue.MAX_QUEUED)
                 .startsWith(3L, 4L)

@@ -113,7 +113,19 @@ class V2WorkerNamesIT {
             assertThatThrownBy(() -> proxy.mine(1)).hasMessage("bad-worker-name");
 
             awaitWholeReward(pool);
-            awaitShares(pool, Map.of("alice.rig", 1L));
+            awaitShares(pool, Map.of("alice.rig", 1L, LOGIN, 0L));
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"EXTENDED", "CUSTOM"})
+    void aBlockPaysAnAccountThatHasNoAcceptedShare(V2StepMiner.Kind kind) throws Exception {
+        try (Otedama pool = start(mainPool())) {
+            try (V2StepMiner proxy = proxy(pool, kind)) {
+                assertThatThrownBy(() -> proxy.appending("ff").mine(1)).hasMessage("bad-worker-name");
+            }
+
+            awaitWholeReward(pool);
         }
     }
 
