@@ -80,7 +80,10 @@ final class DedupeStage implements Stage {
     private static void forward(ShareEvent event, Job job) {
         UpstreamWork upstream = Objects.requireNonNull(job.upstream());
         ShareCandidate share = event.candidate;
-        String worker = Objects.requireNonNull(event.worker).name();
+        // A proxy could hide withheld shares by changing the name in each share.
+        String worker = Objects.requireNonNull(event.session)
+                .loginOf(Objects.requireNonNull(event.worker))
+                .name();
         boolean shouldForward =
                 upstream.onShare(worker, Objects.requireNonNull(share.target), share.proofHigh, share.proofLow);
         if (shouldForward && !share.isBlock) { // A block was already forwarded when it was validated.

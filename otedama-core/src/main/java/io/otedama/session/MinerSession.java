@@ -21,6 +21,7 @@ import io.otedama.spi.Owner;
 import java.math.BigInteger;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -50,6 +51,7 @@ public final class MinerSession {
     private @Nullable ProvenMinimum provenMinimum;
     private @Nullable Owner owner;
     private @Nullable ProxiedWorkers proxied;
+    private volatile @Nullable Worker proxyLogin;
     private double maxSharesPerSecond;
 
     private String userAgent = "";
@@ -315,9 +317,16 @@ public final class MinerSession {
     public ProxiedWorkers proxiedWorkers() {
         if (proxied == null) {
             Worker login = workers.values().iterator().next();
+            proxyLogin = login;
             proxied = new ProxiedWorkers(terms, login, loginAddress, userAgent, difficulty.queuedShares());
         }
         return proxied;
+    }
+
+    /** Returns the worker that logged in to submit this one's shares, to which bans and pins apply. Thread-safe. */
+    @Internal
+    public Worker loginOf(Worker worker) {
+        return Objects.requireNonNullElse(proxyLogin, worker);
     }
 
     /** Sets the front end's rate limit, within which vardiff asks for more shares for {@link #proxiedWorkers}. */

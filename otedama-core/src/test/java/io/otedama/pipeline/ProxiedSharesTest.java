@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.otedama.chain.Difficulty;
 import io.otedama.job.Job;
+import io.otedama.job.UpstreamWork;
 import io.otedama.pow.ProofOfWorks;
 import io.otedama.session.ProxiedWorkers;
 import io.otedama.session.StaticVardiff;
@@ -14,9 +15,13 @@ import io.otedama.spi.InMemoryJournal;
 import io.otedama.spi.MergedName;
 import io.otedama.spi.Owner;
 import io.otedama.testkit.VirtualClock;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Proxy;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -148,6 +153,34 @@ class ProxiedSharesTest {
         assertThat(submit(proxy, "rig", 1).name()).isEqualTo(login + ".rig");
         assertThat(submit(proxy, "rig1", 2).name()).isEqualTo(login);
         assertThat(submit(proxy, "bob", 3).name()).isEqualTo(login);
+    }
+
+    /** Otherwise changing names would hide withheld shares, and the alarm would name a worker that cannot be banned. */
+    @Test
+    void upstreamsAuditTheLogin() {
+        PipelineRig.Miner proxy = start("sha256d", LOGIN);
+        List<Object> audited = new CopyOnWriteArrayList<>();
+        InvocationHandler upstream = (self, method, arguments) -> switch (method.getName()) {
+            case "onShare" -> audited.add(arguments[0]);
+            case "credit" -> arguments[0];
+            case "isLive" -> true;
+            case "maxTime" -> Long.MAX_VALUE;
+            case "earningsSlot" -> 0;
+            default -> null;
+        };
+        job = Job.builder()
+                .number(job.number() + 1)
+                .header(job.version(), job.previousBlock(), job.bits(), job.height())
+                .variants(job.variants())
+                .solutions(solution -> {})
+                .upstream((UpstreamWork) Proxy.newProxyInstance(
+                        UpstreamWork.class.getClassLoader(), new Class<?>[] {UpstreamWork.class}, upstream))
+                .build();
+        rig.jobs.add(job);
+        proxy.session.assign(job);
+        submitNames(proxy, 2, Duration.ZERO);
+
+        assertThat(audited).containsExactly(LOGIN, LOGIN);
     }
 
     private PipelineRig.Miner connect(String login) {
