@@ -54,6 +54,9 @@ public final class MinerSession {
     private volatile @Nullable Worker proxyLogin;
     private double maxSharesPerSecond;
 
+    /** The limit for a job that has no smaller coinbase. Only some versions of a firmware need the row for extended channels. */
+    private ClientClass largestClass = ClientClass.STANDARD;
+
     private String userAgent = "";
     private String loginAddress = ""; // Cached because a closed connection may no longer know its remote address.
     private String refusal = "";
@@ -132,6 +135,9 @@ public final class MinerSession {
                 census.add(detected.clientClass(), 1);
             }
             firmware = detected;
+            ClientClass general =
+                    isExtendedChannel ? terms.firmware().of(userAgent).clientClass() : clientClass();
+            largestClass = general.compareTo(clientClass()) > 0 ? general : clientClass();
             difficulty.applyFirmware(detected, userAgent);
             this.userAgent = userAgent;
             workers.values().forEach(this::recordLogin); // Stratum allows the login to precede the subscription.
@@ -165,9 +171,7 @@ public final class MinerSession {
                 + extranonce2Size()
                 + variant.coinbaseSuffix().length;
         boolean fromUpstream = job instanceof Job issued && issued.upstream() != null;
-        int maxBytes = fromUpstream
-                ? clientClass().maxUpstreamCoinbaseBytes()
-                : clientClass().maxCoinbaseBytes();
+        int maxBytes = fromUpstream ? largestClass.maxUpstreamCoinbaseBytes() : largestClass.maxCoinbaseBytes();
         return bytes <= maxBytes
                 ? null
                 : "block " + job.height() + " needs a coinbase of " + bytes

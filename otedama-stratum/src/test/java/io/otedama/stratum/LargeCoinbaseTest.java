@@ -15,6 +15,8 @@ import io.otedama.spi.MiningJob.Purpose;
 import io.otedama.stratum.proxy.EdgeProxy;
 import io.otedama.stratum.proxy.ProxyConfig;
 import io.otedama.stratum.proxy.UpstreamAddress;
+import io.otedama.stratum.v2.message.CommonMessages.SetupConnection;
+import io.otedama.stratum.v2.message.CommonMessages.SetupConnectionSuccess;
 import io.otedama.stratum.v2.message.MiningMessages.CloseChannel;
 import io.otedama.stratum.v2.message.MiningMessages.NewMiningJob;
 import io.otedama.stratum.v2.message.MiningMessages.OpenExtendedMiningChannel;
@@ -122,6 +124,21 @@ class LargeCoinbaseTest extends V2ServerTest {
         extended.send(new OpenExtendedMiningChannel(2, "rig", 1e12f, Target.MAX, 4));
         assertThat(extended.expect(OpenMiningChannelError.class).errorCode()).isEqualTo(ERROR_CODE);
         standard.expect(NewMiningJob.class);
+    }
+
+    @Test
+    void bitaxeOnAnExtendedChannelGetsALargerCoinbaseIfTheJobHasNoOther() throws IOException {
+        engine.job = job(100);
+        startV2();
+        V2Peer bitaxe = peer("127.0.0.1")
+                .send(out -> new SetupConnection(0, 2, 2, 0, "", 0, "bitaxe", "BM1370", "", "").encode(out));
+        bitaxe.expect(SetupConnectionSuccess.class);
+        long channel = openExtended(bitaxe, "rig").channelId();
+        firstExtendedJob(bitaxe);
+
+        engine.publish(job(200));
+
+        assertThat(bitaxe.expect(CloseChannel.class)).isEqualTo(new CloseChannel(channel, ERROR_CODE));
     }
 
     @Test
