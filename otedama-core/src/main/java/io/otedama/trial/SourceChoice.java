@@ -74,7 +74,8 @@ final class SourceChoice {
             }
             // Otherwise it would be preferred to a later source that passes.
             reasons.putIfAbsent(source, describe(source, verdicts));
-            isVerdictMissing |= verdicts.isUnknown();
+            // One that passes without being better had other judges, as when the nodes are on different tips.
+            isVerdictMissing |= verdicts.isUnknown() || verdicts.isAsGoodAs(ofSuspect);
         }
         return isVerdictMissing && !ofSuspect.earnsReward() ? Outcome.UNDECIDED : Outcome.STAYED;
     }

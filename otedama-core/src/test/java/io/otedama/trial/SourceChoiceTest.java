@@ -52,6 +52,7 @@ class SourceChoiceTest implements RedundantTemplates {
         "incompatible rules,              ynn nyy nyy,    STAYED,    ''",
         "no valid source,                 nnn nnn nnn,    STAYED,    ''",
         "new tip,                         ??? yyy yyy,    UNDECIDED, ''",
+        "standby on another tip,          n?n ?y? n?n,    UNDECIDED, ''",
         "standby without a verdict,       nnn ??? nnn,    UNDECIDED, ''"
     })
     void movesOnlyToASourceThatIsProvedBetter(String name, String verdicts, Outcome outcome, String expected) {

@@ -53,7 +53,7 @@ final class CurrentTemplate {
     WorkTip.Verdict classify(CoinDaemon daemon, BlockTemplate offered) {
         WorkTip.Verdict verdict;
         WorkTip.Offer offer = WorkTip.Offer.of(offered);
-        if (isFromAvoidedNode() && !daemon.isAvoided() && !offer.equals(tip.offer())) {
+        if (isFromAvoidedNode() && !daemon.isAvoided() && !offer.equals(tip.offer()) && !tip.isAheadOf(daemon, offer)) {
             // The current height may be the very thing that is wrong.
             verdict = WorkTip.Verdict.REORG;
         } else {

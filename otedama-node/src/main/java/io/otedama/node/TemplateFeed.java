@@ -374,14 +374,17 @@ final class TemplateFeed implements TemplateSource, RedundantTemplates {
      * If the active node cannot be kept, the choice is the first usable node that is not behind, or else the first that
      * is not stuck, or else any usable node.
      *
-     * <p>A node whose templates fail their trials takes part only while every other one is unusable or stuck.
+     * <p>A node whose templates fail their trials takes part only while every other one is unusable or stuck. It is not
+     * left for one that is behind, whose blocks would be stale.
      *
      * @return null if no node is usable
      */
     private @Nullable CoinDaemon choose() {
         long now = clock.nanoTime();
         long returnAfterNs = daemons.timing().returnAfter().toNanos();
-        boolean hasAlternative = daemons.all().stream().anyMatch(d -> !d.isAvoided() && hasCurrentWork(d, now));
+        boolean hasAlternative = daemons.all().stream()
+                .filter(d -> !d.isAvoided() && hasCurrentWork(d, now))
+                .anyMatch(d -> !current.isFromAvoidedNode() || !d.probe().behind());
         List<CoinDaemon> usable = daemons.all().stream()
                 .filter(d -> isUsable(d, now) && !(d.isAvoided() && hasAlternative))
                 .toList();

@@ -176,6 +176,11 @@ final class WorkTip {
         return isSettledOn(daemon, offered) ? Verdict.REORG : Verdict.STALE;
     }
 
+    /** Returns whether the current tip is known to have more chain work than the offer's parent. */
+    boolean isAheadOf(CoinDaemon daemon, Offer offered) {
+        return compareWork(daemon, offered, header.chainWork()) < 0;
+    }
+
     /**
      * Returns whether to follow a chain with less work: only from the daemon that reported our tip, and if no other has
      * as much.

@@ -11,8 +11,10 @@ import io.otedama.chain.Hash256;
 import io.otedama.chain.Network;
 import io.otedama.node.TestNodes.Recorder;
 import io.otedama.spi.ComponentHealth.Status;
+import io.otedama.spi.RedundantTemplates;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -157,6 +159,22 @@ class FailoverIT {
         awaitHealth(Status.UP, "comes from " + first.name());
         first.chain().mine(1);
         awaitWorkFrom(first);
+    }
+
+    @Test
+    void nodeThatFailsItsTrialsIsLeftOnlyOnceTheStandbyHasCaughtUp() {
+        List<Integer> heights = new CopyOnWriteArrayList<>();
+        node.templates().subscribe(update -> heights.add(update.template().height()));
+        first.chain().mine(3);
+        awaitWorkFrom(first);
+
+        RedundantTemplates.of(node.templates()).avoid(Map.of(first.name(), "claims too little"));
+        first.chain().mine(1);
+        awaitWorkFrom(first);
+
+        second.chain().follow(first.chain());
+        awaitWorkFrom(second);
+        assertThat(heights).isSorted();
     }
 
     @Test
