@@ -19,6 +19,7 @@ import io.otedama.storage.journal.JournalConfig;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.net.URI;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.file.DirectoryStream;
@@ -157,7 +158,8 @@ class CheckStartTest {
     }
 
     private String[] clusterOptions(String first) throws IOException {
-        String text = "replica: {name: a, members: ['" + first + "', 'b@127.0.0.1:1']}";
+        String text = "replica: {name: a, members: ['" + first + "', 'b@127.0.0.1:"
+                + URI.create(node.url()).getPort() + "']}";
         Path file = Files.writeString(directory.resolve("pool.yaml"), text);
         return new String[] {"--config", file.toString(), "--data", directory.toString()};
     }
@@ -171,7 +173,10 @@ class CheckStartTest {
 
     @Test
     void rejectsClusterNodeMissingFromMemberList() throws IOException {
-        assertThat(rejection(clusterOptions("c@127.0.0.1:2"))).contains("replica");
+        try (ServerSocket other = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            assertThat(rejection(clusterOptions("c@127.0.0.1:" + other.getLocalPort())))
+                    .contains("replica");
+        }
     }
 
     @Test
@@ -243,8 +248,15 @@ class CheckStartTest {
         try (RegtestServer own = RegtestServer.start(RegtestChain.builder().build())) {
             own.fakeAnswers("getblockhash", 100, '"' + genesis + '"');
             Path file = Files.writeString(directory.resolve("pool.yaml"), "chains: " + chains);
-            CommandRun check =
-                    CommandRun.of("check", "--config", file.toString(), "--node", own.url(), "--address", ADDRESS);
+            CommandRun check = CommandRun.of(
+                    "check",
+                    "--config",
+                    file.toString(),
+                    "--node",
+                    own.url(),
+                    "--address",
+                    ADDRESS,
+                    "--listen=127.0.0.1:0");
             assertThat(check.exitCode()).isEqualTo(ExitCode.CONFIGURATION);
             assertThat(check.err()).contains("chains: unknown proof-of-work algorithm 'x16r'");
         }
@@ -255,8 +267,8 @@ class CheckStartTest {
         Path chains = Files.writeString(
                 directory.resolve("own.txt"),
                 chainDefinition("besidecoin", "5e7a".repeat(16), "algorithm: sha256d\nchainId: 77\n"));
-        assertThat(rejectionOf("chains: " + chains
-                        + "\nmerged: { chain: besidecoin, nodes: 'http://a:b@127.0.0.1:1', address: " + ADDRESS + " }"))
+        assertThat(rejectionOf("chains: " + chains + "\nmerged: { chain: besidecoin, nodes: '" + node.url()
+                        + "', address: " + ADDRESS + " }"))
                 .contains("merged[0]: has no ticker", "besidecoin");
     }
 }
