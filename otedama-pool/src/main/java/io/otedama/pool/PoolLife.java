@@ -149,13 +149,14 @@ public final class PoolLife {
      * Runs the pool whenever this node is the leader. If the pool fails here, this node exits and another takes over.
      */
     private int runClusterNode(Runnable onStarted) throws InterruptedException {
+        FollowerHooks hooks =
+                new FollowerHooks(() -> StartCheck.require(settings, options::written), processHealth, onServing);
         try (ClusterNode node = ClusterNode.open(settings, output, stop)) {
             clusterNode = node;
             while (node != null) {
                 current = null;
                 onStarted.run();
-                PoolAssembly assembly = node.awaitLeadership(new FollowerHooks(
-                        () -> StartCheck.require(settings, options::written), processHealth, onServing));
+                PoolAssembly assembly = node.awaitLeadership(hooks);
                 if (assembly == null) {
                     break;
                 }

@@ -167,18 +167,16 @@ public final class ClusterNode implements AutoCloseable {
     /**
      * Waits until this node is the leader.
      *
-     * @param startCheck throws a {@link PoolException} if a pool could not start on this host; run while another node
-     *     is the leader
      * @return a pool that has not been started; null if a stop signal arrived first
      */
-    public @Nullable PoolAssembly awaitLeadership(Runnable startCheck) {
+    public @Nullable PoolAssembly awaitLeadership(FollowerHooks hooks) {
         output.printResult("replica: " + name + " follows");
         ReplicatedJournal leaderJournal = null;
         while (leaderJournal == null) {
             if (nextOrder.isCancelled()) {
                 nextOrder = new CompletableFuture<>();
             }
-            leaderJournal = follow(startCheck);
+            leaderJournal = follow(hooks);
             if (!nextOrder.cancel(false)) {
                 Order order = nextOrder.join();
                 if (leaderJournal == null && !stop.isRequested()) {
@@ -201,8 +199,8 @@ public final class ClusterNode implements AutoCloseable {
     }
 
     /** Returns null if a stop signal or a takeover has ended the wait. */
-    private @Nullable ReplicatedJournal follow(Runnable startCheck) {
-        try (FollowerServices followerServices = new FollowerServices(settings, data, journal, replica, startCheck)) {
+    private @Nullable ReplicatedJournal follow(FollowerHooks hooks) {
+        try (FollowerServices followerServices = new FollowerServices(settings, data, journal, replica, hooks)) {
             followerServices.start(output);
             ReplicatedJournal leaderJournal;
             // Interrupt only the wait, so that the HTTP server and the store open and close cleanly.

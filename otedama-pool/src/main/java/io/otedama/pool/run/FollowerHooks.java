@@ -5,19 +5,11 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A follower's start check, with what else connects the follower to its process.
+ * What connects a cluster follower to its process.
  *
+ * @param startCheck throws a {@link io.otedama.error.PoolException} if a pool could not start on this host; run while
+ *     another node is the leader
  * @param health an issue of the whole process, or null
  * @param onServing called when the follower has opened its ports
  */
-public record FollowerHooks(Runnable startCheck, Supplier<@Nullable ComponentHealth> health, Runnable onServing)
-        implements Runnable {
-    static FollowerHooks of(Runnable startCheck) {
-        return startCheck instanceof FollowerHooks hooks ? hooks : new FollowerHooks(startCheck, () -> null, () -> {});
-    }
-
-    @Override
-    public void run() {
-        startCheck.run();
-    }
-}
+public record FollowerHooks(Runnable startCheck, Supplier<@Nullable ComponentHealth> health, Runnable onServing) {}

@@ -56,13 +56,12 @@ final class FollowerServices implements AutoCloseable {
      * Creates the services without starting them.
      *
      * @param journal this host's journal
-     * @param startCheck throws a {@link PoolException} if a pool could not start on this host
      */
-    FollowerServices(PoolSettings settings, Path data, ShareJournal journal, Replica replica, Runnable startCheck) {
+    FollowerServices(PoolSettings settings, Path data, ShareJournal journal, Replica replica, FollowerHooks hooks) {
         this.data = data;
         this.journal = journal;
         this.replica = replica;
-        this.hooks = FollowerHooks.of(startCheck);
+        this.hooks = hooks;
         // With a database server, all nodes share one store, which only the leader writes.
         store = settings.store() == null && RequiredLibraries.hasSqlite()
                 ? new FollowerStore(journal, CoinStore.ofPool(data, null).open())
