@@ -1,5 +1,7 @@
 package io.otedama.pool;
 
+import io.otedama.error.ConfigurationException;
+import io.otedama.error.PoolException;
 import io.otedama.internal.SafeClose;
 import io.otedama.internal.Threads;
 import io.otedama.pool.console.CommandOutput;
@@ -66,12 +68,21 @@ final class ReloadablePool {
                         break;
                     }
                     lock.closeAfter(Replacement.MAX_WAIT);
-                    code = serve(Optional.empty(), lock::close);
+                    code = resume(lock);
                 }
             }
             return code;
         } finally {
             SafeClose.close(files);
+        }
+    }
+
+    private int resume(ReplacementLock lock) throws InterruptedException {
+        try {
+            return serve(Optional.empty(), lock::close);
+        } catch (ConfigurationException e) { // Its exit code would keep a supervisor from trying the settings on disk.
+            throw new PoolException(
+                    "Cannot resume with the previous settings, so start the pool again: " + e.getMessage(), e);
         }
     }
 

@@ -3,6 +3,7 @@ package io.otedama.pool;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.otedama.pool.console.ExitCode;
 import io.otedama.pool.settings.DataDirectory;
 import io.otedama.pool.testkit.ApiClient;
 import io.otedama.pool.testkit.CommandRun;
@@ -89,6 +90,23 @@ class ReloadIT extends HandoverTest {
         awaitHealth("RELOAD_FAILED");
         writeSettings(cluster.formatted("b"), "payuot: solo");
         awaitHealth("SETTINGS_INVALID");
+    }
+
+    /** The service is not restarted after the exit code for invalid settings, but those on disk are not the old pool's. */
+    @Test
+    @Tag(Tags.LONG)
+    void oldPoolThatCannotResumeLetsTheServiceRestart() throws Exception {
+        Path firmware = Files.createFile(directory.resolve("firmware.txt"));
+        writeSettings("firmware: '" + firmware + "'");
+        PoolProcess old = start(http);
+        old.awaitErr("Payouts:");
+        writeSettings();
+        Files.delete(firmware);
+
+        failAfterHandover(old);
+
+        assertThat(old.awaitExit()).as(old.err()).isEqualTo(ExitCode.FAILURE);
+        assertThat(old.err()).contains("Cannot resume", firmware.toString());
     }
 
     /** Takes the new pool's HTTP port after its checks have passed. */
