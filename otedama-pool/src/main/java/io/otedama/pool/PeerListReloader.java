@@ -45,15 +45,20 @@ final class PeerListReloader implements AutoCloseable {
      * @param initialSettings the federation settings that the pool started with
      */
     void start(@Nullable Federation federation, @Nullable FederationSettings initialSettings) {
+        if (federation != null && initialSettings != null) {
+            watch(initialSettings.members(), federation::members);
+        }
+    }
+
+    void watch(List<String> initialPeers, Consumer<List<String>> peerUpdater) {
         Path watched = file;
-        if (watched != null && federation != null && initialSettings != null) {
-            currentPeers = initialSettings.members();
-            lastModified = modifiedTime(watched);
+        if (watched != null) {
+            currentPeers = initialPeers;
+            // A pool that resumes or becomes the leader has the settings from the start of its process. A pipe can be
+            // read only once.
+            lastModified = Files.isRegularFile(watched) ? null : modifiedTime(watched);
             var unused = scheduler.scheduleWithFixedDelay(
-                    () -> poll(watched, federation::members),
-                    POLL_INTERVAL_MS,
-                    POLL_INTERVAL_MS,
-                    TimeUnit.MILLISECONDS);
+                    () -> poll(watched, peerUpdater), 0, POLL_INTERVAL_MS, TimeUnit.MILLISECONDS);
         }
     }
 
