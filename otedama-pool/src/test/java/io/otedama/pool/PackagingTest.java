@@ -28,6 +28,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -265,6 +267,30 @@ class PackagingTest {
             assertThat(processes).as(story).noneMatch(ProcessHandle::isAlive);
         } finally {
             processes.forEach(ProcessHandle::destroyForcibly);
+        }
+    }
+
+    /** The start script does so once, and during each exec a process looks as if it had exited. */
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void reloadFollowsAPoolThatExecutesAnotherProgram(@TempDir Path directory) throws Exception {
+        Files.writeString(directory.resolve("pool"), """
+                [ -e started ] && [ $1 -gt 0 ] && exec sh pool $(($1 - 1))
+                exec sleep 600 5>reload-serving-$$.lock 6>started
+                """);
+        Process service = serve("exec sh pool 1000", directory);
+        try {
+            await().atMost(Duration.ofMinutes(5))
+                    .until(() -> service.children()
+                            .anyMatch(
+                                    pool -> pool.info().commandLine().orElse("").endsWith("600")));
+            try (PoolProcess reload = PoolProcess.startProgram(
+                    List.of("sh", FILES.resolve("serve").toString(), "--reload", "" + service.pid()))) {
+                assertThat(reload.awaitExit()).as(reload.err()).isZero();
+            }
+        } finally {
+            service.descendants().forEach(ProcessHandle::destroyForcibly);
+            service.destroyForcibly();
         }
     }
 
