@@ -5,11 +5,6 @@ import io.otedama.error.PoolException;
 import io.otedama.pool.check.StartCheck;
 import io.otedama.pool.settings.PoolOptions;
 import io.otedama.spi.ComponentHealth;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.nio.file.attribute.BasicFileAttributes;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -18,8 +13,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Reports what would turn the next restart into an outage: an edited settings file that fails the checks, or a reload
- * that has failed for another reason. One thread calls {@link #poll}; {@link #health} is thread-safe.
+ * Reports what would turn the next restart into an outage: changed settings or input files that fail the checks, or a
+ * reload that has failed for another reason. One thread calls {@link #poll}; {@link #health} is thread-safe.
  */
 final class SettingsWatch {
     static final long POLL_INTERVAL_MS = 500;
@@ -62,19 +57,21 @@ final class SettingsWatch {
     void poll() {
         polls++;
         Optional<String> failure = lastFailure.get();
-        Path file = running.file();
-        if (file != null) {
-            examine(file);
-        }
+        List<?> version = running.versionOnDisk();
+        boolean isStable = version.equals(checkedVersion);
+        examine(version);
         if (!failure.equals(seenFailure)) {
             seenFailure = failure;
             isFailureOfFile = polls <= blamesFileUntil;
+        }
+        if (problem != null && !isStable) {
+            return; // An editor may have removed or emptied the file in order to save it.
         }
         if (problem != null) {
             health = ComponentHealth.degraded(COMPONENT, problem)
                     .because(
                             "SETTINGS_INVALID",
-                            "the settings file was changed and fails the checks, so the pool may not start again",
+                            "the settings file, or a file that it names, was changed and fails the checks, so the pool may not start again",
                             "Run 'check' and correct what it reports, or undo the change. If it passes, reload or restart the pool.");
         } else if (failure.isPresent() && !isFailureOfFile) {
             health = ComponentHealth.degraded(COMPONENT, failure.get().replaceFirst("^\\d+ ", ""))
@@ -87,14 +84,13 @@ final class SettingsWatch {
         }
     }
 
-    private void examine(Path file) {
-        List<?> version = version(file);
+    private void examine(List<?> version) {
         String found = problem;
         if (!version.equals(checkedVersion) || (problem != null && polls >= recheckAt)) {
-            found = running.hasFileChanged() ? check() : null;
-            if (version.equals(version(file))) { // Otherwise an editor was still writing.
+            found = check();
+            if (version.equals(running.versionOnDisk())) { // Otherwise an editor was still writing.
                 if (found != null && !found.equals(problem)) {
-                    LOG.warn("{} was changed and fails the checks; the running pool is not affected: {}", file, found);
+                    LOG.warn("The settings on disk fail the checks; the running pool is not affected: {}", found);
                 }
                 problem = found;
                 checkedVersion = version;
@@ -109,23 +105,20 @@ final class SettingsWatch {
     private @Nullable String check() {
         try {
             // Loading registers chain definitions, which must not change under the running pool.
-            Chains.isolated(() -> StartCheck.requireForEdit(options.load(), running.settings(), options::written));
+            Chains.isolated(() -> {
+                if (running.hasFileChanged()) {
+                    StartCheck.requireForEdit(options.load(), running.settings(), options::written);
+                } else if (running.haveInputFilesChanged()) {
+                    running.requireInputFiles();
+                    StartCheck.requireFiles(options.load(), options::written);
+                }
+            });
             return null;
         } catch (PoolException e) {
             return String.valueOf(e.getMessage()).replaceAll("\\s+", " ");
         } catch (RuntimeException | LinkageError | OutOfMemoryError e) { // An edit must not stop the pool.
             LOG.warn("The checks of the changed settings failed to run", e);
             return "the checks failed to run; the log has the error";
-        }
-    }
-
-    private static List<?> version(Path file) {
-        try {
-            BasicFileAttributes attributes = Files.readAttributes(file, BasicFileAttributes.class);
-            return Arrays.asList(
-                    attributes.lastModifiedTime(), attributes.size(), attributes.fileKey(), Files.isReadable(file));
-        } catch (IOException e) {
-            return List.of("missing");
         }
     }
 }

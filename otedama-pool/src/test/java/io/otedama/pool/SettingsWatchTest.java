@@ -6,12 +6,14 @@ import io.otedama.chain.Network;
 import io.otedama.node.regtest.RegtestChain;
 import io.otedama.node.regtest.RegtestServer;
 import io.otedama.pool.embed.Otedama;
+import io.otedama.pool.settings.PluginSettings;
 import io.otedama.pool.settings.PoolOptions;
 import io.otedama.spi.ComponentHealth;
 import io.otedama.testkit.FreePort;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -52,7 +54,10 @@ class SettingsWatchTest {
                         directory.resolve("data"),
                         Files.createDirectory(directory.resolve("target")));
         file = Files.writeString(directory.resolve("pool.yaml"), original);
-        PoolOptions options = PoolOptions.ofFile(file);
+        watch(PoolOptions.ofFile(file));
+    }
+
+    private void watch(PoolOptions options) {
         watch = new SettingsWatch(new LoadedSettings(options), options, () -> failure);
     }
 
@@ -71,7 +76,7 @@ class SettingsWatchTest {
 
     private String codeWith(String settings) throws IOException {
         Files.writeString(file, settings);
-        return codeAfter(1);
+        return codeAfter(2);
     }
 
     @Test
@@ -92,7 +97,48 @@ class SettingsWatchTest {
             }
             assertThat(codeWith(original.replace("target'", "unmounted'"))).isEmpty();
             Files.delete(file);
-            assertThat(codeAfter(1)).isEqualTo(INVALID);
+            assertThat(codeAfter(2)).isEqualTo(INVALID);
+        }
+    }
+
+    @Test
+    void portsOfAPoolWithoutADataDirectoryAreItsOwn() throws IOException {
+        String inMemory = original.replaceAll("(data|backup):.*", "");
+        watch(PoolOptions.ofFile(Files.writeString(file, inMemory)));
+        Otedama pool = Otedama.builder(file).environment(Map.of()).start();
+        try (pool) {
+            assertThat(codeWith(inMemory + "# edited")).as("%s", watch.health()).isEmpty();
+        }
+    }
+
+    @Test
+    void fileThatAnEditorIsReplacingIsNotReported() throws IOException {
+        Files.move(file, directory.resolve("pool.yaml~"));
+        assertThat(codeAfter(1)).isEmpty();
+        assertThat(codeWith(original + "# edited")).isEmpty();
+    }
+
+    @Test
+    void reportsNamedFilesThatWouldNotStartAlthoughTheSettingsAreUnchanged() throws IOException {
+        Path secret = Files.writeString(directory.resolve("secret"), node.url());
+        Path firmware = Files.writeString(directory.resolve("firmware.txt"), "# none");
+        Files.writeString(file, original + "firmware: '" + firmware + "'");
+        watch(PoolOptions.ofHost(
+                file,
+                Map.of(),
+                Map.of("OTEDAMA_NODES_FILE", secret.toString()),
+                new PluginSettings.HostObjects(null, List.of(), List.of())));
+        node.forbid(Set.of("getblocktemplate")); // An outage is not the fault of a file that was renewed meanwhile.
+
+        for (Path named : List.of(secret, firmware)) {
+            String content = Files.readString(named);
+            Files.delete(named);
+            assertThat(codeAfter(2)).isEqualTo(INVALID);
+            assertThat(String.valueOf(watch.health())).contains(named.toString());
+            Files.writeString(named, "[ damaged");
+            assertThat(codeAfter(2)).isEqualTo(INVALID);
+            Files.writeString(named, content);
+            assertThat(codeAfter(2)).as("%s", watch.health()).isEmpty();
         }
     }
 
@@ -104,7 +150,7 @@ class SettingsWatchTest {
 
         node.forbid(Set.of());
 
-        assertThat(codeAfter(SettingsWatch.RECHECK_POLLS - 1)).isEqualTo(INVALID);
+        assertThat(codeAfter(SettingsWatch.RECHECK_POLLS - 2)).isEqualTo(INVALID);
         assertThat(codeAfter(1)).isEmpty();
     }
 

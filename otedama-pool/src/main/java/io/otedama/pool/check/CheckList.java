@@ -64,7 +64,7 @@ final class CheckList {
         RegionCheck region = checkRegion(written);
         PoolSettings settings = region.effectiveSettings();
         StartCheck start = new StartCheck(settings, problems, hints, this::print);
-        start.checkHost(portsInUse);
+        start.checkHost(portsInUse, purpose == Purpose.EDIT);
         checkClusterKey(settings);
         Network network = purpose == Purpose.COMMAND ? start.ofEveryNode() : start.ofAnyNode();
         if (purpose != Purpose.EDIT) { // A plug-in does not expect to be open twice in one process.

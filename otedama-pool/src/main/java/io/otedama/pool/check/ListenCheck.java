@@ -30,11 +30,12 @@ final class ListenCheck {
      * Binds each port briefly.
      *
      * @param portsInUse receives the ports that are in use by a program other than the pool on the same data directory
+     * @param isInPool whether that pool is in this process, in which case it need not have the directory
      */
-    void tryPorts(Problems problems, Problems portsInUse) {
+    void tryPorts(Problems problems, Problems portsInUse, boolean isInPool) {
         Map<String, InetSocketAddress> listenAddresses = settings.listenAddresses();
         Path data = settings.data();
-        if (data == null || !FilesCheck.isInUse(data)) {
+        if (!isInPool && (data == null || !FilesCheck.isInUse(data))) {
             Optional.ofNullable(settings.replica())
                     .map(cluster -> cluster.asFounder().roster().get(0))
                     .ifPresent(self ->
@@ -43,8 +44,10 @@ final class ListenCheck {
         } else if (settings.replica() == null) {
             // A cluster node is skipped: it binds its ports, and perhaps gets its address, only when it becomes the
             // leader.
-            FileJournal.user(DataDirectory.JOURNAL.in(data))
-                    .flatMap(ListeningSockets::of)
+            Optional<ProcessHandle> pool = isInPool || data == null
+                    ? Optional.of(ProcessHandle.current())
+                    : FileJournal.user(DataDirectory.JOURNAL.in(data));
+            pool.flatMap(ListeningSockets::of)
                     .map(ListeningSockets::ports)
                     .ifPresent(ownPorts -> listenAddresses.forEach(
                             (key, address) -> tryPort(key, address, ownPorts, problems, portsInUse)));

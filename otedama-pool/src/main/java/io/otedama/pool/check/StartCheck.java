@@ -77,6 +77,17 @@ public final class StartCheck {
         var unused = require(Purpose.EDIT, edited, running, keyNames);
     }
 
+    /**
+     * Checks only this host's files, so that the outage of a node does not count.
+     *
+     * @throws ConfigurationException listing every problem
+     */
+    public static void requireFiles(PoolSettings settings, UnaryOperator<String> keyNames) {
+        Problems problems = new Problems(keyNames);
+        new FilesCheck(settings, System.getProperty("user.name"), problems, new Problems(keyNames)).check();
+        problems.throwIfAny();
+    }
+
     private static List<ConfigProblem> require(
             Purpose purpose, PoolSettings written, @Nullable PoolSettings running, UnaryOperator<String> keyNames) {
         CheckList checks = new CheckList(purpose, keyNames, CommandOutput.NONE);
@@ -89,10 +100,11 @@ public final class StartCheck {
      * Checks the host's files and ports.
      *
      * @param portsInUse receives the ports that other programs are currently using
+     * @param isInPool whether this is the process of the running pool
      */
-    void checkHost(Problems portsInUse) {
+    void checkHost(Problems portsInUse, boolean isInPool) {
         new FilesCheck(settings, System.getProperty("user.name"), problems, hints).check();
-        new ListenCheck(settings).tryPorts(problems, portsInUse);
+        new ListenCheck(settings).tryPorts(problems, portsInUse, isInPool);
         try {
             SessionStores.requireAvailable(settings.sessionStore());
             Optional.ofNullable(settings.data()).ifPresent(DataDirectory::requireNoCustomJournal);

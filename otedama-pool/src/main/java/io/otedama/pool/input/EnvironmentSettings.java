@@ -38,6 +38,7 @@ public final class EnvironmentSettings {
     private final Map<String, Optional<Text>> values = new HashMap<>();
     private final Set<String> keys = new TreeSet<>();
     private final Set<String> overriddenKeys;
+    private final Set<Path> inputFiles = new TreeSet<>();
 
     /**
      * A single-line value, which may be a comma-separated list.
@@ -147,6 +148,7 @@ public final class EnvironmentSettings {
         if (file != null) {
             try {
                 value = EnvironmentText.withoutLineEnd(SavedText.decode(BoundedFile.readConfig(Path.of(file))));
+                inputFiles.add(Path.of(file));
             } catch (ConfigurationException e) {
                 e.problems().forEach(p -> problems.add(name + FILE_SUFFIX, file + " " + p.problem(), p.remedy()));
                 return null;
@@ -191,6 +193,11 @@ public final class EnvironmentSettings {
             }
         }
         return Optional.empty();
+    }
+
+    /** Returns the mutable set of the files that the variables and {@link Section#inputFile} have named so far. */
+    public Set<Path> inputFiles() {
+        return inputFiles;
     }
 
     /** Returns a warning for each unused variable whose name resembles a known one. */

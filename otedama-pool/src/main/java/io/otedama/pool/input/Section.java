@@ -197,6 +197,16 @@ public final class Section {
         return mayExist || !environment.rejectsPath(key(name), text, problems) ? path : null;
     }
 
+    /** Like {@link #path}, for a file of the operator's that every start reads, and that a running pool therefore watches. */
+    @Nullable
+    public Path inputFile(String name) {
+        Path file = path(name);
+        if (file != null) {
+            environment.settings().inputFiles().add(file);
+        }
+        return file;
+    }
+
     /** Reads a list of strings; a single string need not be written as a list. */
     public List<String> texts(String name) {
         List<?> list = elements(name);

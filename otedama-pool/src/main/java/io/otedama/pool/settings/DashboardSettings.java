@@ -53,7 +53,7 @@ public record DashboardSettings(
                 false,
                 explorers(section),
                 isOnByDefault(section, "defaultExplorers"));
-        Path logo = section.path("logo");
+        Path logo = section.inputFile("logo");
 
         String address = section.text("stratumHost");
         Matcher parts = HOST.matcher(Objects.requireNonNullElse(address, ""));

@@ -45,7 +45,7 @@ public record KafkaSettings(
             section.addProblem(
                     PREFIX, "cannot start a topic name", "Use 1 to 200 letters, digits, dots, hyphens and underscores");
         }
-        return new KafkaSettings(section.key(), readBrokers(section), section.path(PROPERTIES), prefix);
+        return new KafkaSettings(section.key(), readBrokers(section), section.inputFile(PROPERTIES), prefix);
     }
 
     private static List<String> readBrokers(Section section) {

@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -201,7 +202,12 @@ public final class PoolOptions extends SharedOptions {
 
     /** Loads the settings with the given values for <code>${NAME}</code> references. */
     public PoolSettings load(EnvironmentText references) {
-        return load(references, false);
+        return load(references, false, file -> {});
+    }
+
+    /** Like {@link #load()}, and reports the other files that a start needs, such as certificates and secrets. */
+    public PoolSettings loadAndListFiles(Consumer<Path> inputFiles) {
+        return load(new EnvironmentText(processVariables::get), false, inputFiles);
     }
 
     /**
@@ -210,10 +216,10 @@ public final class PoolOptions extends SharedOptions {
      * @throws io.otedama.error.ConfigurationException listing every setting whose library is missing, or else every error
      */
     public PoolSettings loadAndRequireLibraries() {
-        return load(new EnvironmentText(processVariables::get), true);
+        return load(new EnvironmentText(processVariables::get), true, file -> {});
     }
 
-    private PoolSettings load(EnvironmentText references, boolean requireLibraries) {
+    private PoolSettings load(EnvironmentText references, boolean requireLibraries, Consumer<Path> inputFiles) {
         Problems problems = new Problems(this::written);
         Path unreadFile = requireLibraries && !OptionalLibrary.YAML.isPresent(PoolOptions.class) ? config : null;
         Map<String, Object> document = hosted != null
@@ -236,6 +242,7 @@ public final class PoolOptions extends SharedOptions {
         }
         PoolSettings settings =
                 new SettingsReader(new Section("", document, problems, environment), problems).read(host, custom);
+        variables.inputFiles().forEach(inputFiles);
         variables.typoWarnings().forEach(unknown -> LOG.warn("Unknown environment variable {}", unknown));
         FileWarnings.warnAboutEmptyKeys(config, document);
         environment

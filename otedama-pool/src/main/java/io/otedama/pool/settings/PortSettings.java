@@ -59,7 +59,7 @@ public record PortSettings(
                 .filter(Objects::nonNull)
                 .toList();
         var unused = root.networks("proxies");
-        return new PortSettings(ports, tls, root.texts("proxies"), root.path("firmware"));
+        return new PortSettings(ports, tls, root.texts("proxies"), root.inputFile("firmware"));
     }
 
     /** Reads the pool's TLS certificate and key; returns null if they are not set. */
@@ -70,8 +70,8 @@ public record PortSettings(
         }
         section.require("certificate", "Name a PEM file");
         section.require("key", "Name a PEM file");
-        Path certificate = section.path("certificate");
-        Path key = section.path("key");
+        Path certificate = section.inputFile("certificate");
+        Path key = section.inputFile("key");
         section.end();
         return certificate == null || key == null ? null : new TlsFiles(certificate, key);
     }

@@ -124,7 +124,7 @@ public final class SettingsReader {
 
     private void loadChains() {
         problems.attempt(key -> key, CoinFamilies::load);
-        Path file = root.path("chains");
+        Path file = root.inputFile("chains");
         if (file != null) {
             problems.attempt(
                     fileAndLine -> fileAndLine, () -> CoreNode.builder().chains(file));
