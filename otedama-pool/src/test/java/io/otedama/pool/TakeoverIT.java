@@ -1,6 +1,7 @@
 package io.otedama.pool;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.otedama.internal.SafeClose;
@@ -8,7 +9,10 @@ import io.otedama.internal.Threads;
 import io.otedama.node.regtest.RegtestChain;
 import io.otedama.node.regtest.RegtestServer;
 import io.otedama.pool.console.ExitCode;
+import io.otedama.pool.replica.Takeover;
 import io.otedama.pool.settings.DataDirectory;
+import io.otedama.pool.settings.PoolOptions;
+import io.otedama.pool.settings.PoolSettings;
 import io.otedama.pool.testkit.CommandRun;
 import io.otedama.pool.testkit.PoolProcess;
 import io.otedama.testkit.FreePort;
@@ -110,11 +114,34 @@ class TakeoverIT {
         awaitHealth("CLUSTER_NO_LEADER");
         assertRejected("replica take-over", "without a continuous backup");
 
-        assertThat(standby.run("replica", "take-over", "--unfenced")).endsWith("fenced=false");
+        assertThat(standby.run("replica", "take-over", "--unfenced"))
+                .contains(" behind=unknown ")
+                .endsWith("fenced=false");
 
         awaitHealth("RESTORE_OPEN");
         standby.stop();
         standby.launchThread().awaitPort(); // Its settings still have the old members, and no vote.
+    }
+
+    /** A supervisor would otherwise restart the node until the cluster's next maintenance, and then take the pool away. */
+    @Test
+    @Tag(Tags.LONG)
+    void anInterruptedTakeoverNeedsANewCommandOnceTheClusterHasReturned() throws Exception {
+        startCluster(BackupHost.backupTo(directory.resolve("target")));
+        standby.stop();
+        Files.createFile(DataDirectory.TAKEOVER.in(standby.data()));
+        assertThat(standby.launchThread().awaitExit()).isNotZero();
+        assertThat(standby.pool().err()).contains("a is its leader");
+        leader.stop();
+
+        PoolSettings settings =
+                PoolOptions.ofFile(Path.of(standby.data() + ".yaml")).load();
+        assertThatThrownBy(() -> Takeover.resume(settings)).hasMessageContaining("run `replica take-over` again");
+        assertThat(standby.launchThread().awaitExit()).isEqualTo(ExitCode.CONFIGURATION);
+
+        standby.run("replica", "take-over");
+        standby.run("payout", "hold", "--reason", "before the first start");
+        standby.launchThread().awaitPort();
     }
 
     /** Each process is killed as soon as it has reached one step further. */

@@ -12,6 +12,7 @@ import io.otedama.spi.JournalBackup;
 import io.otedama.spi.LedgerStore;
 import io.otedama.spi.ShareJournal;
 import io.otedama.spi.StorePosition;
+import io.otedama.storage.journal.BackedUpMark;
 import io.otedama.storage.journal.FileJournal;
 import io.otedama.storage.snapshot.FileLedgerStore;
 import java.io.IOException;
@@ -26,6 +27,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Takes a cluster's continuous backup over for one of its nodes, and so ends the payments of all others. Not thread-safe.
@@ -40,6 +42,15 @@ public final class BackupFence implements AutoCloseable {
     private final Duration interval;
     private final FileJournal journal;
     private final Path data;
+
+    /** Other nodes have shown that they can continue the pool. */
+    public static final class AliveException extends PoolException {
+        private static final long serialVersionUID = 1L;
+
+        public AliveException(String message, @Nullable Throwable cause) {
+            super(message, cause);
+        }
+    }
 
     public BackupFence(BackupSettings settings, FileJournal journal, Path data) {
         this(new BackupStore(settings.openTarget(), settings.keyBytes()), settings.interval(), journal, data);
@@ -78,7 +89,7 @@ public final class BackupFence implements AutoCloseable {
         try {
             new WriterWatch(store, interval, true).awaitSilence(end, requestTime.multipliedBy(2));
         } catch (ConfigurationException e) {
-            throw new PoolException(
+            throw new AliveException(
                     "the cluster is alive: a pool is still backing up to " + store.location()
                             + ". Repair the network between the nodes, or stop that pool first",
                     e);
@@ -125,7 +136,7 @@ public final class BackupFence implements AutoCloseable {
     private List<LogName> missingObjects() throws IOException {
         long last = journal.durableSequence();
         Deque<LogName> missing = new ArrayDeque<>();
-        LogObject object = store.log(end());
+        LogObject object = lastObject();
         List<StorePosition> shared = new ArrayList<>();
         while (object.last().sequence() > last) {
             missing.addFirst(object.name());
@@ -144,6 +155,20 @@ public final class BackupFence implements AutoCloseable {
                             + "If that pool is lost too, run restore into an empty directory");
         }
         return List.copyOf(missing);
+    }
+
+    /** A mirror has the target's name and history, but may lack payments, and a fence in it stops nobody. */
+    private LogObject lastObject() throws IOException {
+        BackedUpMark mark = BackedUpMark.read(journal.disk()); // First, because a running leader advances both.
+        LogObject object = store.log(end());
+        long confirmed = mark.position().sequence();
+        if (mark.location().equals(store.location())
+                && confirmed > object.last().sequence()) {
+            throw new IOException(
+                    "it ends with record " + object.last().sequence() + ", but the cluster had backed up record "
+                            + confirmed + ", so it is a copy of the target or has lost its end");
+        }
+        return object;
     }
 
     private LogObject predecessor(LogObject object) throws IOException {

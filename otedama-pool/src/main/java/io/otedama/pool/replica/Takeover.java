@@ -1,11 +1,13 @@
 package io.otedama.pool.replica;
 
 import io.otedama.coin.BackupGap;
+import io.otedama.error.ConfigurationException;
 import io.otedama.error.PoolException;
 import io.otedama.internal.Threads;
 import io.otedama.internal.WholeFile;
 import io.otedama.pool.backup.BackupAge;
 import io.otedama.pool.backup.BackupFence;
+import io.otedama.pool.backup.BackupFence.AliveException;
 import io.otedama.pool.backup.BackupStore;
 import io.otedama.pool.settings.BackupSettings;
 import io.otedama.pool.settings.DataDirectory;
@@ -40,10 +42,12 @@ import org.slf4j.LoggerFactory;
  * </pre>
  *
  * <p>Every step can be repeated. A start that finds the marker begins again with the check, because the cluster may have returned.
+ * If it has, only a new command continues, or a supervisor's restarts would take the pool away during the cluster's next stop.
  */
 public final class Takeover {
     private static final Logger LOG = LoggerFactory.getLogger(Takeover.class);
     private static final String UNFENCED = "unfenced";
+    private static final String HALTED = "halted";
     private static final String UNFENCED_REMEDY =
             "make sure that the other nodes can never run again, and use --unfenced";
     private static final String NEW_TARGET = "name a new, empty target and restart this node";
@@ -66,8 +70,8 @@ public final class Takeover {
             String node, long records, long fetched, long replicatedMillis, long lastMillis, boolean fenced) {
         /** Returns the line for standard output. */
         public String line() {
-            return "replica: took-over=" + node + " records=" + records + " behind=" + fetched + " time="
-                    + Instant.ofEpochMilli(lastMillis) + " fenced=" + fenced;
+            return "replica: took-over=" + node + " records=" + records + " behind=" + (fenced ? fetched : "unknown")
+                    + " time=" + Instant.ofEpochMilli(lastMillis) + " fenced=" + fenced;
         }
 
         /** Says how far behind the node was, and what follows from that. */
@@ -101,13 +105,29 @@ public final class Takeover {
         if (!Files.exists(marker)) {
             return Optional.empty();
         }
-        LOG.warn(
-                "Resuming an interrupted takeover. To abandon it, move the data directory away, and run `replica join`");
         try {
-            return Optional.of(ofStoppedNode(settings, !Files.readString(marker).equals(UNFENCED)));
+            return Optional.of(resume(settings, marker));
         } catch (IOException e) {
-            throw new PoolException(marker + " cannot be read: " + e + ". Run `replica take-over` again", e);
+            throw new PoolException(marker + " cannot be used: " + e + ". Run `replica take-over` again", e);
         }
+    }
+
+    private static Report resume(PoolSettings settings, Path marker) throws IOException {
+        String state = Files.readString(marker);
+        if (!state.equals(HALTED)) {
+            LOG.warn(
+                    "Resuming an interrupted takeover. To abandon it, move the data directory away, and run `replica join`");
+            try {
+                return ofStoppedNode(settings, !state.equals(UNFENCED));
+            } catch (AliveException e) {
+                LOG.warn("The takeover cannot be resumed: {}", e.getMessage());
+                WholeFile.write(marker, HALTED.getBytes(StandardCharsets.US_ASCII));
+            }
+        }
+        throw new ConfigurationException(
+                "data",
+                settings.data() + " has an unfinished takeover, and other nodes have run since",
+                "To follow them, move this directory away, and run `replica join`. If they are lost, run `replica take-over` again");
     }
 
     static Report ofStoppedNode(PoolSettings settings, boolean isFenced) {
@@ -135,7 +155,7 @@ public final class Takeover {
         try {
             Optional<String> objection = QuorumProbe.objection(config);
             if (objection.isPresent()) {
-                throw new PoolException(objection.get());
+                throw new AliveException(objection.get(), null);
             }
             var unused = target.get();
         } catch (ExecutionException e) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.otedama.spi.JournalCursor;
+import io.otedama.storage.journal.BackedUpMark;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -147,6 +148,18 @@ class BackupFenceTest {
             raise(second);
             assertThatThrownBy(() -> first.start(true)).hasMessageContaining("is out of date");
             second.start(true).appendAndBackUp(1);
+        }
+    }
+
+    /** A mirror under the same name is such a target, and the old nodes would go on paying through the original. */
+    @ParameterizedTest
+    @ValueSource(ints = {3, 10})
+    void rejectsATargetThatLacksWhatTheLeaderHasBackedUp(int replicated) throws IOException {
+        leader.target.delete(leader.target.list("log/", 1).get(0));
+        try (JournalWriter standby = replicaWith(replicated)) {
+            BackedUpMark.adopt(standby.file.disk(), BackedUpMark.export(leader.file.disk()));
+            assertThatThrownBy(() -> raise(standby)).hasMessageContaining("had backed up record 7");
+            assertThat(standby.file.durableSequence()).isEqualTo(replicated);
         }
     }
 
