@@ -62,6 +62,7 @@ public final class ContinuousBackups implements Feature {
 
         targetFaults = new TargetFaults(world, this, target);
         targetFaults.install();
+        world.on(World.Hook.STEP_ENDED, this::awaitUpkeep);
         world.addFault("lost-disk", fault -> loseDisk());
         if (!world.choices().isChosen("cluster")) {
             world.addFault("lost-disk-while-paying", this::loseDiskWhilePaying);
@@ -73,6 +74,13 @@ public final class ContinuousBackups implements Feature {
             world.addFault("backup-outage", fault -> beginOutage());
             world.on(World.Hook.BEFORE_INTERVENTION, this::endOutage);
             world.operator().waitsOn("^Make the backup's target available", "^See the backup's health check");
+        }
+    }
+
+    /** A base and its proof take real seconds, in which simulated hours would pass and make the backup look late. */
+    private void awaitUpkeep() {
+        if (!isTargetDown) {
+            world.time().awaitQueuedTasks("otedama-backup-base");
         }
     }
 

@@ -1,5 +1,8 @@
 package io.otedama.simulation.time;
 
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.List;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -21,6 +24,7 @@ final class PeriodicTasks {
 
     private final LongSupplier nanoTime;
     private final List<Task> tasks = new CopyOnWriteArrayList<>();
+    private final Map<ScheduledExecutorService, String> threadNames = new ConcurrentHashMap<>();
 
     PeriodicTasks(LongSupplier nanoTime) {
         this.nanoTime = nanoTime;
@@ -28,7 +32,7 @@ final class PeriodicTasks {
 
     ScheduledExecutorService newScheduler(ThreadFactory threads) {
         String threadName = threads.newThread(() -> {}).getName();
-        return new ScheduledThreadPoolExecutor(1, threads) {
+        ScheduledExecutorService scheduler = new ScheduledThreadPoolExecutor(1, threads) {
             @Override
             public ScheduledFuture<?> scheduleWithFixedDelay(Runnable body, long first, long delay, TimeUnit unit) {
                 ScheduledFuture<?> handle =
@@ -42,11 +46,14 @@ final class PeriodicTasks {
                 return scheduleWithFixedDelay(body, first, period, unit);
             }
         };
+        threadNames.put(scheduler, threadName);
+        return scheduler;
     }
 
     /** Runs each task that is due once, in the order in which the pool scheduled them. */
     void runDue() {
         tasks.removeIf(task -> task.handle.isDone() || task.scheduler.isShutdown());
+        threadNames.keySet().removeIf(ScheduledExecutorService::isShutdown);
         tasks.forEach(Task::runIfDue);
     }
 
@@ -57,7 +64,11 @@ final class PeriodicTasks {
 
     /** See {@link SimulatedTime#awaitQueuedTasks}. */
     void awaitQueued(String threadName) {
-        tasks.stream().filter(task -> task.threadName.startsWith(threadName)).forEach(task -> task.run(() -> {}));
+        threadNames.forEach((scheduler, name) -> {
+            if (name.startsWith(threadName)) {
+                new Task(scheduler, name, new CompletableFuture<>(), () -> {}, 0, 0).runIfDue();
+            }
+        });
     }
 
     private final class Task {
