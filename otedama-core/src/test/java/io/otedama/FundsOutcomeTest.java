@@ -337,6 +337,39 @@ class FundsOutcomeTest {
     }
 
     @Test
+    void recoveredRewardIsWithdrawnWhileItsBlockIsOutsideTheChain() {
+        start("pplns");
+        Hash256 kept = reward(5, boot(), 102);
+        Hash256 block = reward(6, boot(), 101);
+        check();
+        rig.node.setPosition(block, BlockPosition.STALE);
+        check();
+        assertThat(payable("pool:unassigned"))
+                .as("while the wallet still has the block")
+                .isEqualTo(2 * REWARD);
+
+        wallet.blocks.put(6, Hash256.ZERO);
+        wallet.sweep();
+        wallet.fund(REWARD);
+        check();
+        assertThat(treasury().recoveredRewards())
+                .extracting(RecoveredReward::block)
+                .containsExactly(kept.toString());
+        assertThatThrownBy(() -> treasury().share(RewardSharing.byList(block, Map.of(ALICE, COIN), "restore")))
+                .hasMessageContaining("no reward of block");
+        start("pplns");
+        rig.node.setPosition(block, BlockPosition.STALE);
+        check();
+        assertThat(payable("pool:unassigned")).isEqualTo(REWARD);
+
+        wallet.blocks.remove(6);
+        wallet.fund(REWARD);
+        rig.node.setPosition(block, BlockPosition.inChain(110));
+        check();
+        assertThat(payable("pool:unassigned")).isEqualTo(2 * REWARD);
+    }
+
+    @Test
     void rewardsOfOtherSoftwareAndOrphansAreLeftAlone() {
         start("pplns");
         reward(5, 0, 101);

@@ -224,6 +224,7 @@ public final class Accounting implements AutoCloseable {
         switch (record.kind()) {
             case DEPOSIT -> isAccepted = state.decisions.onDeposit(record);
             case REWARD_RECOVERED -> isAccepted = state.recovered.onRecovered(record);
+            case REWARD_ORPHANED -> isAccepted = state.recovered.onOrphaned(record);
             case SHARED_BY_SCHEME -> isAccepted = state.recovered.onSharedByScheme(record);
             case SHARED_BY_LIST -> isAccepted = state.recovered.onSharedByList(record);
             case REWARDS_CHECKED -> state.recovered.onChecked(record.height());

@@ -62,6 +62,18 @@ public final class RecoveredRewards {
         return true;
     }
 
+    /** Returns false, and changes nothing, unless that amount is unassigned. A block that returns can be recovered again. */
+    boolean onOrphaned(FundsRecord record) {
+        Reward reward = byBlock.get(record.block());
+        if (reward == null || !reward.isUnassigned() || reward.amount != sum(record.amounts())) {
+            return false;
+        }
+        byBlock.remove(reward.block);
+        postUnassigned(-reward.amount);
+        state.ledger.post(AccountTable.CHAIN, Bucket.PAYABLE, reward.amount);
+        return true;
+    }
+
     /** Returns false, and changes nothing, if the reward is not unassigned or the scheme cannot share it. */
     boolean onSharedByScheme(FundsRecord record) {
         Reward reward = byBlock.get(record.block());

@@ -1,6 +1,7 @@
 package io.otedama.funds;
 
 import io.otedama.accounting.Accounting;
+import io.otedama.accounting.RecoveredRewards.Reward;
 import io.otedama.chain.Hash256;
 import io.otedama.internal.RecentMap;
 import io.otedama.payment.WalletAccess;
@@ -23,7 +24,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Finds the rewards of this pool that the wallet has and the ledger lacks, and books each to {@code pool:unassigned} once
- * it is mature. Confined to the payment thread.
+ * it is mature. It withdraws one whose block leaves the chain before it is shared. Confined to the payment thread.
  *
  * <p>A wallet can be slow to list its history, so that is read only at startup, every few hours, and when the wallet has
  * gained money that the ledger does not explain.
@@ -60,6 +61,7 @@ final class RewardScan {
 
     /** @param surplus the wallet's funds less the ledger's total, in base units */
     void run(WalletAccess access, long surplus) {
+        withdrawOrphaned(access.wallet());
         String address = coin.rewardAddress();
         // What arrives at an earnings account is booked as an upstream's payment.
         if (address == null || coin.ledger().ask(accounting -> isEarningsAccount(accounting, address))) {
@@ -160,6 +162,35 @@ final class RewardScan {
                     coin.chain().rules().ticker(),
                     reward.block());
         }
+    }
+
+    /** Both the wallet and the pool's nodes must have another block at that height, because one of them may be on a fork. */
+    private void withdrawOrphaned(Wallet wallet) {
+        for (Reward reward : coin.ledger().ask(RewardScan::withdrawable)) {
+            if (!wallet.isOrphaned(reward.block(), reward.height())
+                    || coin.nodes().find(reward.block(), reward.height()).state() != State.STALE) {
+                return; // A reorganisation that has kept this block has kept the lower ones.
+            }
+            coin.ledger()
+                    .write(FundsRecord.rewardOrphaned(
+                            coin.clock().epochMillis(), reward.block(), reward.height(), reward.amount()));
+            LOG.warn(
+                    "Withdrew the reward of {} block {} from pool:unassigned, because that block has left the chain",
+                    coin.chain().rules().ticker(),
+                    reward.block());
+        }
+    }
+
+    /** Returns the unassigned rewards that a scan would find again if their blocks returned, highest first. */
+    private static List<Reward> withdrawable(Accounting accounting) {
+        if (!accounting.tracksAccess()) {
+            return List.of();
+        }
+        int checked = accounting.recoveredRewards().checkedHeight();
+        return accounting.recoveredRewards().list().stream()
+                .filter(reward -> reward.isUnassigned() && reward.height() > checked)
+                .sorted(Comparator.comparingInt(Reward::height).reversed())
+                .toList();
     }
 
     /** Returns whether a reward is mature, and drops it if it was orphaned. A later scan finds it again if it returns. */

@@ -71,7 +71,9 @@ public final class FundsRecord extends RecordView {
         /** The journal was restored from its continuous backup, and may lack the last records of its latest run. */
         RUN_CUT(12),
         /** The chain has been searched for the blocks that such runs have lost. */
-        CUT_RUNS_CHECKED(13);
+        CUT_RUNS_CHECKED(13),
+        /** The block of a recovered reward that is still unassigned has left the chain. It needs BOOT format 10. */
+        REWARD_ORPHANED(14);
 
         private final int code;
 
@@ -106,6 +108,10 @@ public final class FundsRecord extends RecordView {
 
     public static FundsRecord rewardRecovered(long epochMillis, Hash256 block, int height, long amount) {
         return of(epochMillis, Kind.REWARD_RECOVERED, block, height, Map.of("pool:unassigned", amount), "", "");
+    }
+
+    public static FundsRecord rewardOrphaned(long epochMillis, Hash256 block, int height, long amount) {
+        return of(epochMillis, Kind.REWARD_ORPHANED, block, height, Map.of("pool:unassigned", amount), "", "");
     }
 
     /** @param spendableHeight the lowest chain height at which a payment could have included the reward */
