@@ -13,7 +13,7 @@ import io.otedama.stratum.v2.message.CommonMessages.SetupConnectionSuccess;
 import io.otedama.stratum.v2.message.DeclarationMessages.AllocateMiningJobToken;
 import io.otedama.stratum.v2.message.DeclarationMessages.AllocateMiningJobTokenSuccess;
 import io.otedama.stratum.v2.message.ExtensionMessages.RequestExtensions;
-import io.otedama.stratum.v2.message.ExtensionMessages.RequestExtensionsError;
+import io.otedama.stratum.v2.message.ExtensionMessages.RequestExtensionsSuccess;
 import io.otedama.stratum.v2.message.MessageType;
 import io.otedama.stratum.v2.message.MiningMessages.NewExtendedMiningJob;
 import io.otedama.stratum.v2.message.MiningMessages.NewMiningJob;
@@ -100,8 +100,8 @@ final class ScriptedV2Miner implements AutoCloseable {
     /** Requests an extension and waits for the response before doing anything else. */
     ScriptedV2Miner requestsExtension(int id) throws IOException {
         peer.send(new RequestExtensions(1, new int[] {id}));
-        RequestExtensionsError response = peer.expect(RequestExtensionsError.class);
-        assertThat(response.unsupportedExtensions()).containsExactly(id);
+        RequestExtensionsSuccess response = peer.expect(RequestExtensionsSuccess.class);
+        assertThat(response.supportedExtensions()).containsExactly(id);
         return this;
     }
 
