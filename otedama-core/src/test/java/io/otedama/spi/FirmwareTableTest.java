@@ -53,6 +53,11 @@ class FirmwareTableTest {
     @ParameterizedTest
     @CsvSource({
         "NMMiner/v1.8.26, 0.0001",
+        "Nerd-NMMiner/v1.8.26, 0.0001",
+        "Nerd Miner/v1.8.26, 0.0001",
+        "ForgeMiner, 0.0001",
+        "JingleMiner, 0.0001",
+        "MvIiIaX_Nerd, 0.0001",
         "NerdAxe/BM1366/v1.0.37, 64",
         "NerdAxe/BM1373/v1.1, 512",
         "NerdAxeGaia/BM1373, 512",
