@@ -22,6 +22,7 @@ class OperatingGuideIT extends GuideRunner {
     private final Excerpt initAndRun = block("init --mode shared");
     private final Excerpt importIntoService = block("service import");
     private final Excerpt checkService = block("otedama check");
+    private final Excerpt logback = block("FileAppender");
     private final Excerpt ports = block("ports:");
     private final Excerpt tls = block("httpTls");
     private final Excerpt renewalHook = block("RENEWED_LINEAGE");
@@ -56,7 +57,10 @@ class OperatingGuideIT extends GuideRunner {
         host.addSettings(SERVICE_SETTINGS, ports.text() + tls.text() + proxies.text());
         assertThat(host.run(checkService.text()).output()).contains("check: ok");
 
-        RunningPool service = host.startPool(Host.OTEDAMA + " run --config /" + SERVICE_SETTINGS);
+        host.fillIn("/var/log/otedama", host.path("logs").toString());
+        host.save("etc/otedama/logback.xml", logback.text());
+        RunningPool service = host.startPool("JAVA_OPTS=" + page.inline("-Dlogback.configurationFile") + " "
+                + Host.OTEDAMA + " run --config /" + SERVICE_SETTINGS);
         host.export("POOL_PID", Long.toString(service.command().program().pid()));
         Command recording = host.start(profile.text());
         service.mineBlock(node, MINER);
@@ -68,6 +72,7 @@ class OperatingGuideIT extends GuideRunner {
         host.run("curl --fail --cacert '" + certificate.chain() + "' https://pool.example:8080/health/ready");
         assertThat(subscribeThroughLoadBalancer(host)).contains("mining.notify");
         assertThat(recording.awaitSuccess().output()).contains(".jfr");
+        assertThat(host.path("logs/pool.log")).content().contains("found block", "worker=\"" + MINER);
     }
 
     private static String subscribeThroughLoadBalancer(Host host) throws IOException {
