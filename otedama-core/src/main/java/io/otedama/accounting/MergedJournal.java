@@ -40,7 +40,33 @@ public record MergedJournal(JournalSource pool, String chain, String ticker) imp
                 MergedRecord merged = MergedRecord.of(record);
                 yield merged.chain().equals(chain) ? merged.record() : record;
             }
-            default -> concernsAllCoins(record) ? record : foreign(record);
+            case FUNDS, PAYMENT_NOTE -> concernsAllCoins(record) ? record : foreign(record);
+            case BLOCK,
+                    SPLIT,
+                    PAYMENT_INTENT,
+                    PAYMENT_STATUS,
+                    CONFIG,
+                    CORRECTION,
+                    SNAPSHOT,
+                    JOIN,
+                    TARGET,
+                    BEST_SHARE,
+                    WEIGHING,
+                    REVERSAL,
+                    WITHDRAWAL,
+                    EARNINGS,
+                    RECEIPT,
+                    ASSIGNMENT,
+                    OVERPAYMENT,
+                    WRITE_OFF,
+                    PAYOUT_SCRIPT,
+                    TRANSFER,
+                    SETTLEMENT,
+                    REGION_BATCH,
+                    REGION_NOTE,
+                    DIFFICULTY_PIN,
+                    BAN_DECISION,
+                    CREDENTIAL -> foreign(record);
         };
     }
 
@@ -49,7 +75,38 @@ public record MergedJournal(JournalSource pool, String chain, String ticker) imp
         return switch (record.type()) {
             case FUNDS -> FundsRecord.of(record).kind() == FundsRecord.Kind.RUN_CUT;
             case PAYMENT_NOTE -> PaymentNoteRecord.of(record).isLogCut();
-            default -> false;
+            case BOOT,
+                    WORKER,
+                    JOB,
+                    SHARE,
+                    BLOCK,
+                    SPLIT,
+                    PAYMENT_INTENT,
+                    PAYMENT_STATUS,
+                    CONFIG,
+                    CORRECTION,
+                    SNAPSHOT,
+                    JOIN,
+                    MERGED,
+                    TARGET,
+                    BEST_SHARE,
+                    WEIGHING,
+                    REVERSAL,
+                    WITHDRAWAL,
+                    EARNINGS,
+                    RECEIPT,
+                    ASSIGNMENT,
+                    OVERPAYMENT,
+                    WRITE_OFF,
+                    PAYOUT_SCRIPT,
+                    ACCOUNT,
+                    TRANSFER,
+                    SETTLEMENT,
+                    REGION_BATCH,
+                    REGION_NOTE,
+                    DIFFICULTY_PIN,
+                    BAN_DECISION,
+                    CREDENTIAL -> false;
         };
     }
 

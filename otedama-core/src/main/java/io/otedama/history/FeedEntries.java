@@ -162,7 +162,25 @@ public final class FeedEntries implements PostingListener {
             case JOIN -> Kind.ACCOUNT_MERGE;
             case TRANSFER -> Kind.TRANSFER;
             case SETTLEMENT -> Kind.SETTLEMENT;
-            default -> Kind.CORRECTION;
+            case CORRECTION -> Kind.CORRECTION;
+            // These have no kind of their own in the feed.
+            case BOOT,
+                    WORKER,
+                    JOB,
+                    SHARE,
+                    SPLIT,
+                    SNAPSHOT,
+                    PAYMENT_NOTE,
+                    MERGED,
+                    TARGET,
+                    BEST_SHARE,
+                    PAYOUT_SCRIPT,
+                    ACCOUNT,
+                    REGION_BATCH,
+                    REGION_NOTE,
+                    DIFFICULTY_PIN,
+                    BAN_DECISION,
+                    CREDENTIAL -> Kind.CORRECTION;
         };
     }
 
@@ -189,7 +207,35 @@ public final class FeedEntries implements PostingListener {
                         : funds.block().toString();
                 yield new RecordSubject(reference, 0, funds.reason());
             }
-            default -> RecordSubject.of(record, accounting);
+            case BOOT,
+                    WORKER,
+                    JOB,
+                    SHARE,
+                    BLOCK,
+                    SPLIT,
+                    PAYMENT_STATUS,
+                    CONFIG,
+                    SNAPSHOT,
+                    JOIN,
+                    PAYMENT_NOTE,
+                    MERGED,
+                    TARGET,
+                    BEST_SHARE,
+                    WEIGHING,
+                    REVERSAL,
+                    EARNINGS,
+                    RECEIPT,
+                    ASSIGNMENT,
+                    OVERPAYMENT,
+                    WRITE_OFF,
+                    PAYOUT_SCRIPT,
+                    ACCOUNT,
+                    SETTLEMENT,
+                    REGION_BATCH,
+                    REGION_NOTE,
+                    DIFFICULTY_PIN,
+                    BAN_DECISION,
+                    CREDENTIAL -> RecordSubject.of(record, accounting);
         };
     }
 }

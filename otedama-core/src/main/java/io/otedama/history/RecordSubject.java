@@ -59,7 +59,31 @@ record RecordSubject(String reference, long number, String reason) {
             case JOIN -> ofReason(JoinRecord.of(record).reason());
             // A statement describes a correction that has a reference as an offset.
             case FUNDS -> ofReason(FundsRecord.of(record).reason());
-            default -> NONE;
+            case BOOT,
+                    WORKER,
+                    JOB,
+                    SHARE,
+                    SPLIT,
+                    PAYMENT_INTENT,
+                    CONFIG,
+                    SNAPSHOT,
+                    PAYMENT_NOTE,
+                    MERGED,
+                    TARGET,
+                    BEST_SHARE,
+                    WEIGHING,
+                    EARNINGS,
+                    OVERPAYMENT,
+                    WRITE_OFF,
+                    PAYOUT_SCRIPT,
+                    ACCOUNT,
+                    TRANSFER,
+                    SETTLEMENT,
+                    REGION_BATCH,
+                    REGION_NOTE,
+                    DIFFICULTY_PIN,
+                    BAN_DECISION,
+                    CREDENTIAL -> NONE;
         };
     }
 

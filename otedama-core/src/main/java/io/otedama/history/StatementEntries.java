@@ -106,7 +106,30 @@ public final class StatementEntries implements PostingListener {
                     case SETTLEMENT -> Map.of(EntryKind.SETTLEMENT, change.unpaid);
                     case CORRECTION ->
                         Map.of(isReturn(record) ? EntryKind.TRANSFER_RETURNED : EntryKind.CORRECTION, change.unpaid);
-                    default -> Map.of(EntryKind.CORRECTION, change.unpaid);
+                    // These have no kind of their own in a statement.
+                    case BOOT,
+                            WORKER,
+                            JOB,
+                            SHARE,
+                            SPLIT,
+                            PAYMENT_INTENT,
+                            SNAPSHOT,
+                            JOIN,
+                            PAYMENT_NOTE,
+                            MERGED,
+                            TARGET,
+                            BEST_SHARE,
+                            WEIGHING,
+                            EARNINGS,
+                            OVERPAYMENT,
+                            WRITE_OFF,
+                            PAYOUT_SCRIPT,
+                            ACCOUNT,
+                            REGION_BATCH,
+                            REGION_NOTE,
+                            DIFFICULTY_PIN,
+                            BAN_DECISION,
+                            CREDENTIAL -> Map.of(EntryKind.CORRECTION, change.unpaid);
                 };
         };
     }

@@ -108,7 +108,35 @@ public final class StoreProjection {
             case WORKER -> addWorker(record);
             case ACCOUNT -> addCustomer(record);
             case TRANSFER, CORRECTION -> transfers.addAll(TransferRows.of(record, accounting, caused));
-            default -> {}
+            case BOOT,
+                    JOB,
+                    BLOCK,
+                    SPLIT,
+                    PAYMENT_INTENT,
+                    PAYMENT_STATUS,
+                    CONFIG,
+                    SNAPSHOT,
+                    JOIN,
+                    PAYMENT_NOTE,
+                    MERGED,
+                    TARGET,
+                    BEST_SHARE,
+                    WEIGHING,
+                    REVERSAL,
+                    WITHDRAWAL,
+                    EARNINGS,
+                    RECEIPT,
+                    ASSIGNMENT,
+                    OVERPAYMENT,
+                    WRITE_OFF,
+                    PAYOUT_SCRIPT,
+                    SETTLEMENT,
+                    REGION_BATCH,
+                    REGION_NOTE,
+                    FUNDS,
+                    DIFFICULTY_PIN,
+                    BAN_DECISION,
+                    CREDENTIAL -> {}
         }
         if (record.type() != RecordType.SHARE) {
             batchSize++;
@@ -121,7 +149,37 @@ public final class StoreProjection {
         switch (record.type()) {
             case BLOCK -> blocks.apply(record);
             case PAYMENT_INTENT, PAYMENT_STATUS -> payments.apply(record);
-            default -> accounting.apply(record);
+            case BOOT,
+                    WORKER,
+                    JOB,
+                    SHARE,
+                    SPLIT,
+                    CONFIG,
+                    CORRECTION,
+                    SNAPSHOT,
+                    JOIN,
+                    PAYMENT_NOTE,
+                    MERGED,
+                    TARGET,
+                    BEST_SHARE,
+                    WEIGHING,
+                    REVERSAL,
+                    WITHDRAWAL,
+                    EARNINGS,
+                    RECEIPT,
+                    ASSIGNMENT,
+                    OVERPAYMENT,
+                    WRITE_OFF,
+                    PAYOUT_SCRIPT,
+                    ACCOUNT,
+                    TRANSFER,
+                    SETTLEMENT,
+                    REGION_BATCH,
+                    REGION_NOTE,
+                    FUNDS,
+                    DIFFICULTY_PIN,
+                    BAN_DECISION,
+                    CREDENTIAL -> accounting.apply(record);
         }
         rounds.apply(record);
         last.set(record);

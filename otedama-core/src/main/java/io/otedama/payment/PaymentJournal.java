@@ -174,7 +174,34 @@ final class PaymentJournal {
                         }
                     }
                     case JOIN -> heights.put(JoinRecord.of(record).to(), 0);
-                    default -> {} // Other records open no account.
+                    case BOOT,
+                            SHARE,
+                            BLOCK,
+                            SPLIT,
+                            PAYMENT_INTENT,
+                            PAYMENT_STATUS,
+                            SNAPSHOT,
+                            PAYMENT_NOTE,
+                            MERGED,
+                            TARGET,
+                            BEST_SHARE,
+                            WEIGHING,
+                            REVERSAL,
+                            WITHDRAWAL,
+                            EARNINGS,
+                            RECEIPT,
+                            ASSIGNMENT,
+                            OVERPAYMENT,
+                            WRITE_OFF,
+                            PAYOUT_SCRIPT,
+                            TRANSFER,
+                            SETTLEMENT,
+                            REGION_BATCH,
+                            REGION_NOTE,
+                            FUNDS,
+                            DIFFICULTY_PIN,
+                            BAN_DECISION,
+                            CREDENTIAL -> {}
                 }
             }
         }

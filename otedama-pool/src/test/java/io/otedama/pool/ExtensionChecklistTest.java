@@ -108,4 +108,21 @@ class ExtensionChecklistTest {
                     .isTrue();
         }
     }
+
+    /** Without a default, the build names each switch that lacks a new record type. */
+    @Test
+    void switchesOverMoneyRecordsHaveNoDefault() {
+        for (String name : List.of(
+                "accounting/Accounting",
+                "accounting/MergedJournal",
+                "history/FeedEntries",
+                "history/RecordSubject",
+                "history/StatementEntries",
+                "history/StoreProjection",
+                "payment/PaymentJournal")) {
+            String source = SourceTree.read(ROOT.resolve("otedama-core/src/main/java/io/otedama/" + name + ".java"));
+
+            assertThat(source).as(name).contains("switch (record.type())").doesNotContain("default ->");
+        }
+    }
 }
