@@ -98,6 +98,15 @@ public record LedgerAudit(
                 result.compared(),
                 result.unreadable(),
                 comparison == null ? Optional.empty() : comparison.firstDifference(),
-                LateBlockSearch.run(journal));
+                LateBlockSearch.run(journal).stream().map(LedgerAudit::lateBlock).toList());
+    }
+
+    private static LateBlock lateBlock(LateBlockSearch.Finding found) {
+        LateBlock.Fault fault = switch (found.fault()) {
+            case WRONG_MOMENT -> LateBlock.Fault.WRONG_MOMENT;
+            case SPLIT_FORGOTTEN -> LateBlock.Fault.SPLIT_FORGOTTEN;
+            case NOT_SHARED -> LateBlock.Fault.NOT_SHARED;
+        };
+        return new LateBlock(found.hash(), found.height(), found.sequence(), fault);
     }
 }

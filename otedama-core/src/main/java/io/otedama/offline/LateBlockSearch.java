@@ -1,7 +1,5 @@
 package io.otedama.offline;
 
-import io.otedama.LedgerAudit.LateBlock;
-import io.otedama.LedgerAudit.LateBlock.Fault;
 import io.otedama.accounting.Accounting;
 import io.otedama.accounting.JournalScan;
 import io.otedama.chain.Hash256;
@@ -32,11 +30,21 @@ import java.util.function.Predicate;
  * thread-safe.
  */
 public final class LateBlockSearch {
+    /** The API's {@code LedgerAudit.LateBlock.Fault} documents these. */
+    public enum Fault {
+        WRONG_MOMENT,
+        SPLIT_FORGOTTEN,
+        NOT_SHARED
+    }
+
+    /** @param sequence the journal record that first reported the block */
+    public record Finding(Hash256 hash, int height, long sequence, Fault fault) {}
+
     private final JournalSource journal;
     private final JournalStarts starts = new JournalStarts();
     private final Map<Hash256, Long> weighedAt = new HashMap<>();
     private final Map<Hash256, Status> blocks = new HashMap<>();
-    private final List<LateBlock> late = new ArrayList<>();
+    private final List<Finding> late = new ArrayList<>();
     private boolean countsShares;
     private long lastRecord;
     private long lastShare;
@@ -50,7 +58,7 @@ public final class LateBlockSearch {
     }
 
     /** Returns the affected blocks, except orphans, which pay nobody. */
-    public static List<LateBlock> run(JournalSource journal) {
+    public static List<Finding> run(JournalSource journal) {
         LateBlockSearch search = new LateBlockSearch(journal);
         JournalScan.withoutShares(journal, journal.firstSequence(), search::apply);
         search.late.removeIf(block -> search.blocks.get(block.hash()) == Status.ORPHANED);
@@ -76,7 +84,7 @@ public final class LateBlockSearch {
                 BlockRecord block = BlockRecord.of(record);
                 if (blocks.put(block.hash(), block.status()) == null && block.status() == Status.FOUND) {
                     fault(block)
-                            .ifPresent(fault -> late.add(new LateBlock(block.hash(), block.height(), sequence, fault)));
+                            .ifPresent(fault -> late.add(new Finding(block.hash(), block.height(), sequence, fault)));
                 }
             }
             default -> {}

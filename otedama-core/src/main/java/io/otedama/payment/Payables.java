@@ -5,7 +5,6 @@ import io.otedama.accounting.Accounting;
 import io.otedama.accounting.WaitingTransfer;
 import io.otedama.annotation.Internal;
 import io.otedama.ledger.Bucket;
-import io.otedama.payment.PaymentPlanner.Owed;
 import io.otedama.payment.PayoutPlan.Transfer;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -18,7 +17,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A copy of what one coin's ledger owes, with everything that a {@link PaymentPlanner} needs to plan a run.
+ * A copy of what one coin's ledger owes, with everything that is needed to plan a run.
  *
  * @param accounts the miners with a positive payable balance, in account order
  * @param rejected the names of the accounts whose payments the node rejects
@@ -64,9 +63,12 @@ public record Payables(
                             standings.apply(source)));
         }
         return new Payables(
-                Owed.all(accounting).stream()
-                        .map(owed -> new Payable(
-                                owed.account(), owed.name(), owed.payable(), standings.apply(owed.account())))
+                PaymentLedger.owedAccounts(accounting)
+                        .mapToObj(account -> new Payable(
+                                account,
+                                accounting.accounts().name(account),
+                                accounting.ledger().balance(account, Bucket.PAYABLE),
+                                standings.apply(account)))
                         .toList(),
                 accounting.payments().refused().since(rejectedSinceMillis, nowMillis).keySet().stream()
                         .map(accounting.accounts()::name)
@@ -75,19 +77,10 @@ public record Payables(
                 accounting.customers()::find);
     }
 
-    /** Describes balances whose registered accounts are not known. */
-    static Payables of(List<Owed> accounts, Set<Integer> rejected) {
-        return new Payables(
-                accounts.stream()
-                        .filter(owed -> owed.payable() > 0)
-                        .map(owed -> new Payable(owed.account(), owed.name(), owed.payable(), Standing.NONE))
-                        .toList(),
-                accounts.stream()
-                        .filter(owed -> rejected.contains(owed.account()))
-                        .map(Owed::name)
-                        .collect(Collectors.toSet()),
-                Map.of(),
-                name -> null);
+    /** Like {@link #read(Accounting, long, long)}, from any thread. Blocks on the ledger. */
+    static Payables read(PaymentLedger ledger, long rejectedSinceMillis) {
+        return ledger.query(accounting ->
+                read(accounting, rejectedSinceMillis, ledger.clock().epochMillis()));
     }
 
     /** Returns the balances as they will be once the stopped transfers have returned to their sources. */

@@ -12,7 +12,6 @@ import io.otedama.ledger.AccountTable;
 import io.otedama.ledger.BlockBook;
 import io.otedama.ledger.Bucket;
 import io.otedama.ledger.PaymentBook.Payment;
-import io.otedama.payment.PaymentPlanner.Owed;
 import io.otedama.payment.PayoutPlan.Batch;
 import io.otedama.pipeline.BooksGate;
 import io.otedama.spi.CorrectionRecord;
@@ -40,7 +39,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -382,11 +380,6 @@ final class PaymentLedger {
         });
     }
 
-    /** Returns the positive payable balances by account number. */
-    Map<Integer, Long> payable() {
-        return owed().stream().collect(Collectors.toMap(Owed::account, Owed::payable));
-    }
-
     /** Returns the most recent credited blocks, lowest first. Older ones are beyond the reach of a reorganisation. */
     List<BlockBook.Entry> matureBlocks() {
         List<BlockBook.Entry> mature = query(Accounting::creditedBlocks).stream()
@@ -404,9 +397,11 @@ final class PaymentLedger {
         return query(accounting -> accounting.payments().explained());
     }
 
-    /** Returns the miners who are owed something, in account order. */
-    List<Owed> owed() {
-        return query(Owed::all);
+    /** Streams the numbers of the miners with a positive payable balance, in order. Call on the ledger's thread. */
+    static IntStream owedAccounts(Accounting accounting) {
+        return IntStream.range(AccountTable.FIRST_MINER, accounting.accounts().size())
+                .filter(account -> accounting.ledger().balance(account, Bucket.PAYABLE) > 0
+                        && accounting.accounts().isMiner(account));
     }
 
     /**
@@ -432,11 +427,6 @@ final class PaymentLedger {
 
     boolean hasNamedAccounts() {
         return query(accounting -> accounting.transfers().hasNamedAccounts());
-    }
-
-    /** Returns {@link Payables#read}. */
-    Payables payables(long rejectedSinceMillis) {
-        return query(accounting -> Payables.read(accounting, rejectedSinceMillis, clock.epochMillis()));
     }
 
     boolean hasMiners() {

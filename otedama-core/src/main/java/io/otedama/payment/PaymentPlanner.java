@@ -5,7 +5,6 @@ import io.otedama.accounting.MinerScripts;
 import io.otedama.annotation.Internal;
 import io.otedama.chain.Network;
 import io.otedama.internal.RecentMap;
-import io.otedama.ledger.AccountTable;
 import io.otedama.ledger.Bucket;
 import io.otedama.payment.Payables.Payable;
 import io.otedama.payment.PayoutPlan.Batch;
@@ -27,6 +26,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -82,16 +82,12 @@ public final class PaymentPlanner {
         /** Returns all miners with a positive payable balance, in account order. */
         @SuppressWarnings("exports") // only this module has the argument
         public static List<Owed> all(Accounting accounting) {
-            List<Owed> owed = new ArrayList<>();
-            for (int account = AccountTable.FIRST_MINER;
-                    account < accounting.accounts().size();
-                    account++) {
-                long payable = accounting.ledger().balance(account, Bucket.PAYABLE);
-                if (payable > 0 && accounting.accounts().isMiner(account)) {
-                    owed.add(new Owed(account, accounting.accounts().name(account), payable));
-                }
-            }
-            return owed;
+            return PaymentLedger.owedAccounts(accounting)
+                    .mapToObj(account -> new Owed(
+                            account,
+                            accounting.accounts().name(account),
+                            accounting.ledger().balance(account, Bucket.PAYABLE)))
+                    .collect(Collectors.toCollection(ArrayList::new));
         }
     }
 
@@ -109,7 +105,22 @@ public final class PaymentPlanner {
      * @param rejected the numbers of accounts whose payments the node rejects
      */
     public PayoutPlan plan(List<Owed> accounts, Set<Integer> rejected) {
-        return payments(Payables.of(accounts, rejected), 0);
+        return payments(payables(accounts, rejected), 0);
+    }
+
+    /** Describes balances whose registered accounts are not known. */
+    private static Payables payables(List<Owed> accounts, Set<Integer> rejected) {
+        return new Payables(
+                accounts.stream()
+                        .filter(owed -> owed.payable() > 0)
+                        .map(owed -> new Payable(owed.account(), owed.name(), owed.payable(), Standing.NONE))
+                        .toList(),
+                accounts.stream()
+                        .filter(owed -> rejected.contains(owed.account()))
+                        .map(Owed::name)
+                        .collect(Collectors.toSet()),
+                Map.of(),
+                name -> null);
     }
 
     /**

@@ -367,7 +367,7 @@ final class PayoutRounds {
     }
 
     private Payables payables() {
-        return ledger.payables(context.clock().epochMillis() - PaymentPlanner.REFUSED_REST.toMillis());
+        return Payables.read(ledger, context.clock().epochMillis() - PaymentPlanner.REFUSED_REST.toMillis());
     }
 
     /** Returns the payees that the last run has paid. */

@@ -44,7 +44,7 @@ final class SkipWarnings {
     SkippedAccounts refresh() {
         if (count == Count.OUTDATED || skipped.obstacle().isPresent() || skipped.suspended() > 0) {
             PayoutPlan withAllRejections = planner.payments(
-                    context.ledger().payables(0), context.clock().epochMillis());
+                    Payables.read(context.ledger(), 0), context.clock().epochMillis());
             skipped = SkippedAccounts.of(withAllRejections, context.policy().threshold());
             count = Count.CURRENT;
         }
