@@ -170,7 +170,12 @@ enum Obstacle {
      *
      * @param detail a message with the ids and amounts involved
      */
-    record Occurrence(Obstacle obstacle, String detail) {}
+    record Occurrence(Obstacle obstacle, String detail) {
+        /** Returns this obstacle with the details of both. */
+        Occurrence and(Occurrence other) {
+            return new Occurrence(obstacle, detail + "; " + other.detail);
+        }
+    }
 
     Occurrence withDetail(String detail) {
         return new Occurrence(this, detail);

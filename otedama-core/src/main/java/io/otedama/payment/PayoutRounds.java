@@ -58,25 +58,26 @@ final class PayoutRounds {
 
     private volatile PayoutStatus status = new PayoutStatus(State.IDLE, "", 0, 0, 0);
     private volatile PayoutPlan lastMade = new PayoutPlan(List.of(), List.of());
-    private volatile String stuckDetail = "";
     private volatile boolean closed;
     private volatile BooleanSupplier isListening = () -> false;
 
-    /** Why individual payments are stuck. */
-    private volatile Obstacle stuckObstacle = Obstacle.UNCONFIRMED;
+    /** The problems of individual open payments, which do not stop the others. */
+    private volatile Optional<Occurrence> stuck = Optional.empty();
 
     /** Why all payouts are held or being retried. Written before the status. */
     private volatile Obstacle obstacle = Obstacle.OTHER;
 
     // Confined to the payment thread.
-    private String receiptFailure = "";
-    private String pendingApproval = "";
+    private Optional<String> receiptFailure = Optional.empty();
     private Optional<String> loggedHold = Optional.empty();
 
     /** Accounts that the current run has yet to pay. Others wait for the next run. */
     private final PayoutQueue unpaid = new PayoutQueue();
 
     private RunLimit limit = RunLimit.NONE;
+
+    /** The payout that is due and waits for approval, apart from what the current run will pay. */
+    private Optional<PayoutPlan> unapproved = Optional.empty();
 
     PayoutRounds(
             PaymentContext context, BroadcastCheck broadcastCheck, PaymentSettlement settlement, ErrorHandler errors) {
@@ -104,35 +105,24 @@ final class PayoutRounds {
      * @param approval is offered to this round only
      */
     void round(@Nullable BoundApproval approval) {
-        List<Occurrence> paymentProblems = List.of();
+        Optional<Occurrence> paymentProblems = Optional.empty();
         try {
             schedule.advance();
             logHold();
             recordReceipts();
             broadcastCheck.reservedUtxos().unlockLeftovers();
             Optional<Occurrence> conflict = settlement.settle();
-            paymentProblems = settlement.problems();
+            paymentProblems = settlement.problems().stream().reduce(Occurrence::and);
             Optional<Occurrence> hold = operatorHold.describe().or(() -> conflict);
-            stuckObstacle = paymentProblems.isEmpty()
-                    ? stuckObstacle
-                    : paymentProblems.get(0).obstacle();
-            stuckDetail = Stream.concat(conflict.stream(), paymentProblems.stream())
-                    .map(Occurrence::detail)
-                    .collect(Collectors.joining("; "));
-            if (hold.isPresent()) {
-                obstacle = hold.get().obstacle();
-                setStatus(State.HELD, hold.get().detail());
-            } else {
-                pay(approval);
-            }
-            if (stuckDetail.isEmpty()) {
-                reports.onRecovered();
-            } else {
-                reports.report(new PoolException(stuckDetail));
-            }
+            stuck = paymentProblems;
+            hold.ifPresent(this::setHeld);
+            Optional<Occurrence> problem = hold.isPresent()
+                    ? Stream.concat(conflict.stream(), stuck.stream()).reduce(Occurrence::and)
+                    : pay(approval).or(() -> stuck);
+            problem.ifPresentOrElse(found -> reports.report(new PoolException(found.detail())), reports::onRecovered);
         } catch (PaymentsWaitException e) {
             retry(e, paymentProblems);
-            if (!paymentProblems.isEmpty()) {
+            if (paymentProblems.isPresent()) {
                 reports.report(new PoolException(status.reason()));
             } else if (reports.noteWait(e.getMessage())) {
                 LOG.info("{}: {}", PayoutRun.NAME, e.getMessage());
@@ -163,13 +153,13 @@ final class PayoutRounds {
                             reason ->
                                     unverifiedReceipts.onFailure(context.clock().nanoTime(), reason),
                             unverifiedReceipts::onSuccess);
-            receiptFailure = "";
+            receiptFailure = Optional.empty();
         } catch (RuntimeException e) {
             String failure = "upstream payments cannot be booked: " + e.getMessage();
-            if (!closed && !failure.equals(receiptFailure)) {
+            if (!closed && !receiptFailure.equals(Optional.of(failure))) {
                 errors.onError(PayoutRun.NAME, new PoolException(failure, e), false);
             }
-            receiptFailure = failure;
+            receiptFailure = Optional.of(failure);
             unverifiedReceipts.onFailure(context.clock().nanoTime(), failure);
         }
     }
@@ -185,22 +175,23 @@ final class PayoutRounds {
      * @param paymentProblems the problems of open payments. They explain a lack of funds, because the change is tied up in those
      *     payments
      */
-    private void retry(Throwable failure, List<Occurrence> paymentProblems) {
+    private void retry(Throwable failure, Optional<Occurrence> paymentProblems) {
         Obstacle direct = Obstacle.of(failure);
         boolean lacksFunds =
                 direct == Obstacle.WALLET_BUSY || direct == Obstacle.CHANGE_PENDING || direct == Obstacle.WALLET_EMPTY;
-        obstacle = lacksFunds && !paymentProblems.isEmpty()
-                ? paymentProblems.get(0).obstacle()
-                : direct;
-        String problems = paymentProblems.stream().map(Occurrence::detail).collect(Collectors.joining("; "));
+        obstacle = lacksFunds ? paymentProblems.map(Occurrence::obstacle).orElse(direct) : direct;
         status = status.with(
                 State.RETRYING,
-                join(problems, String.valueOf(failure.getMessage()), pendingApproval),
+                join(describe(paymentProblems), String.valueOf(failure.getMessage()), describeUnapproved()),
                 status.openPayments());
     }
 
-    /** Verifies the wallet, then pays if a run is due. */
-    private void pay(@Nullable BoundApproval approval) {
+    /**
+     * Verifies the wallet, then pays if a run is due.
+     *
+     * @return the hold, if a comparison with the wallet has placed one
+     */
+    private Optional<Occurrence> pay(@Nullable BoundApproval approval) {
         readiness.requireSigningKeys();
         try {
             readiness.requireAgreement(approval != null || isDue());
@@ -211,7 +202,8 @@ final class PayoutRounds {
             }
             transfers.returnStopped(); // Only now is it certain that the wallet has not paid them.
             if (approval != null && !startRun(approval)) {
-                return; // A rejected approval sends nothing, so a run that is due anyway waits for the next round.
+                // A rejected approval sends nothing, so a run that is due anyway waits for the next round.
+                return Optional.empty();
             }
             if (isDue()) {
                 run();
@@ -219,14 +211,16 @@ final class PayoutRounds {
                 setStatus(State.IDLE, warnings());
             }
             readiness.onRoundCompleted(isDue());
+            return Optional.empty();
         } catch (PaymentsHeldException e) {
             readiness.onHeld();
-            // A lost block cannot be reversed before the pending payments are resolved, so their remedy comes first
-            boolean awaitsPayment = e.obstacle() == Obstacle.LOST_BLOCKS && !stuckDetail.isEmpty();
-            obstacle = awaitsPayment ? stuckObstacle : e.obstacle();
-            // This makes the round report the hold.
-            stuckDetail = join(awaitsPayment ? stuckDetail : "", String.valueOf(e.getMessage()));
-            setStatus(State.HELD, stuckDetail);
+            Occurrence found = e.obstacle().withDetail(String.valueOf(e.getMessage()));
+            // A lost block cannot be reversed before the pending payments are resolved, so their remedy comes first.
+            Occurrence hold = e.obstacle() == Obstacle.LOST_BLOCKS
+                    ? stuck.map(payments -> payments.and(found)).orElse(found)
+                    : found;
+            setHeld(hold);
+            return Optional.of(hold);
         }
     }
 
@@ -242,8 +236,8 @@ final class PayoutRounds {
 
     private void run() {
         PayoutPlan plan = startRunIfDue();
-        if (unpaid.isEmpty() && !pendingApproval.isEmpty()) {
-            setStatus(State.AWAITING_APPROVAL, pendingApproval);
+        if (unpaid.isEmpty() && unapproved.isPresent()) {
+            setStatus(State.AWAITING_APPROVAL, describeUnapproved());
             return;
         }
         pay(plan);
@@ -263,13 +257,14 @@ final class PayoutRounds {
      * @return what remains of the current run
      */
     private PayoutPlan startRunIfDue() {
-        pendingApproval = "";
+        unapproved = Optional.empty();
         if (!schedule.isDue()) {
             return restOfRun();
         }
         PayoutPlan preview = plan();
         if (schedule.lacksApproval() && !preview.isEmpty()) {
-            pendingApproval = describeUnapproved(preview.restrictedTo(account -> !unpaid.contains(account)));
+            unapproved = Optional.of(preview.restrictedTo(account -> !unpaid.contains(account)))
+                    .filter(notInRun -> !notInRun.isEmpty());
             return restOfRun();
         }
         return startRun(preview, preview.transfers(), RunLimit.NONE);
@@ -291,7 +286,7 @@ final class PayoutRounds {
         PayoutPlan plan = newLimit.cap(due.transfers().isEmpty() ? due : transfer(approved), planner);
         unpaid.startRun(BatchSearch.accounts(plan.batches()), plan.isEmpty() ? List.of() : ledger.recentPayments());
         limit = newLimit;
-        pendingApproval = "";
+        unapproved = Optional.empty();
         schedule.onRunStarted();
         if (!due.isEmpty()) {
             previews.clear();
@@ -310,12 +305,12 @@ final class PayoutRounds {
         return payments();
     }
 
-    private String describeUnapproved(PayoutPlan notInRun) {
+    private String describeUnapproved() {
         Network chain = ledger.network();
-        return notInRun.isEmpty()
-                ? ""
-                : "a payout of " + CoinUnit.of(chain).format(notInRun.total()) + " "
-                        + chain.rules().ticker() + " to " + notInRun.payees() + " account(s) is waiting for approval";
+        return unapproved
+                .map(plan -> "a payout of " + CoinUnit.of(chain).format(plan.total()) + " "
+                        + chain.rules().ticker() + " to " + plan.payees() + " account(s) is waiting for approval")
+                .orElse("");
     }
 
     private void pay(PayoutPlan plan) {
@@ -341,16 +336,25 @@ final class PayoutRounds {
         }
         skipWarnings.reportUnaddressedOnce();
         return join(
-                stuckDetail,
+                describe(stuck),
                 skipped.describeRejected(),
                 skipped.describeUnaddressed(),
                 skipped.describeSuspended(),
                 ownAddresses.describe(),
-                receiptFailure);
+                receiptFailure.orElse(""));
+    }
+
+    private static String describe(Optional<Occurrence> problem) {
+        return problem.map(Occurrence::detail).orElse("");
     }
 
     private static String join(String... texts) {
         return Stream.of(texts).filter(s -> !s.isEmpty()).collect(Collectors.joining("; "));
+    }
+
+    private void setHeld(Occurrence hold) {
+        obstacle = hold.obstacle();
+        setStatus(State.HELD, hold.detail());
     }
 
     private void setStatus(State state, String reason) {
@@ -442,10 +446,10 @@ final class PayoutRounds {
                         ? healthWhileWorking(name, detail)
                         : cause.explain(ComponentHealth.degraded(name, current.reason()));
             case AWAITING_APPROVAL ->
-                stuckDetail.isEmpty()
-                        ? ComponentHealth.up(name, current.reason())
-                                .withRemedy("Approve the run with POST admin/payout/approve.")
-                        : stuckObstacle.explain(ComponentHealth.degraded(name, join(stuckDetail, current.reason())));
+                stuck.map(problem -> problem.obstacle()
+                                .explain(ComponentHealth.degraded(name, join(problem.detail(), current.reason()))))
+                        .orElseGet(() -> ComponentHealth.up(name, current.reason())
+                                .withRemedy("Approve the run with POST admin/payout/approve."));
             case IDLE -> healthWhileWorking(name, detail);
         };
     }
@@ -455,7 +459,8 @@ final class PayoutRounds {
      * stop the others.
      */
     private ComponentHealth healthWhileWorking(String name, String detail) {
-        return (stuckDetail.isEmpty() ? skipWarnings.obstacle() : Optional.of(stuckObstacle))
+        return stuck.map(Occurrence::obstacle)
+                .or(skipWarnings::obstacle)
                 .or(() -> Optional.of(Obstacle.OWN_ADDRESS).filter(problem -> ownAddresses.isAnyWithheld()))
                 .map(problem -> problem.explain(ComponentHealth.degraded(name, detail)))
                 .orElseGet(() -> ComponentHealth.up(name, detail));
