@@ -2,16 +2,21 @@ package io.otedama.coin;
 
 import io.otedama.accounting.Accounting;
 import io.otedama.accounting.CoinbaseClaims.Payment;
+import io.otedama.accounting.CoinbaseClaims.RecordedSplit;
 import io.otedama.accounting.LateWeighing;
 import io.otedama.block.BlockListener.TrackedBlock;
 import io.otedama.chain.Hash256;
 import io.otedama.chain.Network;
 import io.otedama.coin.restore.CoinAccess;
 import io.otedama.ledger.AccountTable;
-import io.otedama.pipeline.BooksGate;
+import io.otedama.ledger.BlockBook;
 import io.otedama.spi.ChainView;
+import io.otedama.spi.JournalSource;
+import io.otedama.spi.OverpaymentRecord;
+import io.otedama.spi.PaymentNoteRecord;
 import io.otedama.spi.PoolClock;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
@@ -48,8 +53,28 @@ final class CoinRestoreAdapter implements CoinAccess {
     }
 
     @Override
-    public BooksGate gate() {
-        return context.gate();
+    public JournalSource journal() {
+        return context.gate().journal();
+    }
+
+    @Override
+    public long uncheckedSince() {
+        return context.gate().ask(accounting -> accounting.restoreStatus().uncheckedSince());
+    }
+
+    @Override
+    public long bootNumber() {
+        return context.gate().ask(Accounting::bootNumber);
+    }
+
+    @Override
+    public Optional<BlockBook.Entry> findBlock(Hash256 block) {
+        return context.gate().ask(accounting -> Optional.ofNullable(accounting.blocks().find(block)));
+    }
+
+    @Override
+    public Optional<List<Payment>> splitPayments(long splitId) {
+        return context.gate().ask(accounting -> accounting.split(splitId)).map(RecordedSplit::payments);
     }
 
     @Override
@@ -76,9 +101,19 @@ final class CoinRestoreAdapter implements CoinAccess {
     public void recordBlock(
             Hash256 block, int height, long foundMillis, long value, List<Payment> payees, long nowMillis) {
         long splitId = LateBlocks.splitIdOf(block);
-        gate().write(DirectSplits.record(nowMillis, splitId, 0, value, false, payees));
-        LateWeighing.unassigned(block, AccountTable.POOL).records(nowMillis).forEach(gate()::write);
+        context.gate().write(DirectSplits.record(nowMillis, splitId, 0, value, false, payees));
+        LateWeighing.unassigned(block, AccountTable.POOL).records(nowMillis).forEach(context.gate()::write);
         onFound.apply(new TrackedBlock(block, height, 0, BlockFinders.UNKNOWN_WORKER, value, splitId), foundMillis)
                 .join();
+    }
+
+    @Override
+    public void recordOverpayment(Hash256 block, Map<String, Long> excess, long nowMillis) {
+        context.gate().write(OverpaymentRecord.ofCoinbase(nowMillis, block, excess));
+    }
+
+    @Override
+    public void recordCoinbasesChecked() {
+        context.gate().write(PaymentNoteRecord.coinbasesChecked(context.clock().epochMillis()));
     }
 }

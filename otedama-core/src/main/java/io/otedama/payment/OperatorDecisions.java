@@ -102,7 +102,7 @@ final class OperatorDecisions {
     }
 
     private Bookings startBookings() {
-        return new Bookings(restoreAccess, context.policy().feePayer(), sends::isFromBeforeStartup);
+        return new Bookings(restoreAccess, new TransferWriter(ledger)::charge, context.policy().feePayer(), sends::isFromBeforeStartup);
     }
 
     /** Records a manual payment. The wallet may have sent it, so it is compared with the journal again. */

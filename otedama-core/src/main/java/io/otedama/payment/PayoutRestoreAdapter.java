@@ -1,22 +1,29 @@
 package io.otedama.payment;
 
 import io.otedama.accounting.Accounting;
+import io.otedama.accounting.EarningsAccount;
 import io.otedama.accounting.MinerScripts;
 import io.otedama.accounting.WaitingTransfer;
 import io.otedama.chain.Hash256;
 import io.otedama.chain.Network;
-import io.otedama.payment.PaymentPlanner.Owed;
+import io.otedama.error.PoolException;
+import io.otedama.ledger.Bucket;
 import io.otedama.payment.restore.PayoutAccess;
+import io.otedama.spi.BlockRecord;
+import io.otedama.spi.FundsRecord;
 import io.otedama.spi.JournalSource;
+import io.otedama.spi.OverpaymentRecord;
+import io.otedama.spi.OverpaymentRecord.Timing;
 import io.otedama.spi.PoolClock;
-import io.otedama.spi.RecordView;
 import io.otedama.spi.Wallet;
+import io.otedama.spi.Wallet.Origin;
+import io.otedama.spi.WalletReceipt;
 import io.otedama.spi.WalletSend;
+import io.otedama.spi.WalletTransaction;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
@@ -41,8 +48,21 @@ final class PayoutRestoreAdapter implements PayoutAccess {
     }
 
     @Override
-    public Wallet wallet() {
-        return wallet;
+    public Origin origin(Hash256 txid) {
+        return wallet.origin(txid);
+    }
+
+    @Override
+    public Optional<Long> fee(Hash256 txid) {
+        return wallet.find(txid).map(WalletTransaction::fee);
+    }
+
+    @Override
+    public List<WalletReceipt> upstreamReceipts() {
+        Set<String> addresses = ledger.query(accounting -> accounting.earnings().accounts().stream()
+                .map(EarningsAccount::address)
+                .collect(Collectors.toSet()));
+        return addresses.isEmpty() ? List.of() : wallet.receipts(addresses, Integer.MAX_VALUE);
     }
 
     @Override
@@ -56,8 +76,40 @@ final class PayoutRestoreAdapter implements PayoutAccess {
     }
 
     @Override
-    public <T> T query(Function<Accounting, T> query) {
-        return ledger.query(query);
+    public long lastSequence() {
+        return ledger.lastSequence();
+    }
+
+    @Override
+    public boolean isUnreconciled() {
+        return ledger.isUnreconciled();
+    }
+
+    @Override
+    public boolean hasHadPayoutAddresses() {
+        String ticker = ledger.network().rules().ticker();
+        return ledger.query(accounting -> accounting.transfers().hasTransferred()
+                || accounting.customers().all().stream()
+                        .anyMatch(account ->
+                                !MinerScripts.payoutAddresses(account, ticker).isEmpty()));
+    }
+
+    @Override
+    public boolean mayOweMore(Set<Integer> accounts, int height) {
+        return ledger.query(accounting -> {
+            boolean hasImmature =
+                    accounts.stream().anyMatch(account -> accounting.ledger().balance(account, Bucket.IMMATURE) > 0);
+            return accounting.blocks().list().stream()
+                    .filter(block -> block.height() <= height)
+                    // The block's reward has not been attributed yet.
+                    .anyMatch(block -> block.status() == BlockRecord.Status.FOUND
+                            || (hasImmature && block.status() == BlockRecord.Status.IN_CHAIN));
+        });
+    }
+
+    @Override
+    public List<WaitingTransfer> waitingTransfers() {
+        return ledger.query(WaitingTransfer::all);
     }
 
     @Override
@@ -67,9 +119,12 @@ final class PayoutRestoreAdapter implements PayoutAccess {
 
     @Override
     public Balances balances() {
-        return query(accounting -> new Balances(
+        return ledger.query(accounting -> new Balances(
                 accounting.lastSequence(),
-                Owed.all(accounting).stream().collect(Collectors.toMap(Owed::account, Owed::payable))));
+                PaymentLedger.owedAccounts(accounting)
+                        .boxed()
+                        .collect(Collectors.toMap(
+                                account -> account, account -> accounting.ledger().balance(account, Bucket.PAYABLE)))));
     }
 
     @Override
@@ -86,12 +141,23 @@ final class PayoutRestoreAdapter implements PayoutAccess {
     }
 
     @Override
-    public void writeDurably(RecordView record, String description) {
-        ledger.writeDurably(record, description);
+    public void recordOverpayment(Hash256 txid, Timing timing, Map<String, Long> excess) {
+        if (!ledger.query(Accounting::tracksRestores)) {
+            throw new PoolException("transaction " + txid + " paid more than this ledger owed, which a journal"
+                    + " in the format of an older version cannot record. Start the pool once with this version (payouts"
+                    + " stay on hold; in a cluster, upgrade every node first), then book it");
+        }
+        ledger.writeDurably(
+                OverpaymentRecord.of(ledger.clock().epochMillis(), txid, timing, excess),
+                "the payees of transaction " + txid);
     }
 
     @Override
-    public void charge(WalletSend send, List<WaitingTransfer> returns, Map<String, Map<String, Long>> transfers) {
-        new TransferWriter(ledger).charge(send, returns, transfers);
+    public void recordLostPayment(Hash256 txid, long gapStartMillis, long sent, long excess) {
+        if (ledger.query(Accounting::tracksFunds)) {
+            ledger.writeDurably(
+                    FundsRecord.lostPayment(ledger.clock().epochMillis(), txid, gapStartMillis, sent, excess),
+                    "the loss of transaction " + txid);
+        }
     }
 }

@@ -4,10 +4,12 @@ import io.otedama.accounting.Accounting;
 import io.otedama.accounting.CoinbaseClaims.Payment;
 import io.otedama.chain.Hash256;
 import io.otedama.chain.Network;
-import io.otedama.pipeline.BooksGate;
+import io.otedama.ledger.BlockBook;
 import io.otedama.spi.ChainView;
+import io.otedama.spi.JournalSource;
 import io.otedama.spi.PoolClock;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 import org.slf4j.Logger;
@@ -21,7 +23,18 @@ public interface CoinAccess {
     /** Returns the confirmations after which a block can be spent. */
     int maturity();
 
-    BooksGate gate();
+    JournalSource journal();
+
+    /** Returns the record that noted a restore whose coinbases have not been checked yet; 0 if there is none. */
+    long uncheckedSince();
+
+    /** Returns the number of this start of the pool. */
+    long bootNumber();
+
+    Optional<BlockBook.Entry> findBlock(Hash256 block);
+
+    /** Returns the payees of a coinbase split; empty if the ledger no longer has it. */
+    Optional<List<Payment>> splitPayments(long splitId);
 
     PoolClock clock();
 
@@ -46,4 +59,14 @@ public interface CoinAccess {
      * @param nowMillis the time of the records that precede the block's own
      */
     void recordBlock(Hash256 block, int height, long foundMillis, long value, List<Payment> payees, long nowMillis);
+
+    /**
+     * Journals what a coinbase paid beyond the balances.
+     *
+     * @param excess base units by account name
+     */
+    void recordOverpayment(Hash256 block, Map<String, Long> excess, long nowMillis);
+
+    /** Journals that the ledger has every coinbase of this pool. */
+    void recordCoinbasesChecked();
 }

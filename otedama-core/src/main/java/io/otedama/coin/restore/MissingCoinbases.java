@@ -2,7 +2,6 @@ package io.otedama.coin.restore;
 
 import io.otedama.accounting.Accounting;
 import io.otedama.accounting.CoinbaseClaims.Payment;
-import io.otedama.accounting.CoinbaseClaims.RecordedSplit;
 import io.otedama.accounting.LastJob;
 import io.otedama.block.ChainCoinbase;
 import io.otedama.block.ChainCoinbase.Tip;
@@ -11,11 +10,8 @@ import io.otedama.coin.restore.BackupBalances.CoinbaseBreakdown;
 import io.otedama.error.PoolException;
 import io.otedama.internal.Threads;
 import io.otedama.ledger.BlockBook;
-import io.otedama.pipeline.BooksGate;
 import io.otedama.spi.CoinbaseSplitSource;
 import io.otedama.spi.ComponentHealth;
-import io.otedama.spi.OverpaymentRecord;
-import io.otedama.spi.PaymentNoteRecord;
 import java.util.Deque;
 import java.util.HashSet;
 import java.util.List;
@@ -47,7 +43,6 @@ public final class MissingCoinbases implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(MissingCoinbases.class);
 
     private final CoinAccess coin;
-    private final BooksGate gate;
     private final byte[] poolScript;
     private final EstimatedDeductions estimates;
     private final ScheduledExecutorService scheduler = Threads.scheduler("otedama-restore");
@@ -57,7 +52,6 @@ public final class MissingCoinbases implements AutoCloseable {
 
     public MissingCoinbases(CoinAccess coin, byte[] poolScript) {
         this.coin = coin;
-        this.gate = coin.gate();
         this.poolScript = poolScript;
         this.estimates = new EstimatedDeductions(coin);
     }
@@ -77,12 +71,12 @@ public final class MissingCoinbases implements AutoCloseable {
             return;
         }
         try {
-            long since = gate.ask(accounting -> accounting.restoreStatus().uncheckedSince());
+            long since = coin.uncheckedSince();
             if (since != 0) {
-                LastJob.upTo(gate.journal(), since)
+                LastJob.upTo(coin.journal(), since)
                         .filter(job -> !job.tip().equals(Hash256.ZERO))
                         .ifPresent(job -> recordAll(since, job, currentTip));
-                gate.write(PaymentNoteRecord.coinbasesChecked(coin.clock().epochMillis()));
+                coin.recordCoinbasesChecked();
             }
             health = null;
             scheduler.shutdown();
@@ -101,7 +95,7 @@ public final class MissingCoinbases implements AutoCloseable {
                     boot -> boots.contains(boot) || (boot > lastJob.epochMillis() && boot < latest);
             BackupBalances balances = new BackupBalances(backup, coin, poolScript);
             Deque<ChainCoinbase> coinbases = search(currentTip, lastJob, isBootNumber, !balances.isEmpty());
-            long thisBoot = gate.ask(Accounting::bootNumber);
+            long thisBoot = coin.bootNumber();
             coinbases.removeIf(
                     candidate -> candidate.boot() == thisBoot || backup.blocks().find(candidate.block()) != null);
             for (ChainCoinbase coinbase : coinbases) {
@@ -159,21 +153,19 @@ public final class MissingCoinbases implements AutoCloseable {
     private List<Payment> recordCoinbase(ChainCoinbase coinbase, CoinbaseBreakdown breakdown) {
         Hash256 hash = coinbase.block();
         Optional<BlockBook.Entry> existing =
-                gate.ask(accounting -> Optional.ofNullable(accounting.blocks().find(hash)));
+                coin.findBlock(hash);
         if (existing.isPresent()) {
             long splitId = existing.get().splitId();
             return splitId == CoinbaseSplitSource.POOL_SPLIT || splitId == CoinbaseSplitSource.OWNER_SPLIT
                     ? List.of()
-                    : gate.ask(accounting -> accounting.split(splitId))
-                            .map(RecordedSplit::payments)
-                            .orElse(breakdown.payees());
+                    : coin.splitPayments(splitId).orElse(breakdown.payees());
         }
         if (coin.isRecovering(hash)) {
             throw new PoolException("block " + hash + " is still being recorded");
         }
         long now = coin.clock().epochMillis();
         if (!breakdown.excess().isEmpty()) {
-            gate.write(OverpaymentRecord.ofCoinbase(now, hash, breakdown.excess()));
+            coin.recordOverpayment(hash, breakdown.excess(), now);
         }
         long carried = breakdown.payees().stream().mapToLong(Payment::carried).sum();
         if (carried > 0) {

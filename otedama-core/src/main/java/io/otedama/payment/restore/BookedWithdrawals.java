@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -63,10 +64,7 @@ final class BookedWithdrawals {
                 && fee >= 0
                 && fee <= maxFee // This saves a wallet call for nearly every transaction.
                 && (fee == 0
-                        || payouts.wallet()
-                                .find(send.txid())
-                                .filter(found -> found.fee() == fee)
-                                .isPresent())
-                && payouts.wallet().origin(send.txid()) != Origin.POOL;
+                        || payouts.fee(send.txid()).equals(Optional.of(fee)))
+                && payouts.origin(send.txid()) != Origin.POOL;
     }
 }

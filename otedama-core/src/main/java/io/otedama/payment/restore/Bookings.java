@@ -1,11 +1,8 @@
 package io.otedama.payment.restore;
 
-import io.otedama.accounting.Accounting;
 import io.otedama.accounting.MinerScripts;
 import io.otedama.accounting.WaitingTransfer;
 import io.otedama.error.PoolException;
-import io.otedama.ledger.Bucket;
-import io.otedama.spi.BlockRecord;
 import io.otedama.spi.PaymentIntentRecord.Output;
 import io.otedama.spi.TransactionPlan.FeePayer;
 import io.otedama.spi.WalletSend;
@@ -33,15 +30,23 @@ public final class Bookings implements AutoCloseable {
         void cancel(Set<Integer> payees, BooleanSupplier overpays);
     }
 
+    /** Journals the transfers that a wallet transaction has already paid, after the returns that fund them. */
+    public interface ChargeWriter {
+        /** @param transfers base units by named account, and then by address */
+        void charge(WalletSend send, List<WaitingTransfer> returns, Map<String, Map<String, Long>> transfers);
+    }
+
     private final PayoutAccess payouts;
+    private final ChargeWriter chargeWriter;
     private final FeePayer feePayer;
     private final Predicate<WalletSend> isFromBeforeStartup;
     private final OverpaymentRecorder overpayments;
     private final LaterEarnings laterEarnings;
 
     /** @param isFromBeforeStartup see {@link LostPayments#isFromBeforeStartup} */
-    public Bookings(PayoutAccess payouts, FeePayer feePayer, Predicate<WalletSend> isFromBeforeStartup) {
+    public Bookings(PayoutAccess payouts, ChargeWriter chargeWriter, FeePayer feePayer, Predicate<WalletSend> isFromBeforeStartup) {
         this.payouts = payouts;
+        this.chargeWriter = chargeWriter;
         this.feePayer = feePayer;
         this.isFromBeforeStartup = isFromBeforeStartup;
         this.overpayments = new OverpaymentRecorder(payouts);
@@ -61,20 +66,20 @@ public final class Bookings implements AutoCloseable {
      * @throws PoolException if a charge is missing or wrong, or older earnings are not credited yet
      */
     public List<Output> debit(WalletSend send, long fee, Charges charges, ReplacedPayments replaced) {
-        laterEarnings.advanceTo(payouts.query(Accounting::lastSequence));
+        laterEarnings.advanceTo(payouts.lastSequence());
         boolean mayBeLost = mayBeLostByRestore(send);
         overpayments.openAccounts(
                 send, laterEarnings.timing(send), (miners, output) -> mayBeLost || charges.concerns(miners, output));
         MinerScripts miners = payouts.minerScripts();
         replaced.cancel(charges.payees(send, miners), () -> overpays(send, miners));
         Booking booking = new Booking(
-                send, miners, owedAtSendTime(send), payouts.query(WaitingTransfer::all), laterEarnings.charges(send));
+                send, miners, owedAtSendTime(send), payouts.waitingTransfers(), laterEarnings.charges(send));
         booking.shareFee(fee, feePayer);
         // Otherwise the operator would be asked about amounts that are still changing.
         requireOlderEarningsCredited(send, booking.underfundedAccounts());
         List<Output> outputs = booking.debit(charges, mayBeLost, laterEarnings::hasEarned);
         requireOlderEarningsCredited(send, booking.overpaid());
-        payouts.charge(send, booking.returns(), booking.transfers());
+        chargeWriter.charge(send, booking.returns(), booking.transfers());
         if (mayBeLost) {
             overpayments.noteLostPayment(send, laterEarnings, outputs, booking.excess());
             overpayments.record(send, laterEarnings.timing(send), booking.excess(), miners);
@@ -87,9 +92,9 @@ public final class Bookings implements AutoCloseable {
      * overpayment is at the operator's expense.
      */
     private boolean mayBeLostByRestore(WalletSend send) {
-        return payouts.query(accounting -> accounting.restoreStatus().isUnreconciled())
+        return payouts.isUnreconciled()
                 || isFromBeforeStartup.test(send)
-                || switch (payouts.wallet().origin(send.txid())) {
+                || switch (payouts.origin(send.txid())) {
                     case POOL -> true;
                     case OTHER -> false;
                     case UNKNOWN -> laterEarnings.wasSentWhileDown(send);
@@ -100,7 +105,7 @@ public final class Bookings implements AutoCloseable {
         if (accounts.isEmpty()) {
             return;
         }
-        if (mayOweMore(accounts, laterEarnings.newestPaidReward(send))) {
+        if (payouts.mayOweMore(accounts, laterEarnings.newestPaidReward(send))) {
             throw new PoolException("transaction " + send.txid()
                     + " may have paid for blocks that are not mature in this ledger yet. Run the pool until they"
                     + " mature (payouts stay on hold), then book it");
@@ -110,19 +115,6 @@ public final class Bookings implements AutoCloseable {
                     "transaction " + send.txid() + " may have paid for shares that this ledger has not credited"
                             + " yet. Run the pool until the next block (payouts stay on hold), then book it");
         }
-    }
-
-    /** Whether blocks up to this height may still add to the payable balance of one of these accounts. */
-    private boolean mayOweMore(Set<Integer> accounts, int height) {
-        return payouts.query(accounting -> {
-            boolean hasImmature =
-                    accounts.stream().anyMatch(account -> accounting.ledger().balance(account, Bucket.IMMATURE) > 0);
-            return accounting.blocks().list().stream()
-                    .filter(block -> block.height() <= height)
-                    // The block's reward has not been attributed yet.
-                    .anyMatch(block -> block.status() == BlockRecord.Status.FOUND
-                            || (hasImmature && block.status() == BlockRecord.Status.IN_CHAIN));
-        });
     }
 
     private boolean overpays(WalletSend send, MinerScripts miners) {

@@ -1,6 +1,5 @@
 package io.otedama.payment.restore;
 
-import io.otedama.accounting.MinerScripts;
 import io.otedama.chain.Hash256;
 import io.otedama.spi.Wallet.Origin;
 import io.otedama.spi.WalletSend;
@@ -53,22 +52,13 @@ public final class LostPayments {
     /** Receives each listing of the wallet's history. Only the first one counts. */
     public void onListed(List<WalletSend> sends) {
         if (fromBeforeStartup == null) {
-            fromBeforeStartup = sends.isEmpty() || !hasHadPayoutAddresses()
+            fromBeforeStartup = sends.isEmpty() || !payouts.hasHadPayoutAddresses()
                     ? Map.of()
                     : sends.stream()
                             .filter(send -> !send.outputs().isEmpty())
                             .collect(Collectors.toMap(
                                     WalletSend::txid, send -> send, (first, repeat) -> first, LinkedHashMap::new));
         }
-    }
-
-    /** Whether a named account has, or has had, payout addresses for this coin. */
-    private boolean hasHadPayoutAddresses() {
-        String ticker = payouts.network().rules().ticker();
-        return payouts.query(accounting -> accounting.transfers().hasTransferred()
-                || accounting.customers().all().stream()
-                        .anyMatch(account ->
-                                !MinerScripts.payoutAddresses(account, ticker).isEmpty()));
     }
 
     /** Whether this send is suspect because it is older than this process. */
@@ -90,7 +80,7 @@ public final class LostPayments {
 
     private boolean isLost(WalletSend send) {
         return (isFromBeforeStartup(send) && !isBookedWithdrawal(send))
-                || (payouts.wallet().origin(send.txid()) == Origin.POOL && payouts.wasDown(send, startMillis));
+                || (payouts.origin(send.txid()) == Origin.POOL && payouts.wasDown(send, startMillis));
     }
 
     private boolean isBookedWithdrawal(WalletSend send) {

@@ -1,12 +1,7 @@
 package io.otedama.payment.restore;
 
-import io.otedama.accounting.Accounting;
-import io.otedama.accounting.EarningsAccount;
 import io.otedama.accounting.MinerScripts;
 import io.otedama.chain.Address;
-import io.otedama.error.PoolException;
-import io.otedama.spi.FundsRecord;
-import io.otedama.spi.OverpaymentRecord;
 import io.otedama.spi.OverpaymentRecord.Timing;
 import io.otedama.spi.PaymentIntentRecord.Output;
 import io.otedama.spi.PaymentOutput;
@@ -15,9 +10,7 @@ import io.otedama.spi.WalletSend;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.function.BiPredicate;
-import java.util.stream.Collectors;
 
 /**
  * Journals what a wallet transaction paid beyond the ledger's balances, before that transaction is recorded as a
@@ -38,15 +31,10 @@ final class OverpaymentRecorder {
         if (send.height() > 0) {
             return send.height() - 1;
         }
-        Set<String> addresses = payouts.query(accounting -> accounting.earnings().accounts().stream()
-                .map(EarningsAccount::address)
-                .collect(Collectors.toSet()));
-        return addresses.isEmpty()
-                ? 0
-                : payouts.wallet().receipts(addresses, Integer.MAX_VALUE).stream()
-                        .mapToInt(receipt -> receipt.height() + receipt.confirmations() - 1)
-                        .max()
-                        .orElse(0);
+        return payouts.upstreamReceipts().stream()
+                .mapToInt(receipt -> receipt.height() + receipt.confirmations() - 1)
+                .max()
+                .orElse(0);
     }
 
     /**
@@ -82,32 +70,21 @@ final class OverpaymentRecorder {
      */
     void noteLostPayment(
             WalletSend send, LaterEarnings laterEarnings, List<Output> outputs, Map<Integer, Long> excess) {
-        boolean isLost = payouts.query(accounting -> accounting.restoreStatus().isUnreconciled())
-                || (laterEarnings.wasSentWhileDown(send) && payouts.wallet().origin(send.txid()) != Origin.OTHER);
-        if (isLost && !outputs.isEmpty() && payouts.query(Accounting::tracksFunds)) {
+        boolean isLost = payouts.isUnreconciled()
+                || (laterEarnings.wasSentWhileDown(send) && payouts.origin(send.txid()) != Origin.OTHER);
+        if (isLost && !outputs.isEmpty()) {
             long lastActivityMillis = laterEarnings.timing(send).completeUntilMillis();
-            payouts.writeDurably(
-                    FundsRecord.lostPayment(
-                            payouts.clock().epochMillis(),
+            payouts.recordLostPayment(
                             send.txid(),
                             lastActivityMillis == 0 ? send.epochMillis() : lastActivityMillis,
                             outputs.stream().mapToLong(Output::sent).sum(),
-                            excess.values().stream().reduce(0L, Math::addExact)),
-                    "the loss of transaction " + send.txid());
+                            excess.values().stream().reduce(0L, Math::addExact));
         }
     }
 
     private void write(WalletSend send, Timing timing, Map<String, Long> amounts) {
-        if (amounts.isEmpty()) {
-            return;
+        if (!amounts.isEmpty()) {
+            payouts.recordOverpayment(send.txid(), timing, amounts);
         }
-        if (!payouts.query(Accounting::tracksRestores)) {
-            throw new PoolException("transaction " + send.txid() + " paid more than this ledger owed, which a journal"
-                    + " in the format of an older version cannot record. Start the pool once with this version (payouts"
-                    + " stay on hold; in a cluster, upgrade every node first), then book it");
-        }
-        payouts.writeDurably(
-                OverpaymentRecord.of(payouts.clock().epochMillis(), send.txid(), timing, amounts),
-                "the payees of transaction " + send.txid());
     }
 }
