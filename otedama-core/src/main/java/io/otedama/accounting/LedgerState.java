@@ -1,7 +1,6 @@
 package io.otedama.accounting;
 
 import io.otedama.accounting.restore.Overpayments;
-import io.otedama.accounting.restore.RestoreStatus;
 import io.otedama.chain.Hash256;
 import io.otedama.ledger.AccountTable;
 import io.otedama.ledger.BlockBook;

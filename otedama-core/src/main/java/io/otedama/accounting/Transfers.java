@@ -2,7 +2,6 @@ package io.otedama.accounting;
 
 import io.otedama.account.Account;
 import io.otedama.account.RegisteredAccount;
-import io.otedama.accounting.restore.RestoreStatus;
 import io.otedama.chain.Hash256;
 import io.otedama.ledger.AccountTable;
 import io.otedama.ledger.Bucket;

@@ -4,7 +4,6 @@
  * nothing else may change them. Not exported.
  *
  * <pre>
- *   RestoreStatus      whether the ledger has been reconciled with the wallet and with the chain's coinbases
  *   Overpayments       what booked payments paid beyond the balances; offsets the credits that are made again
  *   OffsetPlan         computes, for Overpayments, whose credits an excess is taken from
  *   RepeatedTransfers  offsets such credits of a named account when they are transferred to its addresses

@@ -1,4 +1,4 @@
-package io.otedama.accounting.restore;
+package io.otedama.accounting;
 
 import io.otedama.ledger.StateReader;
 import io.otedama.ledger.StateWriter;
