@@ -16,6 +16,7 @@ import com.tngtech.archunit.core.domain.JavaModifier;
 import com.tngtech.archunit.core.domain.JavaType;
 import com.tngtech.archunit.library.dependencies.SliceAssignment;
 import com.tngtech.archunit.library.dependencies.SliceIdentifier;
+import io.otedama.accounting.RestoreOffsets;
 import io.otedama.security.detect.AlarmKind;
 import io.otedama.spi.BlockRecord;
 import io.otedama.testkit.HouseRules;
@@ -196,6 +197,18 @@ class ArchitectureTest {
             }
         };
         slices().assignedFrom(byTopLevelClass).should().beFreeOfCycles().check(CLASSES);
+    }
+
+    @Test
+    void theFrozenOffsetsHaveOneCaller() {
+        noClasses()
+                .that(describe(
+                        "are neither in accounting.restore nor RestoreOffsets",
+                        type -> !packageOf(type).equals("accounting.restore")
+                                && !topLevel(type).isEquivalentTo(RestoreOffsets.class)))
+                .should()
+                .dependOnClassesThat(areIn(Set.of("accounting.restore")))
+                .check(CLASSES);
     }
 
     @Test

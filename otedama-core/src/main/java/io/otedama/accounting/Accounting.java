@@ -1,7 +1,6 @@
 package io.otedama.accounting;
 
 import io.otedama.account.RegisteredAccount;
-import io.otedama.accounting.restore.Overpayments;
 import io.otedama.chain.Hash256;
 import io.otedama.ledger.AccountTable;
 import io.otedama.ledger.BlockBook;
@@ -203,7 +202,7 @@ public final class Accounting implements AutoCloseable {
             state.schemes.onAccountsSupported();
         }
         state.earnings.onBoot(isUpgrade);
-        state.overpayments.onBoot();
+        state.restoreOffsets.onBoot();
     }
 
     private void applyCorrection(CorrectionRecord correction) {
@@ -247,7 +246,7 @@ public final class Accounting implements AutoCloseable {
     }
 
     private void applyOverpayment(OverpaymentRecord overpayment) {
-        state.overpayments.onRecord(overpayment);
+        state.restoreOffsets.onOverpayment(overpayment);
         state.transfers.onOverpayment(overpayment);
     }
 
@@ -287,7 +286,7 @@ public final class Accounting implements AutoCloseable {
             state.decisions.reject(record);
             return;
         }
-        state.decisions.beforeAccount(account);
+        state.restoreOffsets.beforeAccount(account);
         Integer previousFee = OwnFees.of(state.customers.find(account.name()));
         Integer fee = OwnFees.of(account);
         if (Objects.equals(previousFee, fee)) {
@@ -364,9 +363,9 @@ public final class Accounting implements AutoCloseable {
         state.blocks.apply(block);
         int finder = state.workers.account(block.workerId());
         if (block.status() == Status.MATURE && block.jobNumber() == BlockRecord.REMOTE_JOB) {
-            remoteCredits.creditBlock(block.height(), () -> state.lifecycle.onRecord(block, finder));
+            state.restoreOffsets.creditRemoteBlock(block.height(), () -> state.lifecycle.onRecord(block, finder));
         } else if (block.status() == Status.MATURE) {
-            state.overpayments.creditBlock(block.height(), () -> state.lifecycle.onRecord(block, finder));
+            state.restoreOffsets.creditBlock(block.height(), () -> state.lifecycle.onRecord(block, finder));
         } else {
             state.lifecycle.onRecord(block, finder);
         }
@@ -382,7 +381,7 @@ public final class Accounting implements AutoCloseable {
     private void applyLossOrReturn() {
         if (block.status() == Status.MATURE) {
             state.blocks.apply(block);
-            state.overpayments.creditBlock(block.height(), () -> state.reversals.onReturned(block.hash()));
+            state.restoreOffsets.creditBlock(block.height(), () -> state.reversals.onReturned(block.hash()));
             state.transfers.onBlockReturned(block.hash());
             state.schemes.publishTerms();
         } else if (state.blocks.hasStatus(block.hash(), Status.MATURE)) {
@@ -414,9 +413,9 @@ public final class Accounting implements AutoCloseable {
         return state.rules.tracksRestores();
     }
 
-    /** Returns the amounts by which payments recorded after a restore exceeded the balances. */
-    public Overpayments overpayments() {
-        return state.overpayments;
+    /** Returns the offsets against payments that were booked after a restore and exceeded the balances. */
+    public RestoreOffsets restoreOffsets() {
+        return state.restoreOffsets;
     }
 
     /** Returns whether every reader of the journal supports customer accounts, and schemes see transaction fees. */

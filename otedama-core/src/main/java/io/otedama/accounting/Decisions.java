@@ -1,8 +1,5 @@
 package io.otedama.accounting;
 
-import io.otedama.account.RegisteredAccount;
-import io.otedama.accounting.restore.Overpayments;
-import io.otedama.accounting.restore.RepeatedTransfers;
 import io.otedama.internal.RecentMap;
 import io.otedama.ledger.AccountTable;
 import io.otedama.ledger.Bucket;
@@ -14,7 +11,6 @@ import io.otedama.spi.ConfigRecord;
 import io.otedama.spi.CorrectionRecord;
 import io.otedama.spi.FundsRecord;
 import io.otedama.spi.JoinRecord;
-import io.otedama.spi.OverpaymentRecord.Timing;
 import io.otedama.spi.PaymentIntentRecord;
 import io.otedama.spi.PaymentIntentRecord.Output;
 import io.otedama.spi.PaymentStatusRecord;
@@ -23,11 +19,9 @@ import io.otedama.spi.SettlementRecord;
 import io.otedama.spi.TransferRecord;
 import io.otedama.spi.WithdrawalRecord;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.Predicate;
 
 /**
  * Applies the records that an operator or a payout run writes: scheme changes, account merges, corrections, withdrawals
@@ -44,9 +38,8 @@ final class Decisions {
     private final ActiveSchemes schemes;
     private final PaymentBook payments;
     private final CarriedDebts carriedDebts;
-    private final Overpayments overpayments;
+    private final RestoreOffsets restoreOffsets;
     private final Transfers transfers;
-    private final RepeatedTransfers repeatedTransfers;
     private final CorrectionReferences references = new CorrectionReferences();
     private final LedgerRules rules;
     private final Set<String> rejections = RecentMap.set(MAX_REJECTIONS);
@@ -59,7 +52,7 @@ final class Decisions {
             ActiveSchemes schemes,
             PaymentBook payments,
             CarriedDebts carriedDebts,
-            Overpayments overpayments,
+            RestoreOffsets restoreOffsets,
             Transfers transfers) {
         this.transfers = transfers;
         this.rules = rules;
@@ -68,8 +61,7 @@ final class Decisions {
         this.schemes = schemes;
         this.payments = payments;
         this.carriedDebts = carriedDebts;
-        this.overpayments = overpayments;
-        this.repeatedTransfers = new RepeatedTransfers(accounts, ledger, overpayments, transfers.unpaid()::onOffset);
+        this.restoreOffsets = restoreOffsets;
     }
 
     void apply(ConfigRecord terms) {
@@ -113,31 +105,9 @@ final class Decisions {
         transfers.onDebit(from);
         int to = accounts.acquire(correction.to());
         ledger.post(to, Bucket.PAYABLE, amount);
-        overpayments.doubledCredits().onTakenBack(correction.from(), amount);
-        if (correction.isAdditional()) {
-            if (rules.tracksFunds()) {
-                overpayments.onAdditional(correction.to(), amount);
-            }
-            overpayments.lateOffsets().onAdditional(correction.to(), amount);
-        } else if (!correction.isReturn()) {
-            offsetRepeatedCredits(Map.of(correction.to(), amount), Overpayments.ANY_PAYMENT);
-        }
+        restoreOffsets.onCorrection(correction);
         references.add(correction.reference(), new CorrectionReferences.Use(from, to, amount, correction.sequence()));
         schemes.publishTerms();
-    }
-
-    /** Offsets credits that the operator has made against what payments recorded after a restore have paid of them. */
-    void offsetRepeatedCredits(Map<String, Long> credits, Predicate<Timing> mayHavePaid) {
-        credits.forEach((name, amount) -> offsetRepeatedCredit(name, amount, mayHavePaid));
-        overpayments.refund();
-    }
-
-    private void offsetRepeatedCredit(String name, long amount, Predicate<Timing> mayHavePaid) {
-        long offset = overpayments.onCorrection(name, amount, transfers.customers(), mayHavePaid);
-        int account = accounts.find(name);
-        if (transfers.isNamed(account) && overpayments.hasAny(mayHavePaid)) {
-            repeatedTransfers.onCredit(account, amount - offset);
-        }
     }
 
     /** Applies a deposit. Returns false, and changes nothing, if its reference has been used. */
@@ -154,14 +124,6 @@ final class Decisions {
                     new CorrectionReferences.Use(AccountTable.CHAIN, account, amount, deposit.sequence()));
         });
         return true;
-    }
-
-    /** Call before an account is stored, to notice that it adopts a balance. */
-    void beforeAccount(RegisteredAccount account) {
-        int adopted = accounts.find(account.name());
-        if (adopted >= 0 && !account.isAddress() && !transfers.isNamed(adopted)) {
-            repeatedTransfers.onCredit(adopted, ledger.balance(adopted, Bucket.PAYABLE));
-        }
     }
 
     CorrectionReferences references() {
@@ -188,13 +150,9 @@ final class Decisions {
         schemes.publishTerms();
     }
 
-    void onRepeatableCredit(int namedAccount, long amount) {
-        repeatedTransfers.onCredit(namedAccount, amount);
-    }
-
     void apply(TransferRecord transfer) {
         if (transfers.onTransfer(transfer)) {
-            repeatedTransfers.onTransfer(transfer);
+            restoreOffsets.onTransfer(transfer);
         } else {
             reject(transfer);
         }
@@ -217,7 +175,7 @@ final class Decisions {
                 checkOwed(payment);
             }
             payments.onIntent(payment); // This throws before its first posting if the payment is invalid.
-            overpayments.onPayment(payment);
+            restoreOffsets.onPayment(payment);
             if (isNew) {
                 transfers.unpaid().onPayment(Objects.requireNonNull(payments.find(payment.paymentId())));
             }
@@ -230,8 +188,7 @@ final class Decisions {
 
     void apply(PaymentStatusRecord status) {
         if (status.status() == PaymentStatusRecord.Status.CANCELLED && payments.find(status.paymentId()) != null) {
-            overpayments.onCancelled(status.paymentId(), status.epochMillis());
-            overpayments.doubledCredits().onCancelled(status.paymentId(), status.epochMillis());
+            restoreOffsets.onCancelled(status.paymentId(), status.epochMillis());
             transfers.unpaid().onCancelled(status.paymentId());
         }
         payments.onStatus(status);
@@ -281,11 +238,11 @@ final class Decisions {
     /** Writes the state that was added with {@link LedgerRules#ACCOUNTS}. */
     void write(StateWriter out) {
         references.write(out);
-        repeatedTransfers.write(out);
+        restoreOffsets.writeTransfers(out);
     }
 
     void read(StateReader in) {
         references.read(in);
-        repeatedTransfers.read(in);
+        restoreOffsets.readTransfers(in);
     }
 }

@@ -1,8 +1,7 @@
 package io.otedama.accounting;
 
+import io.otedama.accounting.RestoreOffsets.SharedReceipt;
 import io.otedama.accounting.WaitingReceipts.Match;
-import io.otedama.accounting.restore.Overpayments;
-import io.otedama.accounting.restore.Overpayments.ReceiptCredits;
 import io.otedama.chain.Hash256;
 import io.otedama.ledger.AccountTable;
 import io.otedama.ledger.Bucket;
@@ -46,7 +45,7 @@ public final class Earnings {
 
     private record Key(Hash256 txid, String address) {}
 
-    /** See {@link ReceiptCredits#workEndMillis}. */
+    /** See {@link SharedReceipt}. */
     private static final long CHOSEN_BY_OPERATOR = Long.MAX_VALUE;
 
     private final LedgerRules rules;
@@ -54,7 +53,7 @@ public final class Earnings {
     private final Ledger ledger;
     private final ActiveSchemes schemes;
     private final OwnFees ownFees;
-    private final Overpayments overpayments;
+    private final RestoreOffsets restoreOffsets;
     private final RecoveredRewards recovered;
 
     /** Entries are never removed, because an upstream may pay long after it was removed from the settings. */
@@ -75,7 +74,7 @@ public final class Earnings {
             Ledger ledger,
             ActiveSchemes schemes,
             OwnFees ownFees,
-            Overpayments overpayments,
+            RestoreOffsets restoreOffsets,
             RecoveredRewards recovered) {
         this.recovered = recovered;
         this.rules = rules;
@@ -83,7 +82,7 @@ public final class Earnings {
         this.ledger = ledger;
         this.schemes = schemes;
         this.ownFees = ownFees;
-        this.overpayments = overpayments;
+        this.restoreOffsets = restoreOffsets;
     }
 
     /** @param isUpgrade whether this start activates the {@link LedgerRules#RESTORES} rules */
@@ -272,16 +271,16 @@ public final class Earnings {
     }
 
     private void offsetRepeatedCredits(ReceiptShares shares, long workEndMillis, long nowMillis) {
-        ReceiptCredits credits = credits(shares, Objects.requireNonNull(schemes.terms()), workEndMillis);
+        SharedReceipt credits = credits(shares, Objects.requireNonNull(schemes.terms()), workEndMillis);
         lastShared = shares.withAlreadyPaid(alreadyPaid(credits));
-        overpayments.onReceipt(credits, nowMillis);
+        restoreOffsets.onReceipt(credits, nowMillis);
     }
 
-    private AccountAmounts alreadyPaid(ReceiptCredits credits) {
-        return AccountAmounts.of(overpayments.alreadyPaid(credits));
+    private AccountAmounts alreadyPaid(SharedReceipt credits) {
+        return AccountAmounts.of(restoreOffsets.alreadyPaid(credits));
     }
 
-    private ReceiptCredits credits(ReceiptShares shares, PayoutTerms terms, long workEndMillis) {
+    private SharedReceipt credits(ReceiptShares shares, PayoutTerms terms, long workEndMillis) {
         Map<Integer, Long> amounts = new HashMap<>();
         shares.parts().forEach(amounts::put);
         int donee = accounts.find(terms.donationAccount());
@@ -293,7 +292,7 @@ public final class Earnings {
         boolean paysForDays = workEndMillis == CHOSEN_BY_OPERATOR
                 || accountOf(shares.receipt()).rule() instanceof EarningsRule.Daily;
         Map<Integer, Long> earned = paysForDays ? shares.limitedToExpectedValue(amounts) : Map.of();
-        return new ReceiptCredits(amounts, earned, spendableHeight(shares.receipt()), workEndMillis);
+        return new SharedReceipt(amounts, earned, spendableHeight(shares.receipt()), workEndMillis);
     }
 
     private void put(Receipt receipt) {

@@ -1,6 +1,5 @@
 package io.otedama.accounting;
 
-import io.otedama.accounting.restore.Overpayments;
 import io.otedama.chain.Hash256;
 import io.otedama.ledger.AccountTable;
 import io.otedama.ledger.BlockBook;
@@ -46,7 +45,7 @@ final class LedgerState {
     final Decisions decisions;
     final Reversals reversals;
     final Earnings earnings;
-    final Overpayments overpayments;
+    final RestoreOffsets restoreOffsets;
     final RestoreStatus restoreStatus;
     final Transfers transfers;
 
@@ -64,12 +63,11 @@ final class LedgerState {
         schemes = new ActiveSchemes(rules, accounts, ledger, journal, workers, ownFees, this::hasOpenRounds);
         carriedDebts = new CarriedDebts(ledger);
         reversals = new Reversals(ledger, carriedDebts);
-        overpayments = new Overpayments(accounts, ledger, regions::maturity, rules::tracksFunds);
-        restoreStatus = new RestoreStatus(journal);
-        earnings = new Earnings(rules, accounts, ledger, schemes, ownFees, overpayments, recovered);
-
         transfers = new Transfers(accounts, ledger, customers);
-        decisions = new Decisions(rules, accounts, ledger, schemes, payments, carriedDebts, overpayments, transfers);
+        restoreOffsets = new RestoreOffsets(rules, accounts, ledger, regions, transfers);
+        restoreStatus = new RestoreStatus(journal);
+        earnings = new Earnings(rules, accounts, ledger, schemes, ownFees, restoreOffsets, recovered);
+        decisions = new Decisions(rules, accounts, ledger, schemes, payments, carriedDebts, restoreOffsets, transfers);
         weigher = new BlockWeigher(rules, schemes, accounts, ledger, ownFees, journal.isPoolPaid());
         lifecycle = new BlockLifecycle(rules, accounts, ledger, splits, carriedDebts, weigher);
     }
@@ -104,7 +102,7 @@ final class LedgerState {
         }
         if (format >= LedgerRules.RESTORES) {
             restoreStatus.write(out);
-            overpayments.write(out);
+            restoreOffsets.writeOverpayments(out);
             scripts.write(out);
         }
         if (format >= LedgerRules.ACCOUNTS) {
@@ -120,8 +118,7 @@ final class LedgerState {
             backupStatus.write(out);
             restores.write(out);
             recovered.write(out);
-            overpayments.doubledCredits().write(out);
-            overpayments.writeReductions(out);
+            restoreOffsets.writeReports(out);
             difficultyPins.write(out);
             banDecisions.write(out);
         }
@@ -157,7 +154,7 @@ final class LedgerState {
         }
         if (format >= LedgerRules.RESTORES) {
             restoreStatus.read(in);
-            overpayments.read(in);
+            restoreOffsets.readOverpayments(in);
             scripts.read(in);
         }
         if (format >= LedgerRules.ACCOUNTS) {
@@ -174,8 +171,7 @@ final class LedgerState {
             backupStatus.read(in);
             restores.read(in);
             recovered.read(in);
-            overpayments.doubledCredits().read(in);
-            overpayments.readReductions(in);
+            restoreOffsets.readReports(in);
             difficultyPins.read(in);
             banDecisions.read(in);
         }

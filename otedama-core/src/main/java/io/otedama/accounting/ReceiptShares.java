@@ -1,6 +1,5 @@
 package io.otedama.accounting;
 
-import io.otedama.accounting.restore.Overpayments;
 import io.otedama.ledger.AccountTable;
 import io.otedama.payout.PayoutTerms;
 import io.otedama.spi.WalletReceipt;
@@ -16,7 +15,7 @@ import java.util.TreeMap;
  * @param toMillis the end of that work
  * @param fee the pool's fee, after the parts of accounts with their own fees were {@linkplain FeeRates converted}
  * @param expected the expected value of that work by ledger account, rounded down
- * @param alreadyPaid how much of each account's credit was offset against {@link Overpayments}
+ * @param alreadyPaid how much of each account's credit was offset against {@link RestoreOffsets}
  */
 public record ReceiptShares(
         WalletReceipt receipt,

@@ -1,7 +1,6 @@
 package io.otedama.accounting;
 
-import io.otedama.accounting.restore.Overpayments;
-import io.otedama.accounting.restore.Overpayments.RewardCredits;
+import io.otedama.accounting.RestoreOffsets.SharedReward;
 import io.otedama.chain.Hash256;
 import io.otedama.ledger.AccountTable;
 import io.otedama.ledger.Bucket;
@@ -95,7 +94,7 @@ public final class RecoveredRewards {
         Map<Integer, Long> ofMiners = new HashMap<>();
         credits.forEach(ofMiners::put);
         ofMiners.keySet().removeIf(account -> !state.accounts.isMiner(account));
-        state.overpayments.onReward(new RewardCredits(ofMiners, record.height()), record.epochMillis());
+        state.restoreOffsets.onReward(new SharedReward(ofMiners, record.height()), record.epochMillis());
         return true;
     }
 
@@ -109,7 +108,7 @@ public final class RecoveredRewards {
         Map<Integer, Long> credits = new TreeMap<>(Map.of(AccountTable.POOL, reward.amount - sum(listed)));
         listed.forEach((name, amount) -> credits.merge(state.accounts.acquire(name), amount, Math::addExact));
         distribute(reward, AccountAmounts.of(credits));
-        state.decisions.offsetRepeatedCredits(listed, Overpayments.mayHaveSpent(record.height()));
+        state.restoreOffsets.onListedReward(listed, record.height());
         return true;
     }
 
@@ -198,8 +197,8 @@ public final class RecoveredRewards {
 
     /** Returns how much of these rewards would be offset if the scheme shared them now. */
     public long alreadyPaidByScheme(List<Reward> rewards, ToIntFunction<Reward> spendableHeight) {
-        return state.overpayments.alreadyPaid(rewards.stream()
-                .map(reward -> new RewardCredits(previewMiners(reward.amount), spendableHeight.applyAsInt(reward)))
+        return state.restoreOffsets.alreadyPaid(rewards.stream()
+                .map(reward -> new SharedReward(previewMiners(reward.amount), spendableHeight.applyAsInt(reward)))
                 .toList());
     }
 
@@ -212,13 +211,7 @@ public final class RecoveredRewards {
 
     /** Returns how much of a list's amounts would be offset. */
     public long alreadyPaidByList(Map<String, Long> listed, int spendableHeight) {
-        return listed.entrySet().stream()
-                .mapToLong(credit -> state.overpayments.alreadyPaid(
-                        credit.getKey(),
-                        credit.getValue(),
-                        state.customers,
-                        Overpayments.mayHaveSpent(spendableHeight)))
-                .sum();
+        return state.restoreOffsets.alreadyPaidByList(listed, spendableHeight);
     }
 
     /** Returns whether the ledger has this block, in any status, or its recovered reward. */

@@ -1,6 +1,5 @@
 package io.otedama.accounting;
 
-import io.otedama.accounting.restore.Overpayments;
 import io.otedama.ledger.PaymentBook.Payment;
 import io.otedama.ledger.StateReader;
 import io.otedama.ledger.StateWriter;
@@ -48,7 +47,7 @@ public final class UnpaidTransfers {
     }
 
     /**
-     * Notes that a transfer was offset against the {@linkplain Overpayments excess} of an earlier payment. That payment
+     * Notes that a transfer was offset against the {@linkplain RestoreOffsets excess} of an earlier payment. That payment
      * now includes the money, so that it still belongs to its source if a cancellation refunds it to the address.
      */
     void onOffset(long paymentId, int address, int source, long amount) {

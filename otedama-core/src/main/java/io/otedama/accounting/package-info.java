@@ -14,7 +14,8 @@
  *                                        -> CoinbaseSplits  the direct payees of recent coinbases
  *                                        -> CarriedDebts    older balances that those coinbases pay as well
  *                                        -> Decisions       scheme changes, corrections, withdrawals, payments, account merges
- *                                        -> Overpayments    only after the restore of an old copy; see the subpackage restore
+ *                                        -> RestoreStatus   whether the ledger was restored, and has been reconciled since
+ *                                        -> RestoreOffsets  the only way into the subpackage restore
  *
  *   LedgerState     holds those parts, and writes and reads snapshots of them
  *   LedgerReplay    advances an Accounting through the journal, from nothing or from a stored state

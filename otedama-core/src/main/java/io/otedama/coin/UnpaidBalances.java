@@ -128,11 +128,11 @@ final class UnpaidBalances implements AutoCloseable {
         try {
             long now = clock.epochMillis();
             offsetCredits.update(gate.ask(
-                    accounting -> accounting.overpayments().lateOffsets().at(now)));
+                    accounting -> accounting.restoreOffsets().lateOffsets(now)));
             offsetCredits.updateDoubled(gate.ask(
-                    accounting -> accounting.overpayments().doubledCredits().at(now)));
+                    accounting -> accounting.restoreOffsets().doubledCredits(now)));
             offsetCredits.updateReduced(
-                    gate.ask(accounting -> accounting.overpayments().recentReductions(now)));
+                    gate.ask(accounting -> accounting.restoreOffsets().recentReductions(now)));
         } catch (RuntimeException e) {
             LOG.debug("Cannot read the offset credits: {}", e.toString());
         }

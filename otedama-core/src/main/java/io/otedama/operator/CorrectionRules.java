@@ -9,7 +9,6 @@ import io.otedama.accounting.CorrectionReferences;
 import io.otedama.chain.Address;
 import io.otedama.chain.Network;
 import io.otedama.error.ConfigurationException;
-import io.otedama.error.PoolException;
 import io.otedama.ledger.AccountTable;
 import io.otedama.ledger.Bucket;
 import io.otedama.ledger.PaymentBook.Payment;
@@ -67,10 +66,10 @@ final class CorrectionRules {
         int to = accounting.accounts().find(target);
         long alreadyPaid = correction.additional()
                 ? 0
-                : accounting.overpayments().alreadyPaid(target, amount, accounting.customers());
+                : accounting.restoreOffsets().alreadyPaid(target, amount);
         Map<Integer, Long> refunds = alreadyPaid == 0
                 ? Map.of()
-                : accounting.overpayments().refundsAfter(target, amount, accounting.customers());
+                : accounting.restoreOffsets().refundsAfter(target, amount);
         long refunded = refunds.values().stream().reduce(0L, Math::addExact);
         long returned = from == AccountTable.POOL ? alreadyPaid - refunded : 0;
         if (amount - returned > Math.max(0, owed) || amount <= 0) {

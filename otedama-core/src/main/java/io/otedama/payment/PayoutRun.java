@@ -553,7 +553,7 @@ public final class PayoutRun implements PoolComponent {
         long nowMillis = context.clock().epochMillis();
         return context.ledger().query(accounting -> {
             Map<String, Long> amounts =
-                    new HashMap<>(accounting.overpayments().doubledCredits().at(nowMillis));
+                    new HashMap<>(accounting.restoreOffsets().doubledCredits(nowMillis));
             amounts.keySet()
                     .removeIf(name ->
                             Standing.of(accounting.customers().find(name)).isHeld());

@@ -157,7 +157,7 @@ class RecoveredRewardsTest {
     }
 
     private Map<String, Long> reductionsAfter(Duration time) {
-        return rig.accounting.overpayments().recentReductions(NOW + time.toMillis());
+        return rig.accounting.restoreOffsets().recentReductions(NOW + time.toMillis());
     }
 
     @Test
@@ -183,7 +183,7 @@ class RecoveredRewardsTest {
         assertThat(payable("bob")).isZero();
         assertThat(reductionsAfter(Duration.ofHours(23))).isEqualTo(Map.of("bob", 250L));
         assertThat(reductionsAfter(Duration.ofHours(24))).isEmpty();
-        assertThat(rig.restored(rig.accounting.state()).overpayments().recentReductions(NOW))
+        assertThat(rig.restored(rig.accounting.state()).restoreOffsets().recentReductions(NOW))
                 .isEqualTo(Map.of("bob", 250L));
     }
 

@@ -42,7 +42,7 @@ class RedividedReceiptsTest {
     }
 
     private static Map<String, Long> reductions(EarningsRig rig) {
-        return rig.ledger.accounting.overpayments().recentReductions(0);
+        return rig.ledger.accounting.restoreOffsets().recentReductions(0);
     }
 
     /** Of 2,400 units, alice had earned 1,200, bob 1,000 and carol 200. The copy lacks bob's work, and a third of alice's. */

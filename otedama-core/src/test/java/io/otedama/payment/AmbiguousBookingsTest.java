@@ -350,7 +350,7 @@ class AmbiguousBookingsTest {
 
     private Map<String, Long> doubledCredits() {
         return rig.query(
-                accounting -> accounting.overpayments().doubledCredits().at(rig.clock.epochMillis()));
+                accounting -> accounting.restoreOffsets().doubledCredits(rig.clock.epochMillis()));
     }
 
     private void assertStatementsAndFeedAddUp() {
@@ -386,7 +386,7 @@ class AmbiguousBookingsTest {
     }
 
     private Map<String, Long> lateOffsets() {
-        return rig.query(accounting -> accounting.overpayments().lateOffsets().at(rig.clock.epochMillis()));
+        return rig.query(accounting -> accounting.restoreOffsets().lateOffsets(rig.clock.epochMillis()));
     }
 
     private void fundReserve() throws Exception {

@@ -36,7 +36,7 @@ class ReleasedFundsIT extends ReleasedDirectories {
             assertThat(newest.format()).isEqualTo(11);
             assertThat(ReleasedTranscript.of(FUNDS).value("reductions")).contains("5.20625000 BTC");
             assertThat(Accounting.restored(journal, newest.state())
-                            .overpayments()
+                            .restoreOffsets()
                             .recentReductions(WRITTEN.toEpochMilli()))
                     .isEqualTo(Map.of(BOB, 520_625_000L));
         }

@@ -1,7 +1,7 @@
 /**
  * The parts of the ledger that act only after an old copy of the data directory has been restored. They keep credits
- * that the wallet has already paid from being paid again. {@code Accounting} owns them and passes them its records;
- * nothing else may change them. Not exported.
+ * that the wallet has already paid from being paid again. {@code RestoreOffsets} in the parent package owns them,
+ * and no other class may use them. Not exported.
  *
  * <pre>
  *   Overpayments       what booked payments paid beyond the balances; offsets the credits that are made again

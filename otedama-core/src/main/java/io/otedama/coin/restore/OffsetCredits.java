@@ -1,8 +1,6 @@
 package io.otedama.coin.restore;
 
-import io.otedama.accounting.restore.DoubledCredits;
-import io.otedama.accounting.restore.LateOffsets;
-import io.otedama.accounting.restore.Overpayments;
+import io.otedama.accounting.RestoreOffsets;
 import io.otedama.chain.CoinUnit;
 import io.otedama.chain.Network;
 import io.otedama.spi.ComponentHealth;
@@ -12,7 +10,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Reports the {@link LateOffsets}, {@link DoubledCredits} and {@linkplain Overpayments reductions} of one coin. Only the log
+ * Reports the late offsets, doubled credits and reductions that one coin's {@link RestoreOffsets} has found. Only the log
  * names the accounts. Updated by one thread, read by any.
  */
 public final class OffsetCredits {
