@@ -1,28 +1,14 @@
 package io.otedama.payment;
 
-import io.otedama.chain.CoinUnit;
 import io.otedama.chain.Hash256;
-import io.otedama.ledger.BlockBook;
 import io.otedama.ledger.PaymentBook.Payment;
-import io.otedama.payment.ObstacleException.PaymentsHeldException;
 import io.otedama.payment.ObstacleException.PaymentsWaitException;
 import io.otedama.spi.BroadcastResult;
-import io.otedama.spi.TransactionPlan.FeePayer;
-import io.otedama.spi.WalletReceipt;
-import io.otedama.spi.WalletSend;
 import java.time.Duration;
-import java.util.List;
 
 /**
  * The safety check that precedes every broadcast or rebroadcast of a payment transaction. It permits the broadcast only
- * if
- *
- * <ul>
- *   <li>the wallet is synced and on the same branch as the pool;
- *   <li>no block or upstream payment that miners were credited for has been lost (but see {@link #openForPending});
- *   <li>the wallet has every confirmed payment of the journal, and the journal every payment of the wallet;
- *   <li>the continuous backup, if there is one, has the transaction's intent.
- * </ul>
+ * if the {@link WalletComparison} passes, and the continuous backup, if there is one, has the transaction's intent.
  *
  * <p>Callers lock the UTXOs, call {@link #acquirePermit}, journal the payment and then call {@link Permit#send}. Confined to the
  * payment thread.
@@ -32,47 +18,23 @@ final class BroadcastCheck {
     static final Duration PERMIT_VALIDITY = Duration.ofSeconds(8);
 
     private final PaymentContext context;
-    private final UnbookedTransactions sends;
-    private final MissingPayments missingPayments;
-    private final LostBlocks lostBlocks;
-    private final LostReceipts lostReceipts;
+    private final WalletComparison comparison;
     private final ReservedUtxos reservedUtxos;
-    private final CancelledPayments cancelledPayments;
     private final WriteAhead writeAhead;
 
-    BroadcastCheck(PaymentContext context) {
+    BroadcastCheck(PaymentContext context, WalletComparison comparison) {
         this.context = context;
-        this.cancelledPayments = new CancelledPayments(context);
-        this.sends = new UnbookedTransactions(context, cancelledPayments);
-        this.missingPayments = new MissingPayments(context);
-        this.lostBlocks = new LostBlocks(context);
-        this.lostReceipts = new LostReceipts(context);
+        this.comparison = comparison;
         this.reservedUtxos = new ReservedUtxos(context);
         this.writeAhead = new WriteAhead(context.ledger().journal());
-    }
-
-    UnbookedTransactions sends() {
-        return sends;
-    }
-
-    MissingPayments missingPayments() {
-        return missingPayments;
-    }
-
-    LostBlocks lostBlocks() {
-        return lostBlocks;
-    }
-
-    LostReceipts lostReceipts() {
-        return lostReceipts;
     }
 
     ReservedUtxos reservedUtxos() {
         return reservedUtxos;
     }
 
-    CancelledPayments cancelledPayments() {
-        return cancelledPayments;
+    WalletComparison comparison() {
+        return comparison;
     }
 
     /** Permission to broadcast, valid for {@link #PERMIT_VALIDITY}. */
@@ -128,72 +90,14 @@ final class BroadcastCheck {
      */
     Permit acquirePermit() {
         Permit permit = new Permit();
-        check();
+        comparison.check();
         return permit;
     }
 
-    /**
-     * Like {@link #acquirePermit}, for a payment that is in the journal already. Lost blocks do not hold it, because they cannot
-     * be reversed until it is final.
-     */
+    /** Like {@link #acquirePermit}, for a payment that is in the journal already. */
     Permit openForPending() {
         Permit permit = new Permit();
-        check(false);
+        comparison.checkForPending();
         return permit;
-    }
-
-    /** Runs the check without broadcasting anything. Makes no wallet call for a new ledger without miners. */
-    void check() {
-        check(true);
-    }
-
-    private void check(boolean holdsForLostBlocks) {
-        if (!context.ledger().hasMiners() && !context.ledger().isUnreconciled()) {
-            sends.skipComparison();
-            return;
-        }
-        context.otherBranch().ifPresent(block -> {
-            throw new PaymentsHeldException(
-                    Obstacle.OTHER_BRANCH, "payouts are on hold: " + PaymentContext.explainOtherBranch(block));
-        });
-        context.requireWalletSynced();
-        List<BlockBook.Entry> blocks = holdsForLostBlocks ? lostBlocks.find() : List.of();
-        if (!blocks.isEmpty()) {
-            throw new PaymentsHeldException(Obstacle.LOST_BLOCKS, LostBlocks.explain(blocks));
-        }
-        List<WalletReceipt> receipts = lostReceipts.find();
-        if (!receipts.isEmpty()) {
-            throw new PaymentsHeldException(Obstacle.LOST_RECEIPTS, lostReceipts.explain(receipts));
-        }
-        List<WalletSend> unknown = sends.find();
-        List<Hash256> missing = missingPayments.find(sends.listed());
-        if (!missing.isEmpty()) {
-            throw new PaymentsHeldException(Obstacle.MISSING_PAYMENTS, MissingPayments.explain(missing));
-        }
-        if (!unknown.isEmpty()) {
-            WalletSend first = unknown.get(0);
-            throw new PaymentsHeldException(
-                    first.payeesUnknown() ? Obstacle.UNKNOWN_PAYEES : Obstacle.UNKNOWN_SENDS,
-                    sends.explain(unknown) + feeAdvice(first));
-        }
-        context.ledger().markReconciled();
-    }
-
-    /**
-     * Returns the advice to pass the fee to {@code payout paid}. That command does not query the wallet, so the
-     * operator must supply a fee that the miners bore.
-     */
-    private String feeAdvice(WalletSend send) {
-        if (!send.payeesUnknown()
-                || send.height() == WalletSend.WAITS
-                || context.policy().feePayer() != FeePayer.OUTPUTS) {
-            return "";
-        }
-        return context.wallet()
-                .find(send.txid())
-                .filter(transaction -> transaction.fee() > 0)
-                .map(transaction -> ". If the pool made it, the miners bore its fee: add `--deducted-fee "
-                        + CoinUnit.of(context.ledger().network()).format(transaction.fee()) + "` to `payout paid`")
-                .orElse("");
     }
 }

@@ -30,12 +30,12 @@ final class Cancellations {
     private final UnbookedTransactions sends;
     private final CancelledPayments cancelledPayments;
 
-    Cancellations(PaymentContext context, BroadcastCheck broadcastCheck) {
+    Cancellations(PaymentContext context, WalletComparison comparison) {
         this.context = context;
         this.wallet = context.wallet();
         this.ledger = context.ledger();
-        this.sends = broadcastCheck.sends();
-        this.cancelledPayments = broadcastCheck.cancelledPayments();
+        this.sends = comparison.sends();
+        this.cancelledPayments = comparison.cancelledPayments();
     }
 
     /**
@@ -59,7 +59,7 @@ final class Cancellations {
                 throw new PoolException("payment " + paymentId + " cannot be cancelled: its transaction "
                         + transaction.txid()
                         + " may still confirm. Abandon it in the wallet once it has left the mempool, or wait until a"
-                        + " conflicting transaction has " + context.policy().confirmations() + " confirmations");
+                        + " conflicting transaction has " + context.confirmations() + " confirmations");
             }
             long paid = conflictingTxid == null ? 0 : context.countPayeesPaidBy(payment, conflictingTxid);
             if (conflictingTxid != null && paid > 0 && !isExplained(conflictingTxid)) {
@@ -185,7 +185,7 @@ final class Cancellations {
         boolean isFinal = context.isFinal(transaction.txid(), transaction.inputs());
         if (!isFinal || !PaymentTransactions.conflictsWithAllVersions(transaction.inputs(), payment)) {
             throw new PoolException("transaction " + transaction.txid() + " spends an input of payment " + payment.id()
-                    + "; book it when it has " + context.policy().confirmations() + " confirmations");
+                    + "; book it when it has " + context.confirmations() + " confirmations");
         }
         return true;
     }

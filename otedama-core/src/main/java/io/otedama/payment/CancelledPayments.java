@@ -28,7 +28,7 @@ import java.util.Set;
  */
 final class CancelledPayments {
     /** Enough for every version of the maximum number of open payments. */
-    private static final int MAX_TRANSACTIONS = PaymentMaker.MAX_OPEN * PaymentVersions.MAX_VERSIONS;
+    private static final int MAX_TRANSACTIONS = PaymentLedger.MAX_OPEN * PaymentTransactions.MAX_VERSIONS;
 
     /**
      * One shared input is enough for a conflict. All the inputs of several payments might not fit into one transaction.

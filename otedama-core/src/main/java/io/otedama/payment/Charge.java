@@ -1,9 +1,9 @@
 package io.otedama.payment;
 
 import io.otedama.annotation.Internal;
-import io.otedama.error.ConfigurationException;
 import io.otedama.internal.ConfigChecks;
 import io.otedama.payment.restore.StatedCharge;
+import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -65,8 +65,10 @@ public record Charge(
         this(address, account, null);
     }
 
-    StatedCharge stated() {
-        return new StatedCharge(address, account, amount, isForGroup());
+    static List<StatedCharge> stated(List<Charge> charges) {
+        return charges.stream()
+                .map(charge -> new StatedCharge(charge.address, charge.account, charge.amount, charge.isForGroup()))
+                .toList();
     }
 
     boolean isForGroup() {

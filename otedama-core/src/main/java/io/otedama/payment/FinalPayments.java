@@ -8,6 +8,7 @@ import io.otedama.error.PoolException;
 import io.otedama.ledger.PaymentBook.Payment;
 import io.otedama.payment.OutputMatching.Evidence;
 import io.otedama.payment.OutputMatching.Row;
+import io.otedama.payment.restore.StatedCharge;
 import io.otedama.spi.PaymentIntentRecord.Output;
 import io.otedama.spi.PaymentStatusRecord.Status;
 import io.otedama.spi.TransactionState;
@@ -26,7 +27,7 @@ import java.util.Optional;
 
 /**
  * Verifies confirmed payments against the wallet: once, and again after each reorganisation. A pool payment that has
- * left the chain is reopened for {@link PaymentSettlement}. A manual payment that the chain contradicts is reported for
+ * left the chain is reopened, and so tracked again. A manual payment that the chain contradicts is reported for
  * the operator to decide. Confined to the payment thread.
  */
 final class FinalPayments {
@@ -165,7 +166,7 @@ final class FinalPayments {
      * @param payments all payments that this transaction has confirmed, manual or not
      */
     private Optional<Discrepancy> findDiscrepancy(
-            WalletTransaction transaction, ChainPosition position, List<Payment> payments, List<Charge> charges) {
+            WalletTransaction transaction, ChainPosition position, List<Payment> payments, List<StatedCharge> charges) {
         List<Payment> manualPayments =
                 payments.stream().filter(Payment::isByHand).toList();
         if (manualPayments.isEmpty()) {
@@ -205,7 +206,7 @@ final class FinalPayments {
             long fee,
             List<Payment> payments,
             Map<ByteBuffer, Long> paid,
-            List<Charge> charges) {
+            List<StatedCharge> charges) {
         OutputMatching matching = new OutputMatching(paid);
         Map<Payment, List<Row>> rows = addRows(payments, matching);
         // A former payout address looks like any miner's. UnbookedTransactions has checked it while it was listed.
@@ -263,7 +264,7 @@ final class FinalPayments {
      *
      * @throws PoolException if they leave a doubt, or no shortfall
      */
-    Discrepancy attribute(Discrepancy discrepancy, List<Charge> charges) {
+    Discrepancy attribute(Discrepancy discrepancy, List<StatedCharge> charges) {
         if (discrepancy.doubtful.isEmpty()) {
             return discrepancy;
         }
@@ -291,7 +292,7 @@ final class FinalPayments {
                 && !context.canNeverConfirm(position.state, position.inputs, wallet.isAbandoned(position.txid))) {
             throw new PoolException("transaction " + position.txid
                     + " may still confirm. Rebroadcast it, or run abandontransaction in the wallet; if its input"
-                    + " is spent or gone, wait for " + context.policy().confirmations() + " confirmations");
+                    + " is spent or gone, wait for " + context.confirmations() + " confirmations");
         }
         discrepancy.wrong.forEach((payment, correctOutputs) -> {
             ledger.recordStatus(payment.id(), Status.UNDONE, 0, position.txid);

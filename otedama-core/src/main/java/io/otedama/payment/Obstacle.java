@@ -94,7 +94,7 @@ enum Obstacle {
             "Wait until its daemon has finished syncing or rescanning."),
     WALLET_BUSY("WALLET_BUSY", "payouts are waiting for the wallet", "No action is needed; they resume automatically."),
     /**
-     * Routine for a wallet with few UTXOs. It ends within {@link PaymentMaker#CHANGE_WAIT}, so health is not degraded.
+     * Routine for a wallet with few UTXOs. It ends within {@code PaymentMaker.CHANGE_WAIT}, so health is not degraded.
      */
     CHANGE_PENDING(WALLET_BUSY.code, WALLET_BUSY.cause, WALLET_BUSY.remedy),
     /** Routine after the start of a main pool. If it lasts, the health of the regions says why. */

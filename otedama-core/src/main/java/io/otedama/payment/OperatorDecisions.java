@@ -9,7 +9,9 @@ import io.otedama.payment.FinalPayments.Discrepancy;
 import io.otedama.payment.restore.Bookings;
 import io.otedama.payment.restore.Charges;
 import io.otedama.payment.restore.PayoutAccess;
+import io.otedama.payment.restore.StatedCharge;
 import io.otedama.spi.PaymentIntentRecord.Output;
+import io.otedama.spi.TransactionPlan.FeePayer;
 import io.otedama.spi.Wallet;
 import io.otedama.spi.WalletSend;
 import io.otedama.spi.WalletTransaction;
@@ -20,6 +22,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.BiConsumer;
 
 /**
  * Carries out the operator's commands for resuming payouts that are on hold: {@code book} records a wallet transaction
@@ -28,30 +31,51 @@ import java.util.Set;
  * lead to a double payment. Confined to the payment thread.
  */
 final class OperatorDecisions {
+    /**
+     * What a booking needs from the code that makes payments.
+     *
+     * @param settle checks every open payment once, and closes those that are final
+     * @param rehearse tries {@link OperatorDecisions#bookChecked} on a copy of the ledger, and throws what that throws
+     */
+    record PayoutSteps(Runnable settle, Bookings.ChargeWriter chargeWriter, BiConsumer<WalletSend, Charges> rehearse) {}
+
     private final PaymentContext context;
     private final Wallet wallet;
     private final PaymentLedger ledger;
     private final UnbookedTransactions sends;
     private final LostBlocks lostBlocks;
     private final LostReceipts lostReceipts;
-    private final PaymentSettlement settlement;
+    private final FinalPayments finalPayments;
     private final MissingPayments missingPayments;
     private final Cancellations cancellations;
     private final CancelledPayments cancelledPayments;
     private final PayoutAccess restoreAccess;
+    private final FeePayer feePayer;
+    private final PayoutSteps steps;
 
-    OperatorDecisions(PaymentContext context, BroadcastCheck broadcastCheck, PaymentSettlement settlement) {
+    OperatorDecisions(PaymentContext context, WalletComparison comparison, PayoutSteps steps) {
         this.context = context;
         this.wallet = context.wallet();
         this.ledger = context.ledger();
-        this.sends = broadcastCheck.sends();
-        this.lostBlocks = broadcastCheck.lostBlocks();
-        this.lostReceipts = broadcastCheck.lostReceipts();
-        this.missingPayments = broadcastCheck.missingPayments();
-        this.cancellations = new Cancellations(context, broadcastCheck);
-        this.cancelledPayments = broadcastCheck.cancelledPayments();
-        this.settlement = settlement;
+        this.sends = comparison.sends();
+        this.lostBlocks = comparison.lostBlocks();
+        this.lostReceipts = comparison.lostReceipts();
+        this.missingPayments = comparison.missingPayments();
+        this.cancellations = new Cancellations(context, comparison);
+        this.cancelledPayments = comparison.cancelledPayments();
+        this.finalPayments = comparison.finalPayments();
+        this.feePayer = comparison.feePayer();
+        this.steps = steps;
         this.restoreAccess = new PayoutRestoreAdapter(context);
+    }
+
+    /** Returns the transactions that {@link #book} selects when it is given none. */
+    List<Hash256> waiting() {
+        context.requireWalletSynced();
+        Set<Hash256> txids = new LinkedHashSet<>();
+        finalPayments.verify().forEach(discrepancy -> txids.add(discrepancy.txid()));
+        sends.find().stream().map(WalletSend::txid).forEach(txids::add);
+        return List.copyOf(txids);
     }
 
     /** See {@link Cancellations#cancel}. */
@@ -71,12 +95,12 @@ final class OperatorDecisions {
      * @throws PoolException if one is not awaiting a decision, an older one is still undecided, a charge is missing or wrong, or older earnings are
      *     not credited yet
      */
-    int book(List<Hash256> txids, List<Charge> charges) {
+    int book(List<Hash256> txids, List<StatedCharge> charges) {
         sends.checkRestoredEnd(); // The booking removes the evidence.
         Set<Hash256> handled = correct(txids, charges);
         List<WalletSend> unrecorded = findUnrecorded();
         List<WalletSend> chosen = choose(unrecorded, txids, handled);
-        Charges validated = new Charges(charges.stream().map(Charge::stated).toList(), chosen, restoreAccess);
+        Charges validated = new Charges(charges, chosen, restoreAccess);
         try (Bookings bookings = startBookings()) {
             chosen.forEach(send -> bookings.track(send, sends.firstSeen(send)));
             for (int i = 0; i < chosen.size(); i++) {
@@ -102,13 +126,7 @@ final class OperatorDecisions {
     }
 
     private Bookings startBookings() {
-        return new Bookings(restoreAccess, new TransferWriter(ledger)::charge, context.policy().feePayer(), sends::isFromBeforeStartup);
-    }
-
-    /** Records a manual payment. The wallet may have sent it, so it is compared with the journal again. */
-    void bookHandPayment(Hash256 txid, Map<String, Long> paid, long deductedFee) {
-        sends.forget(txid);
-        new HandPayments(ledger).book(txid, paid, deductedFee);
+        return new Bookings(restoreAccess, steps.chargeWriter, feePayer, sends::isFromBeforeStartup);
     }
 
     /**
@@ -128,14 +146,14 @@ final class OperatorDecisions {
      * Corrects wrongly recorded manual payments and returns their txids. This must come first, or a replacement would
      * be debited in addition to the original.
      */
-    private Set<Hash256> correct(List<Hash256> txids, List<Charge> charges) {
+    private Set<Hash256> correct(List<Hash256> txids, List<StatedCharge> charges) {
         Set<Hash256> handled = new HashSet<>();
-        List<Discrepancy> discrepancies = settlement.finalPayments().verify();
+        List<Discrepancy> discrepancies = finalPayments.verify();
         for (Discrepancy discrepancy : discrepancies) {
             if (isSelected(txids, discrepancy.txid())) {
                 requireOwnReplacement(discrepancy);
                 sends.forget(discrepancy.txid());
-                settlement.finalPayments().correct(settlement.finalPayments().attribute(discrepancy, charges));
+                finalPayments.correct(finalPayments.attribute(discrepancy, charges));
                 cancelledPayments.add(discrepancy.txid(), discrepancy.position().inputs());
                 handled.add(discrepancy.txid());
             }
@@ -221,7 +239,8 @@ final class OperatorDecisions {
     /** Cancels the payments that a transaction has replaced, and throws if another must be cancelled first. */
     private void cancelReplaced(Replacement replacement, WalletSend send, Charges charges) {
         if (cancellations.replacesAny(replacement)) {
-            rehearse(send, charges);
+            // Whether the booking is rejected depends on the balances after the cancellations, which cannot be undone.
+            steps.rehearse.accept(send, charges);
             cancellations.cancelReplaced(replacement);
         }
         cancellations.requireNoneDue(replacement.payees()::contains);
@@ -229,22 +248,10 @@ final class OperatorDecisions {
 
     /** Settles confirmed payments if the limit on open payments has been reached. */
     private void settleIfAtLimit() {
-        if (ledger.open().size() >= PaymentMaker.MAX_OPEN) {
-            var unused = settlement.settle();
-            if (ledger.open().size() >= PaymentMaker.MAX_OPEN) {
+        if (ledger.open().size() >= PaymentLedger.MAX_OPEN) {
+            steps.settle.run();
+            if (ledger.open().size() >= PaymentLedger.MAX_OPEN) {
                 throw new PoolException("too many payments are unconfirmed; try again when some of them are final");
-            }
-        }
-    }
-
-    /**
-     * Throws if the booking would be rejected. That depends on the balances after the cancellations, which cannot be
-     * undone, so it is tried on a copy.
-     */
-    private void rehearse(WalletSend send, Charges charges) {
-        if (!ledger.isCopy()) {
-            try (DryRun dryRun = new DryRun(context, sends)) {
-                dryRun.rehearseBooking(send, charges);
             }
         }
     }
@@ -279,7 +286,7 @@ final class OperatorDecisions {
             return handled.size();
         }
         Set<Hash256> chosen = new LinkedHashSet<>();
-        settlement.finalPayments().verify().stream()
+        finalPayments.verify().stream()
                 .map(Discrepancy::txid)
                 .filter(txid -> isSelected(txids, txid))
                 .forEach(chosen::add);

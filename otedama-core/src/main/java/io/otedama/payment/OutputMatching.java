@@ -1,6 +1,7 @@
 package io.otedama.payment;
 
 import io.otedama.accounting.MinerScripts;
+import io.otedama.payment.restore.StatedCharge;
 import io.otedama.spi.PaymentOutput;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -84,14 +85,14 @@ final class OutputMatching {
      * @param tolerance the base units by which such outputs may fall short of a booking and still count as its payment
      * @param charges the operator's statements of whose money an address received
      */
-    record Evidence(List<PaymentOutput> sent, Predicate<PaymentOutput> isFree, long tolerance, List<Charge> charges) {}
+    record Evidence(List<PaymentOutput> sent, Predicate<PaymentOutput> isFree, long tolerance, List<StatedCharge> charges) {}
 
     /** Returns the addresses whose outputs only the operator can attribute; empty unless a name is short. */
     List<String> matchNames(Evidence evidence, MinerScripts miners) {
         if (evidence.sent.isEmpty()) {
             names.forEach(row -> row.paid = row.booked);
         }
-        Map<String, List<Charge>> charges =
+        Map<String, List<StatedCharge>> charges =
                 evidence.charges.stream().collect(Collectors.groupingBy(charge -> miners.canonical(charge.address())));
         Map<Integer, List<Row>> byAccount = names.stream().collect(Collectors.groupingBy(Row::account));
         List<PaymentOutput> doubtful = new ArrayList<>();
@@ -116,7 +117,7 @@ final class OutputMatching {
         List<PaymentOutput> free =
                 evidence.sent.stream().filter(evidence.isFree).toList();
         matchByAmount(free, evidence.tolerance);
-        if (!charges.containsKey(Charge.OTHERS)) {
+        if (!charges.containsKey(StatedCharge.OTHERS)) {
             free.stream().filter(output -> left(output) >= output.amount()).forEach(doubtful::add);
         }
         return shortfall(names) == 0
@@ -125,9 +126,9 @@ final class OutputMatching {
     }
 
     /** @param rows those of the charged account; null if it has none */
-    private void apply(Charge charge, PaymentOutput output, @Nullable List<Row> rows) {
+    private void apply(StatedCharge charge, PaymentOutput output, @Nullable List<Row> rows) {
         long limit = Objects.requireNonNullElse(charge.amount(), Long.MAX_VALUE);
-        if (charge.account().equals(Charge.POOL)) {
+        if (charge.account().equals(StatedCharge.POOL)) {
             remaining.put(ByteBuffer.wrap(output.script()), Math.max(0, left(output) - limit));
         } else if (rows != null) {
             take(rows.get(0), output.script(), limit);

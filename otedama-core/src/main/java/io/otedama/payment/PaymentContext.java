@@ -22,7 +22,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The wallet, chain, ledger and policy of one coin, with the queries that several parts of this package share.
+ * The wallet, chain and ledger of one coin, with the queries that paying and repairing share.
  *
  * <p>A transaction is final when it has enough confirmations and its block is on the branch that the pool mines. The
  * wallet's count alone is not enough, because its daemon may be on the other side of a chain split. Confined to the
@@ -46,17 +46,23 @@ final class PaymentContext {
     private final Wallet wallet;
     private final @Nullable ChainView chain;
     private final PaymentLedger ledger;
-    private final PaymentPolicy policy;
+    private final int confirmations;
     private final StoredTimes storedTimes = new StoredTimes();
 
     /**
      * @param chain the chain that the pool mines; null to trust the wallet's chain without verification
+     * @param confirmations how many make a transaction final
      */
-    PaymentContext(Wallet wallet, @Nullable ChainView chain, PaymentLedger ledger, PaymentPolicy policy) {
+    PaymentContext(Wallet wallet, @Nullable ChainView chain, PaymentLedger ledger, int confirmations) {
         this.wallet = wallet;
         this.chain = chain;
         this.ledger = ledger;
-        this.policy = policy;
+        this.confirmations = confirmations;
+    }
+
+    /** Returns a context that writes to a copy of the ledger, and cannot change the wallet. */
+    PaymentContext on(LedgerCopy copy) {
+        return new PaymentContext(ReadOnlyWallet.of(wallet), chain, ledger.on(copy), confirmations);
     }
 
     Wallet wallet() {
@@ -72,8 +78,9 @@ final class PaymentContext {
         return ledger;
     }
 
-    PaymentPolicy policy() {
-        return policy;
+    /** Returns how many confirmations make a transaction final. */
+    int confirmations() {
+        return confirmations;
     }
 
     PoolClock clock() {
@@ -87,7 +94,7 @@ final class PaymentContext {
     }
 
     Depth depth(TransactionState state) {
-        if (state.confirmations() < policy.confirmations()) {
+        if (state.confirmations() < confirmations) {
             return Depth.NOT_YET;
         }
         Hash256 block = state.block();
@@ -171,11 +178,6 @@ final class PaymentContext {
         lag().ifPresent(reason -> {
             throw new PaymentsWaitException(Obstacle.WALLET_BEHIND, reason);
         });
-    }
-
-    /** See {@link WalletFunds#of}. */
-    long funds() {
-        return WalletFunds.of(wallet, ledger.open());
     }
 
     /** Returns the state of each version of a payment, oldest first. */
@@ -266,7 +268,7 @@ final class PaymentContext {
             case CONFIRMED, IN_MEMPOOL -> false;
             case UNKNOWN -> isAbandoned;
             case CONFLICTED ->
-                state.confirmations() >= policy.confirmations()
+                state.confirmations() >= confirmations
                         || (isAbandoned && mayRegainInput(state))
                         || (conflictingTxid != null && isFinal(conflictingTxid, inputs));
         };

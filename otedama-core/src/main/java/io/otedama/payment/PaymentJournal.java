@@ -248,7 +248,7 @@ final class PaymentJournal {
     }
 
     /**
-     * Returns the texts of the {@link AnnouncedLocks} notes that neither a payment nor a release has followed.
+     * Returns the texts of the {@code AnnouncedLocks} notes that neither a payment nor a release has followed.
      *
      * @param epochMillis a time before the wallet's last payment
      */

@@ -12,7 +12,6 @@ import io.otedama.ledger.AccountTable;
 import io.otedama.ledger.BlockBook;
 import io.otedama.ledger.Bucket;
 import io.otedama.ledger.PaymentBook.Payment;
-import io.otedama.payment.PayoutPlan.Batch;
 import io.otedama.pipeline.BooksGate;
 import io.otedama.spi.CorrectionRecord;
 import io.otedama.spi.JournalSource;
@@ -58,6 +57,9 @@ final class PaymentLedger {
     /** The timeout for a query or a write. */
     static final long TIMEOUT_MS = FutureResults.DEFAULT_TIMEOUT_MS;
 
+    /** The limit on open payments, whose transactions the ledger keeps in memory. */
+    static final int MAX_OPEN = 64;
+
     private static final int MAX_WATCHED_MATURE_BLOCKS = 256;
 
     private final BooksGate pipeline;
@@ -98,7 +100,7 @@ final class PaymentLedger {
         return new PaymentLedger(copy, oldestState, network, clock, timeoutMs);
     }
 
-    boolean isCopy() {
+    private boolean isCopy() {
         return pipeline instanceof LedgerCopy;
     }
 
@@ -433,15 +435,6 @@ final class PaymentLedger {
         return query(accounting -> IntStream.range(
                         AccountTable.FIRST_MINER, accounting.accounts().size())
                 .anyMatch(accounting.accounts()::isMiner));
-    }
-
-    /** Whether every payee is still owed what the batch would pay, and has not been put on hold. */
-    boolean stillOwes(Batch batch) {
-        return query(accounting -> batch.payees().stream()
-                .allMatch(p -> accounting.ledger().balance(p.account(), Bucket.PAYABLE)
-                                >= p.output().amount()
-                        && !Standing.of(accounting.customers().find(p.address()))
-                                .isHeld()));
     }
 
     /**

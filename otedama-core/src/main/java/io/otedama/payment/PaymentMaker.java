@@ -7,6 +7,7 @@ import io.otedama.error.PaymentTooLargeException;
 import io.otedama.error.PoolException;
 import io.otedama.error.WalletException;
 import io.otedama.error.WalletException.Reason;
+import io.otedama.ledger.Bucket;
 import io.otedama.ledger.PaymentBook.Payment;
 import io.otedama.payment.ObstacleException.PaymentsWaitException;
 import io.otedama.payment.PaymentLedger.WriteResult;
@@ -34,9 +35,6 @@ import org.jspecify.annotations.Nullable;
  * thread, and only while no pending payment has an unresolved problem, such as a conflicting transaction.
  */
 final class PaymentMaker {
-    /** The limit on open payments, whose transactions the ledger keeps in memory. */
-    static final int MAX_OPEN = 64;
-
     /**
      * After the node has rejected every payee, batches are retried whole for this long before they are halved again.
      */
@@ -46,6 +44,7 @@ final class PaymentMaker {
     static final Duration CHANGE_WAIT = Duration.ofHours(1);
 
     private final PaymentContext context;
+    private final PaymentPolicy policy;
     private final Wallet wallet;
     private final PaymentLedger ledger;
     private final BroadcastCheck broadcastCheck;
@@ -63,9 +62,10 @@ final class PaymentMaker {
     /** The accounts of the last run in which every payee was rejected. */
     private Set<Integer> allRejected = Set.of();
 
-    PaymentMaker(PaymentContext context, BroadcastCheck broadcastCheck, OperatorHold operatorHold) {
+    PaymentMaker(PaymentContext context, PaymentPolicy policy, BroadcastCheck broadcastCheck, OperatorHold operatorHold) {
         this.operatorHold = operatorHold;
         this.context = context;
+        this.policy = policy;
         this.wallet = context.wallet();
         this.ledger = context.ledger();
         this.broadcastCheck = broadcastCheck;
@@ -122,7 +122,7 @@ final class PaymentMaker {
 
     private void payNext(BatchSearch search, Batch batch) {
         List<Payment> open = ledger.open();
-        if (open.size() >= MAX_OPEN) {
+        if (open.size() >= PaymentLedger.MAX_OPEN) {
             throw new ObstacleException(
                     Obstacle.UNCONFIRMED,
                     open.size()
@@ -162,7 +162,7 @@ final class PaymentMaker {
      * Has the wallet prepare the batch's transaction. Returns null if the batch was split, shrunk or deferred instead.
      */
     private @Nullable PreparedTransaction prepare(BatchSearch search, Batch batch, List<Payment> open) {
-        Set<TxOutPoint> spendFirst = broadcastCheck.cancelledPayments().inputsToSpend(open);
+        Set<TxOutPoint> spendFirst = broadcastCheck.comparison().cancelledPayments().inputsToSpend(open);
         try {
             return wallet.prepare(plan(batch), spendFirst);
         } catch (PaymentTooDearException e) {
@@ -175,7 +175,7 @@ final class PaymentMaker {
             }
             if (isChangePending(open)) {
                 // A partial payout leaves change too, and must not make the shortfall look like a routine wait.
-                boolean isStillShort = !wasFunded && context.funds() < search.unpaidTotal();
+                boolean isStillShort = !wasFunded && WalletFunds.of(context) < search.unpaidTotal();
                 throw isStillShort ? e : waitForChange(Obstacle.CHANGE_PENDING);
             }
             wasFunded = false;
@@ -212,7 +212,7 @@ final class PaymentMaker {
     private TransactionPlan plan(Batch batch) {
         List<PaymentOutput> outputs =
                 batch.payees().stream().map(PayoutPlan.Payee::output).toList();
-        return context.policy().plan(outputs, context.policy().feePayer());
+        return policy.plan(outputs, policy.feePayer());
     }
 
     private static boolean isTooLarge(PreparedTransaction transaction) {
@@ -230,7 +230,7 @@ final class PaymentMaker {
         // Check after locking the UTXOs, by which time any earlier payer has broadcast its transaction.
         BroadcastCheck.Permit permit = broadcastCheck.acquirePermit();
         operatorHold.requireNone();
-        if (!ledger.stillOwes(batch) || transfers.isAnyStopped(batch)) {
+        if (!stillOwes(batch) || transfers.isAnyStopped(batch)) {
             throw new PoolException("balances changed while a payment was being prepared; it will be planned again");
         }
         limit.take(batch);
@@ -281,7 +281,7 @@ final class PaymentMaker {
         }
         List<PaymentOutput> planned = plan(batch).outputs();
         boolean matches = transaction.outputs().size() == planned.size()
-                && transaction.fee() <= context.policy().maxFee();
+                && transaction.fee() <= policy.maxFee();
         for (int i = 0; matches && i < planned.size(); i++) {
             PaymentOutput actual = transaction.outputs().get(i);
             PaymentOutput expected = planned.get(i);
@@ -303,5 +303,14 @@ final class PaymentMaker {
                     transaction.outputs().get(i).amount()));
         }
         return ledger.intent(id, transaction, outputs);
+    }
+
+    /** Whether every payee is still owed what the batch would pay, and has not been put on hold. */
+    private boolean stillOwes(Batch batch) {
+        return ledger.query(accounting -> batch.payees().stream()
+                .allMatch(p -> accounting.ledger().balance(p.account(), Bucket.PAYABLE)
+                                >= p.output().amount()
+                        && !Standing.of(accounting.customers().find(p.address()))
+                                .isHeld()));
     }
 }

@@ -45,13 +45,13 @@ final class PaymentSettlement {
     private final List<Occurrence> holds = new ArrayList<>();
     private final List<Unsent> unsent = new ArrayList<>();
 
-    PaymentSettlement(PaymentContext context, BroadcastCheck broadcastCheck) {
+    PaymentSettlement(PaymentContext context, PaymentPolicy policy, BroadcastCheck broadcastCheck) {
         this.context = context;
         this.wallet = context.wallet();
         this.ledger = context.ledger();
         this.broadcastCheck = broadcastCheck;
-        this.versions = new PaymentVersions(context, broadcastCheck);
-        this.finalPayments = new FinalPayments(context);
+        this.versions = new PaymentVersions(context, policy, broadcastCheck);
+        this.finalPayments = broadcastCheck.comparison().finalPayments();
     }
 
     /** A transaction that is in neither the chain nor the mempool. */
@@ -78,10 +78,6 @@ final class PaymentSettlement {
         // Rebroadcast last, once every replacement that the operator made has been adopted.
         unsent.forEach(entry -> rebroadcast(entry.payment, entry.transaction, open));
         return holds.stream().findFirst();
-    }
-
-    FinalPayments finalPayments() {
-        return finalPayments;
     }
 
     /** Returns the problems of individual payments in the last check. They do not put new payments on hold. */
@@ -275,7 +271,7 @@ final class PaymentSettlement {
             return Obstacle.COIN_GONE.withDetail(
                     "an input of payment " + payment.id() + " (transaction " + newest.txid()
                             + ") no longer exists: a reorganisation removed it " + depth + " blocks ago. After "
-                            + context.policy().confirmations() + " blocks, `payout cancel " + payment.id()
+                            + context.confirmations() + " blocks, `payout cancel " + payment.id()
                             + "` returns the amounts to the miners' balances");
         }
         if (conflictingTxid.isEmpty()) {
@@ -289,7 +285,7 @@ final class PaymentSettlement {
                 conflictingTxid.isPresent() && context.countPayeesPaidBy(payment, conflictingTxid.get()) > 0;
         String remedy = paysSameMiners
                 ? "it pays some of the same miners, so run `payout book` when it has "
-                        + context.policy().confirmations()
+                        + context.confirmations()
                         + " confirmations, or `payout cancel` if it is already booked"
                 : "find out who else has the wallet's keys, then run `payout cancel " + payment.id() + "`";
         return Obstacle.SPENT_ELSEWHERE.withDetail("an input of payment " + payment.id() + " (transaction "

@@ -10,6 +10,9 @@ import java.util.stream.Collectors;
 
 /** Static helpers for the transactions of a payment and their inputs. */
 final class PaymentTransactions {
+    /** The number of versions after which automatic bumping stops. */
+    static final int MAX_VERSIONS = 5;
+
     private PaymentTransactions() {}
 
     static List<TxOutPoint> inputs(Transaction transaction) {

@@ -33,13 +33,10 @@ import java.util.Set;
  * adopts those that the operator made with the wallet's {@code bumpfee}.
  *
  * <p>A payment is bumped automatically when the node rejects it, and 6, 12, 24 and 48 hours after its creation, up to
- * {@link #MAX_VERSIONS} and {@link PaymentPolicy#maxBumpFee}.
+ * {@link PaymentTransactions#MAX_VERSIONS} and {@link PaymentPolicy#maxBumpFee}.
  * Each version is journaled before the pool broadcasts it. Confined to the payment thread.
  */
 final class PaymentVersions {
-    /** The number of versions after which automatic bumping stops. */
-    static final int MAX_VERSIONS = 5;
-
     /** The age of an unconfirmed payment at its first bump. Each further bump comes at twice the age. */
     static final Duration FIRST_BUMP_AGE = Duration.ofHours(6);
 
@@ -47,6 +44,7 @@ final class PaymentVersions {
     static final Duration RETRY_DELAY = Duration.ofMinutes(10);
 
     private final PaymentContext context;
+    private final PaymentPolicy policy;
     private final PaymentLedger ledger;
     private final BroadcastCheck broadcastCheck;
     private final Map<Long, Attempt> attempts = new HashMap<>();
@@ -54,8 +52,9 @@ final class PaymentVersions {
     /** The last automatic bump of a payment, and what to report until the next. */
     private record Attempt(long atNs, String outcome) {}
 
-    PaymentVersions(PaymentContext context, BroadcastCheck broadcastCheck) {
+    PaymentVersions(PaymentContext context, PaymentPolicy policy, BroadcastCheck broadcastCheck) {
         this.context = context;
+        this.policy = policy;
         this.ledger = context.ledger();
         this.broadcastCheck = broadcastCheck;
     }
@@ -118,7 +117,7 @@ final class PaymentVersions {
     boolean isBumpDue(Payment payment) {
         int versions = payment.transactions().size();
         long ageMillis = context.ageMillis(payment);
-        return versions < MAX_VERSIONS && ageMillis >= FIRST_BUMP_AGE.toMillis() << (versions - 1);
+        return versions < PaymentTransactions.MAX_VERSIONS && ageMillis >= FIRST_BUMP_AGE.toMillis() << (versions - 1);
     }
 
     /**
@@ -128,9 +127,9 @@ final class PaymentVersions {
      * @return why it was not bumped; empty on success
      */
     Optional<String> bumpAutomatically(Payment payment, List<Payment> openPayments) {
-        if (payment.transactions().size() >= MAX_VERSIONS) {
+        if (payment.transactions().size() >= PaymentTransactions.MAX_VERSIONS) {
             return Optional.of(
-                    "its fee was already bumped " + (MAX_VERSIONS - 1) + " times; use `payout raise` to bump it again");
+                    "its fee was already bumped " + (PaymentTransactions.MAX_VERSIONS - 1) + " times; use `payout raise` to bump it again");
         }
         Attempt last = attempts.get(payment.id());
         long now = context.clock().nanoTime();
@@ -153,14 +152,14 @@ final class PaymentVersions {
     private void bumpWithinLimit(Payment payment, List<Payment> openPayments) {
         TransactionPlan plan = plan(payment);
         long firstFee = payment.transactions().get(0).fee();
-        long allowance = context.policy().maxBumpFee();
+        long allowance = policy.maxBumpFee();
         if (allowance >= plan.maxFee() - firstFee) {
             replace(payment, plan, openPayments);
             return;
         }
         long limit = Math.max(1, firstFee + allowance);
         try {
-            replace(payment, context.policy().withMaxFee(limit).plan(plan.outputs(), FeePayer.WALLET), openPayments);
+            replace(payment, policy.withMaxFee(limit).plan(plan.outputs(), FeePayer.WALLET), openPayments);
         } catch (PaymentTooDearException e) {
             Long fee = previewFeeBump(payment).newFee(); // Throws if another limit would stop the operator too.
             if (fee != null && fee <= limit) {
@@ -251,7 +250,7 @@ final class PaymentVersions {
             throw new PoolException(
                     "payment " + payment.id() + " cannot be bumped: one of its accounts is no longer a valid address");
         }
-        return context.policy().plan(outputs, FeePayer.WALLET);
+        return policy.plan(outputs, FeePayer.WALLET);
     }
 
     private static boolean isValidReplacement(PreparedTransaction replacement, Payment payment, TransactionPlan plan) {

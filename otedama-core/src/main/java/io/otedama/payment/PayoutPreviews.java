@@ -26,10 +26,12 @@ final class PayoutPreviews {
     private record Kept(PayoutPreview preview, long lastPaymentId) {}
 
     private final PaymentContext context;
+    private final PaymentPolicy policy;
     private final Map<String, Kept> kept = Collections.synchronizedMap(RecentMap.byUse(MAX_KEPT));
 
-    PayoutPreviews(PaymentContext context) {
+    PayoutPreviews(PaymentContext context, PaymentPolicy policy) {
         this.context = context;
+        this.policy = policy;
     }
 
     /** An unchanged plan keeps its id, so that a monitor which polls does not displace the preview that somebody is reading. */
@@ -42,7 +44,6 @@ final class PayoutPreviews {
                 .map(other -> other.preview.id())
                 .findFirst()
                 .orElseGet(() -> HexFormat.of().toHexDigits(RANDOM.nextLong()));
-        PaymentPolicy policy = context.policy();
         PayoutPreview preview =
                 new PayoutPreview(id, plan, estimateFee(plan), policy.maxFee(), policy.maxFeeRate(), policy.feePayer());
         kept.put(id, new Kept(preview, lastPaymentId));
@@ -50,7 +51,6 @@ final class PayoutPreviews {
     }
 
     private @Nullable Long estimateFee(PayoutPlan plan) {
-        PaymentPolicy policy = context.policy();
         List<TransactionPlan> transactions = plan.batches().stream()
                 .map(batch -> policy.plan(
                         batch.payees().stream().map(PayoutPlan.Payee::output).toList(), policy.feePayer()))

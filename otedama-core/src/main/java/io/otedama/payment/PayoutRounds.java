@@ -79,24 +79,23 @@ final class PayoutRounds {
     /** The payout that is due and waits for approval, apart from what the current run will pay. */
     private Optional<PayoutPlan> unapproved = Optional.empty();
 
-    PayoutRounds(
-            PaymentContext context, BroadcastCheck broadcastCheck, PaymentSettlement settlement, ErrorHandler errors) {
+    PayoutRounds(PaymentContext context, PaymentPolicy policy, BroadcastCheck broadcastCheck, PaymentSettlement settlement, ErrorHandler errors) {
         this.context = context;
         this.ledger = context.ledger();
         this.broadcastCheck = broadcastCheck;
         this.settlement = settlement;
         this.errors = errors;
-        this.planner = new PaymentPlanner(context.policy(), ledger.network());
+        this.planner = new PaymentPlanner(policy, ledger.network());
         this.transfers = new TransferWriter(ledger);
         this.operatorHold = new OperatorHold(ledger);
         this.ownAddresses = new OwnAddresses(context.wallet());
-        this.maker = new PaymentMaker(context, broadcastCheck, operatorHold);
-        this.receipts = new UpstreamReceipts(context, broadcastCheck.sends());
-        this.schedule = new RunSchedule(context);
-        this.readiness = new WalletReadiness(context.wallet(), broadcastCheck);
+        this.maker = new PaymentMaker(context, policy, broadcastCheck, operatorHold);
+        this.receipts = new UpstreamReceipts(context, broadcastCheck.comparison().sends());
+        this.schedule = new RunSchedule(context, policy);
+        this.readiness = new WalletReadiness(context.wallet(), broadcastCheck.comparison());
         this.reports = new FailureReports(context.clock(), errors);
-        this.skipWarnings = new SkipWarnings(context, planner, reports);
-        this.previews = new PayoutPreviews(context);
+        this.skipWarnings = new SkipWarnings(context, policy, planner, reports);
+        this.previews = new PayoutPreviews(context, policy);
     }
 
     /**
@@ -300,7 +299,7 @@ final class PayoutRounds {
 
     /** Journals the transfers, and returns the payments that are due afterwards. */
     private PayoutPlan transfer(List<PayoutPlan.Transfer> due) {
-        broadcastCheck.check(); // The run may have been waiting for approval since the last comparison.
+        broadcastCheck.comparison().check(); // The run may have been waiting for approval since the last comparison.
         transfers.write(ownAddresses.allowed(due));
         return payments();
     }

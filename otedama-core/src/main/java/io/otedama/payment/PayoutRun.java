@@ -12,6 +12,7 @@ import io.otedama.error.PoolException;
 import io.otedama.internal.Threads;
 import io.otedama.internal.Timeline;
 import io.otedama.payment.PayoutPreview.Excess;
+import io.otedama.payment.restore.Charges;
 import io.otedama.pipeline.BackupWait;
 import io.otedama.pipeline.BooksGate;
 import io.otedama.pipeline.SharePipeline;
@@ -21,6 +22,7 @@ import io.otedama.spi.PoolClock;
 import io.otedama.spi.PoolComponent;
 import io.otedama.spi.Wallet;
 import io.otedama.spi.WalletReceipt;
+import io.otedama.spi.WalletSend;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -66,6 +68,7 @@ public final class PayoutRun implements PoolComponent {
     private static final Duration STALL_TIMEOUT = Duration.ofMinutes(10);
 
     private final PaymentContext context;
+    private final PaymentPolicy policy;
     private final UnbookedTransactions sends;
     private final PaymentSettlement settlement;
     private final OperatorDecisions decisions;
@@ -156,20 +159,22 @@ public final class PayoutRun implements PoolComponent {
                         wallet,
                         chain,
                         new PaymentLedger(ledgerGate, oldestState, network, clock, PaymentLedger.TIMEOUT_MS),
-                        policy),
+                        policy.confirmations()),
+                policy,
                 errors);
     }
 
-    PayoutRun(PaymentContext context, ErrorHandler errors) {
+    PayoutRun(PaymentContext context, PaymentPolicy policy, ErrorHandler errors) {
         this.context = context;
+        this.policy = policy;
         this.errors = errors;
-        BroadcastCheck broadcastCheck = new BroadcastCheck(context);
-        this.sends = broadcastCheck.sends();
-        this.settlement = new PaymentSettlement(context, broadcastCheck);
-        this.decisions = new OperatorDecisions(context, broadcastCheck, settlement);
-        this.rounds = new PayoutRounds(context, broadcastCheck, settlement, errors);
+        PayoutParts parts = PayoutParts.of(context, policy, this::rehearseBooking);
+        this.sends = parts.sends();
+        this.settlement = parts.settlement();
+        this.decisions = parts.decisions();
+        this.rounds = new PayoutRounds(context, policy, parts.broadcastCheck(), settlement, errors);
         this.spendable = new SharedQuery(context.wallet()::spendable);
-        this.funds = new SharedQuery(context::funds);
+        this.funds = new SharedQuery(() -> WalletFunds.of(context));
         this.thread = Threads.named("otedama-payments").newThread(this::runLoop);
     }
 
@@ -210,7 +215,7 @@ public final class PayoutRun implements PoolComponent {
         perform(this::round);
         while (!closed) {
             try {
-                long remainingNs = TimeUnit.NANOSECONDS.convert(context.policy().checkInterval())
+                long remainingNs = TimeUnit.NANOSECONDS.convert(policy.checkInterval())
                         - (PoolClock.system().nanoTime() - roundEndedNs);
                 Request<?> request = remainingNs > 0 ? awaitRequest(remainingNs) : null;
                 perform(request == null ? this::round : request::run);
@@ -491,7 +496,7 @@ public final class PayoutRun implements PoolComponent {
                                 .add("transactions", Details.list(transactions, Hash256::toString))
                                 .add("charges", Details.list(charges, this::describe))
                                 .toString()),
-                () -> submitDecision(() -> decisions.book(List.copyOf(transactions), List.copyOf(charges))));
+                () -> submitDecision(() -> decisions.book(List.copyOf(transactions), Charge.stated(charges))));
     }
 
     /**
@@ -534,7 +539,8 @@ public final class PayoutRun implements PoolComponent {
     @Internal
     public CompletableFuture<?> bookHandPayment(Hash256 txid, Map<String, Long> paid, long deductedFee) {
         return request(() -> {
-            decisions.bookHandPayment(txid, paid, deductedFee);
+            sends.forget(txid); // The wallet may have sent it, so it is compared with the journal again.
+            new HandPayments(context.ledger()).book(txid, paid, deductedFee);
             var unused = refresh();
             return status();
         });
@@ -573,10 +579,16 @@ public final class PayoutRun implements PoolComponent {
 
     private <T> CompletableFuture<T> preview(Function<DryRun, T> command) {
         return request(() -> {
-            try (DryRun dryRun = new DryRun(context, sends)) {
+            try (DryRun dryRun = new DryRun(context, policy, sends)) {
                 return command.apply(dryRun);
             }
         });
+    }
+
+    private void rehearseBooking(WalletSend send, Charges charges) {
+        try (DryRun dryRun = new DryRun(context, policy, sends)) {
+            dryRun.rehearseBooking(send, charges);
+        }
     }
 
     private CompletableFuture<PayoutStatus> submitDecision(IntSupplier decision) {

@@ -21,12 +21,14 @@ final class RunSchedule {
     }
 
     private final PaymentContext context;
+    private final PaymentPolicy policy;
     private NextRun nextRun = NextRun.NOT_DUE;
     private long lastSlot;
     private boolean isMissedRunChecked;
 
-    RunSchedule(PaymentContext context) {
+    RunSchedule(PaymentContext context, PaymentPolicy policy) {
         this.context = context;
+        this.policy = policy;
         this.lastSlot = slot(context.clock().epochMillis());
     }
 
@@ -34,7 +36,7 @@ final class RunSchedule {
     void advance() {
         long now = context.clock().epochMillis();
         long slot = slot(now);
-        if (slot != lastSlot || context.policy().interval().isZero()) {
+        if (slot != lastSlot || policy.interval().isZero()) {
             makeDue();
         }
         lastSlot = slot;
@@ -67,12 +69,12 @@ final class RunSchedule {
     }
 
     boolean lacksApproval() {
-        return context.policy().approval() != Approval.AUTOMATIC && nextRun != NextRun.APPROVED;
+        return policy.approval() != Approval.AUTOMATIC && nextRun != NextRun.APPROVED;
     }
 
     /** See {@link PayoutRun#nextRunMillis}. Thread-safe. */
     long nextMillis(long notBeforeMillis) {
-        Duration interval = context.policy().interval();
+        Duration interval = policy.interval();
         if (interval.compareTo(PaymentPolicy.ON_REQUEST) >= 0) {
             return 0;
         }
@@ -83,7 +85,7 @@ final class RunSchedule {
     }
 
     private long slot(long epochMillis) {
-        Duration interval = context.policy().interval();
+        Duration interval = policy.interval();
         return interval.isZero() ? 0 : epochMillis / TimeUnit.MILLISECONDS.convert(interval);
     }
 }

@@ -15,6 +15,7 @@ final class SkipWarnings {
     }
 
     private final PaymentContext context;
+    private final PaymentPolicy policy;
     private final PaymentPlanner planner;
     private final FailureReports reports;
     private volatile SkippedAccounts skipped = SkippedAccounts.NONE;
@@ -22,15 +23,16 @@ final class SkipWarnings {
     private Count count = Count.OUTDATED;
     private boolean areUnaddressedReported;
 
-    SkipWarnings(PaymentContext context, PaymentPlanner planner, FailureReports reports) {
+    SkipWarnings(PaymentContext context, PaymentPolicy policy, PaymentPlanner planner, FailureReports reports) {
         this.context = context;
+        this.policy = policy;
         this.planner = planner;
         this.reports = reports;
     }
 
     /** Takes the count from the plan of a run that has ended or failed, and reports the payees that the node rejected. */
     void onRun(PayoutPlan plan, BatchSearch search) {
-        skipped = SkippedAccounts.of(plan, context.policy().threshold());
+        skipped = SkippedAccounts.of(plan, policy.threshold());
         count = search.rejected().isEmpty() ? Count.CURRENT : Count.OUTDATED;
         if (!search.made().isEmpty()) { // If nobody was paid, the wallet is at fault rather than these payees.
             search.rejected()
@@ -45,7 +47,7 @@ final class SkipWarnings {
         if (count == Count.OUTDATED || skipped.obstacle().isPresent() || skipped.suspended() > 0) {
             PayoutPlan withAllRejections = planner.payments(
                     Payables.read(context.ledger(), 0), context.clock().epochMillis());
-            skipped = SkippedAccounts.of(withAllRejections, context.policy().threshold());
+            skipped = SkippedAccounts.of(withAllRejections, policy.threshold());
             count = Count.CURRENT;
         }
         return skipped;

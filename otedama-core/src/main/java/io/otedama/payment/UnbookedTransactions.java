@@ -67,16 +67,16 @@ final class UnbookedTransactions {
     private boolean isRestored;
     private @Nullable Predicate<WalletSend> isOlderThanDebts;
 
-    UnbookedTransactions(PaymentContext context, CancelledPayments cancelledPayments) {
+    UnbookedTransactions(PaymentContext context, CancelledPayments cancelledPayments, long maxFee) {
         this.cancelledPayments = cancelledPayments;
         this.context = context;
         this.ledger = context.ledger();
         this.withdrawals = new Withdrawals(ledger);
         this.lostPayments = new LostPayments(
-                new PayoutRestoreAdapter(context), context.policy().maxFee());
+                new PayoutRestoreAdapter(context), maxFee);
     }
 
-    /** Takes over what another instance has seen, so that a {@link DryRun} judges each transaction as that one would. */
+    /** Takes over what another instance has seen, so that a dry run judges each transaction as that one would. */
     void continueFrom(UnbookedTransactions other) {
         lostPayments.continueFrom(other.lostPayments);
         journaled.addAll(other.journaled);

@@ -62,7 +62,7 @@ final class UpstreamReceipts {
         long now = context.clock().nanoTime();
         boolean isRescan = now - nextRescanNs >= 0;
         int recentDepth =
-                Collections.max(maturities.values()) + context.policy().confirmations() + EXTRA_DEPTH;
+                Collections.max(maturities.values()) + context.confirmations() + EXTRA_DEPTH;
         List<WalletReceipt> finalReceipts =
                 context.wallet().receipts(maturities.keySet(), isRescan ? Integer.MAX_VALUE : recentDepth).stream()
                         .filter(receipt -> receipt.confirmations() >= requiredConfirmations(receipt, maturities))
@@ -111,7 +111,7 @@ final class UpstreamReceipts {
 
     private int requiredConfirmations(WalletReceipt receipt, Map<String, Integer> maturities) {
         int maturity = receipt.coinbase() ? maturities.getOrDefault(receipt.address(), 0) : 0;
-        return Math.max(maturity, context.policy().confirmations());
+        return Math.max(maturity, context.confirmations());
     }
 
     /**

@@ -25,7 +25,7 @@ public final class WalletAccess {
 
     /** Returns the wallet's funds, including the change of payments that await broadcast. */
     public long funds() {
-        return context.funds();
+        return WalletFunds.of(context);
     }
 
     /** @throws io.otedama.error.PoolException if the wallet's daemon is still syncing or rescanning */

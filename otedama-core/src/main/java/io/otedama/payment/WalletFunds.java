@@ -16,6 +16,10 @@ import java.util.Optional;
 public final class WalletFunds {
     private WalletFunds() {}
 
+    static long of(PaymentContext context) {
+        return of(context.wallet(), context.ledger().open());
+    }
+
     /**
      * Returns the wallet's {@link Wallet#funds funds}, plus the change of payments that are waiting to be broadcast.
      * The wallet counts neither their inputs nor their change.
@@ -32,7 +36,7 @@ public final class WalletFunds {
     }
 
     /**
-     * Returns the same funds as {@link #of} for a stopped pool, which must lock nothing.
+     * Returns the same funds as {@link #of(Wallet, List)} for a stopped pool, which must lock nothing.
      *
      * @throws io.otedama.error.WalletException if a payment awaits broadcast and the wallet cannot leave out its inputs
      */

@@ -1,7 +1,6 @@
 package io.otedama.payment;
 
 import io.otedama.error.ConfigurationException;
-import io.otedama.payment.ObstacleException.PaymentsHeldException;
 import io.otedama.spi.Wallet;
 
 /**
@@ -22,16 +21,16 @@ final class WalletReadiness {
     }
 
     private final Wallet wallet;
-    private final BroadcastCheck broadcastCheck;
+    private final WalletComparison walletComparison;
     private volatile SigningKeys keys = SigningKeys.UNCHECKED;
     private Comparison comparison = Comparison.REQUIRED;
 
     /** Whether the last completed round left a run waiting for approval. That can take days, so it counts as idle. */
     private boolean isAwaitingApproval;
 
-    WalletReadiness(Wallet wallet, BroadcastCheck broadcastCheck) {
+    WalletReadiness(Wallet wallet, WalletComparison walletComparison) {
         this.wallet = wallet;
-        this.broadcastCheck = broadcastCheck;
+        this.walletComparison = walletComparison;
     }
 
     /**
@@ -66,7 +65,7 @@ final class WalletReadiness {
             comparison = Comparison.REQUIRED;
         }
         if (comparison == Comparison.REQUIRED) {
-            broadcastCheck.check();
+            walletComparison.check();
             comparison = Comparison.PASSED;
         }
     }

@@ -27,7 +27,7 @@ class PaymentLimitsTest {
 
     @Test
     void paymentBeyondOpenPaymentLimitWaits() throws Exception {
-        int miners = PaymentMaker.MAX_OPEN + 1;
+        int miners = PaymentLedger.MAX_OPEN + 1;
         try (PayoutRig rig = new PayoutRig(PayoutRig.POLICY.withMaxOutputs(1))) {
             for (int miner = 1; miner <= miners; miner++) {
                 rig.wallet.fund(1_000_000);
@@ -35,8 +35,8 @@ class PaymentLimitsTest {
             }
             PayoutStatus full = rig.dueRound();
             assertThat(full.state()).isEqualTo(State.RETRYING);
-            assertThat(full.reason()).startsWith(PaymentMaker.MAX_OPEN + " payments are unconfirmed");
-            assertThat(openPayments(rig)).hasSize(PaymentMaker.MAX_OPEN);
+            assertThat(full.reason()).startsWith(PaymentLedger.MAX_OPEN + " payments are unconfirmed");
+            assertThat(openPayments(rig)).hasSize(PaymentLedger.MAX_OPEN);
             assertThat(rig.received(miners)).isZero();
 
             rig.wallet.mine(3);

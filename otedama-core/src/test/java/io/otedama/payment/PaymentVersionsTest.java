@@ -247,7 +247,7 @@ class PaymentVersionsTest {
             rig.clock.advance(Duration.ofDays(1));
             rig.round();
         }
-        assertThat(openPayments().get(0).transactions()).hasSize(PaymentVersions.MAX_VERSIONS);
+        assertThat(openPayments().get(0).transactions()).hasSize(PaymentTransactions.MAX_VERSIONS);
         assertThat(rig.wallet.transactions()).hasSize(1);
         settle(1);
     }

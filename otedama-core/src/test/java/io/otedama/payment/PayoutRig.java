@@ -127,7 +127,8 @@ final class PayoutRig implements AutoCloseable {
                                 Network.BITCOIN_REGTEST,
                                 clock,
                                 waitMs),
-                        policy),
+                        policy.confirmations()),
+                policy,
                 (where, error, isFatal) -> errors.add(error));
     }
 

@@ -147,7 +147,7 @@ class UnrecordedTransactionsTest {
         rig.bootWithNewestRules();
         rig.credit(1, 10_000);
         long copy = rig.journal.durableSequence();
-        int payments = PaymentMaker.MAX_OPEN + 10;
+        int payments = PaymentLedger.MAX_OPEN + 10;
         for (int i = 0; i < payments; i++) {
             rig.credit(1, 10_000);
             rig.wallet.fund(1_000_000);

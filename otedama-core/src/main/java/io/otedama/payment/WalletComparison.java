@@ -1,0 +1,141 @@
+package io.otedama.payment;
+
+import io.otedama.chain.CoinUnit;
+import io.otedama.chain.Hash256;
+import io.otedama.ledger.BlockBook;
+import io.otedama.payment.ObstacleException.PaymentsHeldException;
+import io.otedama.spi.TransactionPlan.FeePayer;
+import io.otedama.spi.WalletReceipt;
+import io.otedama.spi.WalletSend;
+import java.util.List;
+
+/**
+ * Compares the journal with the wallet and the chain, and holds payouts unless
+ *
+ * <ul>
+ *   <li>the wallet is synced and on the same branch as the pool;
+ *   <li>no block or upstream payment that miners were credited for has been lost;
+ *   <li>the wallet has every confirmed payment of the journal, and the journal every payment of the wallet.
+ * </ul>
+ *
+ * <p>It owns the classes that find each kind of difference, which {@link OperatorDecisions} resolves. Confined to the
+ * payment thread.
+ */
+final class WalletComparison {
+    private final PaymentContext context;
+    private final FeePayer feePayer;
+    private final UnbookedTransactions sends;
+    private final MissingPayments missingPayments;
+    private final LostBlocks lostBlocks;
+    private final LostReceipts lostReceipts;
+    private final CancelledPayments cancelledPayments;
+    private final FinalPayments finalPayments;
+
+    /** @param maxFee the highest fee that the payout policy allows, in base units */
+    WalletComparison(PaymentContext context, FeePayer feePayer, long maxFee) {
+        this.context = context;
+        this.feePayer = feePayer;
+        this.cancelledPayments = new CancelledPayments(context);
+        this.sends = new UnbookedTransactions(context, cancelledPayments, maxFee);
+        this.missingPayments = new MissingPayments(context);
+        this.lostBlocks = new LostBlocks(context);
+        this.lostReceipts = new LostReceipts(context);
+        this.finalPayments = new FinalPayments(context);
+    }
+
+    FeePayer feePayer() {
+        return feePayer;
+    }
+
+    UnbookedTransactions sends() {
+        return sends;
+    }
+
+    MissingPayments missingPayments() {
+        return missingPayments;
+    }
+
+    LostBlocks lostBlocks() {
+        return lostBlocks;
+    }
+
+    LostReceipts lostReceipts() {
+        return lostReceipts;
+    }
+
+    CancelledPayments cancelledPayments() {
+        return cancelledPayments;
+    }
+
+    FinalPayments finalPayments() {
+        return finalPayments;
+    }
+
+    /**
+     * Runs the comparison. Makes no wallet call for a new ledger without miners.
+     *
+     * @throws PaymentsHeldException if the operator must decide something first
+     * @throws PaymentsWaitException if the wallet is behind its chain
+     */
+    void check() {
+        check(true);
+    }
+
+    /**
+     * Like {@link #check()}, for a payment that is in the journal already. Lost blocks do not hold it, because they cannot
+     * be reversed until it is final.
+     */
+    void checkForPending() {
+        check(false);
+    }
+
+    private void check(boolean holdsForLostBlocks) {
+        if (!context.ledger().hasMiners() && !context.ledger().isUnreconciled()) {
+            sends.skipComparison();
+            return;
+        }
+        context.otherBranch().ifPresent(block -> {
+            throw new PaymentsHeldException(
+                    Obstacle.OTHER_BRANCH, "payouts are on hold: " + PaymentContext.explainOtherBranch(block));
+        });
+        context.requireWalletSynced();
+        List<BlockBook.Entry> blocks = holdsForLostBlocks ? lostBlocks.find() : List.of();
+        if (!blocks.isEmpty()) {
+            throw new PaymentsHeldException(Obstacle.LOST_BLOCKS, LostBlocks.explain(blocks));
+        }
+        List<WalletReceipt> receipts = lostReceipts.find();
+        if (!receipts.isEmpty()) {
+            throw new PaymentsHeldException(Obstacle.LOST_RECEIPTS, lostReceipts.explain(receipts));
+        }
+        List<WalletSend> unknown = sends.find();
+        List<Hash256> missing = missingPayments.find(sends.listed());
+        if (!missing.isEmpty()) {
+            throw new PaymentsHeldException(Obstacle.MISSING_PAYMENTS, MissingPayments.explain(missing));
+        }
+        if (!unknown.isEmpty()) {
+            WalletSend first = unknown.get(0);
+            throw new PaymentsHeldException(
+                    first.payeesUnknown() ? Obstacle.UNKNOWN_PAYEES : Obstacle.UNKNOWN_SENDS,
+                    sends.explain(unknown) + feeAdvice(first));
+        }
+        context.ledger().markReconciled();
+    }
+
+    /**
+     * Returns the advice to pass the fee to {@code payout paid}. That command does not query the wallet, so the
+     * operator must supply a fee that the miners bore.
+     */
+    private String feeAdvice(WalletSend send) {
+        if (!send.payeesUnknown()
+                || send.height() == WalletSend.WAITS
+                || feePayer != FeePayer.OUTPUTS) {
+            return "";
+        }
+        return context.wallet()
+                .find(send.txid())
+                .filter(transaction -> transaction.fee() > 0)
+                .map(transaction -> ". If the pool made it, the miners bore its fee: add `--deducted-fee "
+                        + CoinUnit.of(context.ledger().network()).format(transaction.fee()) + "` to `payout paid`")
+                .orElse("");
+    }
+}
