@@ -26,7 +26,7 @@ import java.util.Set;
  * <p>The cancelled transactions come from the journal and from the wallet, because a restored or pruned journal may
  * lack them. Confined to the payment thread.
  */
-final class CancelledPayments {
+public final class CancelledPayments {
     /** Enough for every version of the maximum number of open payments. */
     private static final int MAX_TRANSACTIONS = PaymentLedger.MAX_OPEN * PaymentTransactions.MAX_VERSIONS;
 
@@ -74,7 +74,7 @@ final class CancelledPayments {
      * @param open the open payments
      * @throws PaymentsWaitException while a cancelled transaction could confirm in spite of the next payment
      */
-    Set<TxOutPoint> inputsToSpend(List<Payment> open) {
+    public Set<TxOutPoint> inputsToSpend(List<Payment> open) {
         loadJournal();
         loadAbandoned();
         Set<TxOutPoint> spentByOpen = PaymentTransactions.inputs(open);

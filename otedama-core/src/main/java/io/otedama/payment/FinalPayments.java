@@ -30,7 +30,7 @@ import java.util.Optional;
  * left the chain is reopened, and so tracked again. A manual payment that the chain contradicts is reported for
  * the operator to decide. Confined to the payment thread.
  */
-final class FinalPayments {
+public final class FinalPayments {
     private final PaymentContext context;
     private final Wallet wallet;
     private final PaymentLedger ledger;
@@ -61,7 +61,7 @@ final class FinalPayments {
      * @return the manual payments that the wallet contradicts, oldest first
      * @throws PaymentsWaitException if the wallet is behind its chain and a payment is not in a block
      */
-    List<Discrepancy> verify() {
+    public List<Discrepancy> verify() {
         for (Payment payment : ledger.open()) {
             // A correction was interrupted; the error will be detected again.
             if (payment.isByHand() && payment.status() == Status.UNDONE) {
@@ -312,7 +312,7 @@ final class FinalPayments {
      * @param problem a description for the operator
      * @param doubtful the addresses whose outputs may or may not be the money of a name that is short
      */
-    record Discrepancy(
+    public record Discrepancy(
             ChainPosition position, Map<Payment, List<Output>> wrong, String problem, List<String> doubtful) {
         private static final int MAX_LISTED = 20;
 
@@ -321,7 +321,7 @@ final class FinalPayments {
         }
 
         /** Returns a message that explains why payouts are on hold and how to resume them. */
-        String explain() {
+        public String explain() {
             return "payouts are on hold: transaction " + txid() + " was booked with `payout paid`, but " + problem
                     + ". `payout book " + txid()
                     + "` returns the shortfall to the miners' balances; use `payout ignore` if they received it in"

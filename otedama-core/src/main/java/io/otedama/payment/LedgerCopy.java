@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * A disposable copy of one coin's ledger. Records that are written to it stay in memory, and its journal shows them
  * after the real records up to the moment of the copy. Not thread-safe.
  */
-final class LedgerCopy implements BooksGate, AutoCloseable {
+public final class LedgerCopy implements BooksGate, AutoCloseable {
     private final JournalSource original;
     private final JournalSource journal = new ExtendedJournal();
     private final List<RecordView> written = new ArrayList<>();
@@ -53,7 +53,7 @@ final class LedgerCopy implements BooksGate, AutoCloseable {
     }
 
     /** Returns the records that were written to this copy, oldest first. */
-    List<RecordView> written() {
+    public List<RecordView> written() {
         return List.copyOf(written);
     }
 

@@ -30,7 +30,7 @@ import java.util.stream.Stream;
  * Answers the payment code's questions about the past of one coin's ledger, by combining its state with searches and
  * replays of the journal. The journal may be pruned, and has no jobs of a merge-mined coin. Thread-safe; methods block.
  */
-final class LedgerHistory {
+public final class LedgerHistory {
     /**
      * The allowed difference between the clocks of wallet and pool, for a wallet that does not report block heights.
      */
@@ -54,7 +54,7 @@ final class LedgerHistory {
     }
 
     /** Matches sends made before this ledger could owe anything, or before its journal begins. Scans the journal. */
-    Predicate<WalletSend> isOlderThanDebts() {
+    public Predicate<WalletSend> isOlderThanDebts() {
         long firstMillis = isPruned()
                 ? journal().firstRecordMillis() + CLOCK_SLACK.toMillis()
                 : firstDebtMillis() - FIRST_DEBT_SLACK.toMillis();
@@ -85,13 +85,13 @@ final class LedgerHistory {
     }
 
     /** Matches sends made after the backup that this journal was restored from, as far as the clocks show it. */
-    Predicate<WalletSend> isNewerThanBackup() {
+    public Predicate<WalletSend> isNewerThanBackup() {
         long backupMillis = journal().backupMillis();
         return send -> send.epochMillis() / 1_000 >= backupMillis / 1_000; // Wallets report whole seconds.
     }
 
     /** Returns the time of the journal's oldest record, rounded down to the whole seconds that wallets report. */
-    long journalStartMillis() {
+    public long journalStartMillis() {
         return journal().firstRecordMillis() / 1_000 * 1_000;
     }
 
@@ -100,7 +100,7 @@ final class LedgerHistory {
      *
      * @param startMillis when this process started; used if the journal shows no activity after the transaction
      */
-    boolean wasDown(WalletSend send, long startMillis) {
+    public boolean wasDown(WalletSend send, long startMillis) {
         long sentBefore = send.epochMillis() + 1_000; // Wallets report whole seconds.
         return journal()
                 .firstActivitySince(sentBefore, ledger.lastSequence())
@@ -109,7 +109,7 @@ final class LedgerHistory {
     }
 
     /** Returns the newest block of the chain that the ledger or the journal mentions, excluding orphans. */
-    KnownBlock newestBlock() {
+    public KnownBlock newestBlock() {
         KnownBlock found = blocks().filter(block ->
                         block.status() == BlockRecord.Status.IN_CHAIN || block.status() == BlockRecord.Status.MATURE)
                 .map(block -> new KnownBlock(block.hash(), block.height()))
@@ -118,7 +118,7 @@ final class LedgerHistory {
     }
 
     /** Runs a task that calls {@link #newestBlock} many times, as the payments of one run do. */
-    void followingJobs(Runnable task) {
+    public void followingJobs(Runnable task) {
         lastJob.keepingCursor(task);
     }
 
@@ -130,7 +130,7 @@ final class LedgerHistory {
     }
 
     /** Returns the height of the highest block that the pool found, whatever its status; 0 if there is none. */
-    int highestFoundHeight() {
+    public int highestFoundHeight() {
         return blocks().mapToInt(BlockBook.Entry::height).max().orElse(0);
     }
 
@@ -138,7 +138,7 @@ final class LedgerHistory {
      * Returns the transactions journaled since the given time, plus those that the ledger state retains. Merged
      * accounts are resolved. Scans the journal.
      */
-    KnownTransactions transactionsSince(long epochMillis) {
+    public KnownTransactions transactionsSince(long epochMillis) {
         long last = ledger.lastSequence();
         KnownTransactions known = journal().transactionsSince(epochMillis, last);
         return ledger.query(accounting -> {
@@ -155,13 +155,13 @@ final class LedgerHistory {
     }
 
     /** See {@link PaymentJournal#lastPaymentTransaction}. Scans the journal. */
-    Optional<Hash256> lastPaymentTransaction() {
+    public Optional<Hash256> lastPaymentTransaction() {
         long last = ledger.lastSequence();
         return journal().lastPaymentTransaction(ledger.lastPaymentMillis() - 1, last);
     }
 
     /** Replays the journal to find what a mature block's coinbase paid; empty if those records were deleted. */
-    Optional<List<CoinbasePayment>> coinbasePayments(Hash256 block) {
+    public Optional<List<CoinbasePayment>> coinbasePayments(Hash256 block) {
         try (LedgerReplay replay = LedgerReplay.fromOldest(pipeline.journal(), oldestState, PostingListener.NONE)) {
             if (replay.hasGap() || replay.accounting().blocks().hasMatured(block)) {
                 return Optional.empty();
@@ -171,29 +171,29 @@ final class LedgerHistory {
         }
     }
 
-    JournalSource source() {
+    public JournalSource source() {
         return pipeline.journal();
     }
 
     /** Loads the oldest ledger state from which a pruned journal can be replayed. */
-    Optional<byte[]> oldestState() {
+    public Optional<byte[]> oldestState() {
         return oldestState.get();
     }
 
     /** See {@link PaymentJournal#announcedLocks}. Scans the journal since the last payment. */
-    List<String> announcedLocks() {
+    public List<String> announcedLocks() {
         return journal().announcedLocks(ledger.lastPaymentMillis() - 1, ledger.lastSequence());
     }
 
     /** Returns the ids of ignored transactions and blocks. Scans the journal. */
-    Set<Hash256> ignoredIds() {
+    public Set<Hash256> ignoredIds() {
         return journal().ignoredIds();
     }
 
     /**
      * Returns {@link PaymentJournal#cancelledTransactions}. Scans the journal if any payment has ever been cancelled.
      */
-    Map<Hash256, List<TxOutPoint>> cancelledTransactions() {
+    public Map<Hash256, List<TxOutPoint>> cancelledTransactions() {
         boolean hasCancelled = ledger.query(accounting -> accounting.payments().lastId()
                 > accounting.payments().confirmed()
                         + accounting.payments().open().size());
@@ -204,7 +204,7 @@ final class LedgerHistory {
      * Returns {@link PaymentJournal#firstPayableHeights} by output script; empty if the journal is pruned or has no
      * jobs of this chain.
      */
-    Map<ByteBuffer, Integer> firstPayableHeights() {
+    public Map<ByteBuffer, Integer> firstPayableHeights() {
         Map<ByteBuffer, Integer> byScript = new HashMap<>();
         if (hasJobs() && !isPruned()) {
             journal()

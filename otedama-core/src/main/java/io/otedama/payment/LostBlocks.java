@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * receives their rewards, so payouts are held until the operator decides who bears the loss. Confined to the payment
  * thread.
  */
-final class LostBlocks {
+public final class LostBlocks {
     private final PaymentContext context;
     private final PaymentLedger ledger;
     private final Set<Hash256> accepted = new HashSet<>();
@@ -72,7 +72,7 @@ final class LostBlocks {
         accepted.add(block.hash());
     }
 
-    static void recordAccepted(PaymentLedger ledger, BlockBook.Entry block, String reason) {
+    public static void recordAccepted(PaymentLedger ledger, BlockBook.Entry block, String reason) {
         // Reissue first, so that an interrupted command leaves payouts on hold.
         new LostCoinbases(ledger).reissue(block);
         ledger.recordIgnored(block.hash(), reason);

@@ -10,7 +10,7 @@ import java.nio.file.FileSystemException;
 /**
  * The reasons why payouts can stall, each with the fixed cause and remedy that {@link ComponentHealth#because} reports.
  */
-enum Obstacle {
+public enum Obstacle {
     OPERATOR(
             "PAYMENTS_PAUSED",
             "payments are held by the operator",
@@ -170,22 +170,22 @@ enum Obstacle {
      *
      * @param detail a message with the ids and amounts involved
      */
-    record Occurrence(Obstacle obstacle, String detail) {
+    public record Occurrence(Obstacle obstacle, String detail) {
         /** Returns this obstacle with the details of both. */
-        Occurrence and(Occurrence other) {
+        public Occurrence and(Occurrence other) {
             return new Occurrence(obstacle, detail + "; " + other.detail);
         }
     }
 
-    Occurrence withDetail(String detail) {
+    public Occurrence withDetail(String detail) {
         return new Occurrence(this, detail);
     }
 
-    ComponentHealth explain(ComponentHealth health) {
+    public ComponentHealth explain(ComponentHealth health) {
         return health.because(code, cause, remedy);
     }
 
-    static Obstacle of(Throwable failure) {
+    public static Obstacle of(Throwable failure) {
         if (failure instanceof ObstacleException obstacleException) {
             return obstacleException.obstacle();
         }

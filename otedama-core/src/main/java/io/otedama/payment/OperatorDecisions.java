@@ -30,14 +30,14 @@ import java.util.function.BiConsumer;
  * payment to miners, and {@code cancel} cancels a payment that cannot confirm. Each command is rejected if it could
  * lead to a double payment. Confined to the payment thread.
  */
-final class OperatorDecisions {
+public final class OperatorDecisions {
     /**
      * What a booking needs from the code that makes payments.
      *
      * @param settle checks every open payment once, and closes those that are final
      * @param rehearse tries {@link OperatorDecisions#bookChecked} on a copy of the ledger, and throws what that throws
      */
-    record PayoutSteps(Runnable settle, Bookings.ChargeWriter chargeWriter, BiConsumer<WalletSend, Charges> rehearse) {}
+    public record PayoutSteps(Runnable settle, Bookings.ChargeWriter chargeWriter, BiConsumer<WalletSend, Charges> rehearse) {}
 
     private final PaymentContext context;
     private final Wallet wallet;
@@ -53,7 +53,7 @@ final class OperatorDecisions {
     private final FeePayer feePayer;
     private final PayoutSteps steps;
 
-    OperatorDecisions(PaymentContext context, WalletComparison comparison, PayoutSteps steps) {
+    public OperatorDecisions(PaymentContext context, WalletComparison comparison, PayoutSteps steps) {
         this.context = context;
         this.wallet = context.wallet();
         this.ledger = context.ledger();
@@ -70,7 +70,7 @@ final class OperatorDecisions {
     }
 
     /** Returns the transactions that {@link #book} selects when it is given none. */
-    List<Hash256> waiting() {
+    public List<Hash256> waiting() {
         context.requireWalletSynced();
         Set<Hash256> txids = new LinkedHashSet<>();
         finalPayments.verify().forEach(discrepancy -> txids.add(discrepancy.txid()));
@@ -79,7 +79,7 @@ final class OperatorDecisions {
     }
 
     /** See {@link Cancellations#cancel}. */
-    void cancel(long paymentId) {
+    public void cancel(long paymentId) {
         cancellations.cancel(paymentId);
     }
 
@@ -95,7 +95,7 @@ final class OperatorDecisions {
      * @throws PoolException if one is not awaiting a decision, an older one is still undecided, a charge is missing or wrong, or older earnings are
      *     not credited yet
      */
-    int book(List<Hash256> txids, List<StatedCharge> charges) {
+    public int book(List<Hash256> txids, List<StatedCharge> charges) {
         sends.checkRestoredEnd(); // The booking removes the evidence.
         Set<Hash256> handled = correct(txids, charges);
         List<WalletSend> unrecorded = findUnrecorded();
@@ -118,7 +118,7 @@ final class OperatorDecisions {
     }
 
     /** Records one transaction, whose charges and place in the order have been checked. */
-    void bookChecked(WalletSend send, Charges charges) {
+    public void bookChecked(WalletSend send, Charges charges) {
         try (Bookings bookings = startBookings()) {
             bookings.track(send, sends.firstSeen(send));
             book(send, charges, bookings);
@@ -265,7 +265,7 @@ final class OperatorDecisions {
      * @throws PoolException if an id is not waiting for a decision, or {@code txids} is empty and only lost blocks are
      *     waiting
      */
-    int ignore(List<Hash256> txids, String reason) {
+    public int ignore(List<Hash256> txids, String reason) {
         List<BlockBook.Entry> lost = lostBlocks.find();
         Set<Hash256> handled = new HashSet<>(lostReceipts.accept(txids, reason));
         for (BlockBook.Entry block : lost) {

@@ -28,8 +28,8 @@ import org.jspecify.annotations.Nullable;
  * wallet's count alone is not enough, because its daemon may be on the other side of a chain split. Confined to the
  * payment thread.
  */
-final class PaymentContext {
-    enum Depth {
+public final class PaymentContext {
+    public enum Depth {
         /** Too few confirmations, or no node is reachable to verify its block. */
         NOT_YET,
         /** Enough confirmations, but in a block that is not in the chain of the pool's nodes. */
@@ -53,7 +53,7 @@ final class PaymentContext {
      * @param chain the chain that the pool mines; null to trust the wallet's chain without verification
      * @param confirmations how many make a transaction final
      */
-    PaymentContext(Wallet wallet, @Nullable ChainView chain, PaymentLedger ledger, int confirmations) {
+    public PaymentContext(Wallet wallet, @Nullable ChainView chain, PaymentLedger ledger, int confirmations) {
         this.wallet = wallet;
         this.chain = chain;
         this.ledger = ledger;
@@ -61,39 +61,39 @@ final class PaymentContext {
     }
 
     /** Returns a context that writes to a copy of the ledger, and cannot change the wallet. */
-    PaymentContext on(LedgerCopy copy) {
+    public PaymentContext on(LedgerCopy copy) {
         return new PaymentContext(ReadOnlyWallet.of(wallet), chain, ledger.on(copy), confirmations);
     }
 
-    Wallet wallet() {
+    public Wallet wallet() {
         return wallet;
     }
 
     @Nullable
-    ChainView chain() {
+    public ChainView chain() {
         return chain;
     }
 
-    PaymentLedger ledger() {
+    public PaymentLedger ledger() {
         return ledger;
     }
 
     /** Returns how many confirmations make a transaction final. */
-    int confirmations() {
+    public int confirmations() {
         return confirmations;
     }
 
-    PoolClock clock() {
+    public PoolClock clock() {
         return ledger.clock();
     }
 
     /** Returns how long ago a payment was created. */
-    long ageMillis(Payment payment) {
+    public long ageMillis(Payment payment) {
         long now = clock().epochMillis();
         return now - storedTimes.corrected(payment.sinceMillis(), now);
     }
 
-    Depth depth(TransactionState state) {
+    public Depth depth(TransactionState state) {
         if (state.confirmations() < confirmations) {
             return Depth.NOT_YET;
         }
@@ -108,7 +108,7 @@ final class PaymentContext {
         }
     }
 
-    boolean isFinal(Hash256 txid, List<TxOutPoint> inputs) {
+    public boolean isFinal(Hash256 txid, List<TxOutPoint> inputs) {
         return depth(wallet.state(txid, inputs)) == Depth.FINAL;
     }
 
@@ -119,7 +119,7 @@ final class PaymentContext {
      * @return empty if the chains agree, or the wallet cannot report such a block
      * @throws NodeException if no node is reachable
      */
-    Optional<Hash256> otherBranch() {
+    public Optional<Hash256> otherBranch() {
         ChainView nodes = chain;
         return nodes == null
                 ? Optional.empty()
@@ -127,7 +127,7 @@ final class PaymentContext {
     }
 
     /** Returns whether the pool's chain, or else the wallet's, has another block at this one's height. */
-    boolean isOrphaned(Hash256 block, int height) {
+    public boolean isOrphaned(Hash256 block, int height) {
         ChainView nodes = chain;
         return nodes == null
                 ? wallet.isOrphaned(block, height)
@@ -140,7 +140,7 @@ final class PaymentContext {
     }
 
     /** Returns the height of the wallet's chain, by bisection; {@code known} if it is not higher or the wallet cannot tell. */
-    int walletHeightFrom(int known) {
+    public int walletHeightFrom(int known) {
         int reached = known;
         int step = 1;
         for (; step < MAX_HEIGHT_STEP && hasBlockAt(reached + step); step *= 2) {
@@ -157,14 +157,14 @@ final class PaymentContext {
         return reached;
     }
 
-    static String explainOtherBranch(@Nullable Hash256 block) {
+    public static String explainOtherBranch(@Nullable Hash256 block) {
         return "block " + block
                 + " of the wallet's chain is not in the chain that the pool mines; the wallet's daemon is on"
                 + " another branch, or the pool's nodes are far behind";
     }
 
     /** Returns why the wallet's history may be incomplete; empty if it is in sync. */
-    Optional<String> lag() {
+    public Optional<String> lag() {
         KnownBlock newest = ledger.history().newestBlock();
         return wallet.lag(newest.hash(), newest.height());
     }
@@ -174,28 +174,28 @@ final class PaymentContext {
      *
      * @throws PaymentsWaitException if there is a {@link #lag}
      */
-    void requireWalletSynced() {
+    public void requireWalletSynced() {
         lag().ifPresent(reason -> {
             throw new PaymentsWaitException(Obstacle.WALLET_BEHIND, reason);
         });
     }
 
     /** Returns the state of each version of a payment, oldest first. */
-    List<TransactionState> states(Payment payment) {
+    public List<TransactionState> states(Payment payment) {
         return payment.transactions().stream()
                 .map(t -> wallet.state(t.txid(), PaymentTransactions.inputs(t)))
                 .toList();
     }
 
     /** Whether a version of the payment is in the mempool. If so, no wallet call follows the one that found it. */
-    boolean isInMempool(Payment payment) {
+    public boolean isInMempool(Payment payment) {
         return payment.transactions().stream()
                 .map(t -> wallet.state(t.txid(), PaymentTransactions.inputs(t)))
                 .anyMatch(state -> state.status() == TransactionState.Status.IN_MEMPOOL);
     }
 
     /** Whether the operator has abandoned at least one version of the payment, and so does not want it rebroadcast. */
-    boolean hasAbandonedVersion(Payment payment) {
+    public boolean hasAbandonedVersion(Payment payment) {
         return payment.transactions().stream().anyMatch(t -> wallet.isAbandoned(t.txid()));
     }
 
@@ -213,7 +213,7 @@ final class PaymentContext {
      * Returns the versions of a payment that are in neither the chain nor the mempool, and that the wallet may still
      * rebroadcast.
      */
-    List<Hash256> versionsToAbandon(Payment payment) {
+    public List<Hash256> versionsToAbandon(Payment payment) {
         return payment.transactions().stream()
                 .filter(t -> mayRebroadcast(t.txid()))
                 .filter(t ->
@@ -224,7 +224,7 @@ final class PaymentContext {
     }
 
     /** Returns the instruction to abandon these transactions, for use in messages. */
-    static String abandonAdvice(List<Hash256> versions) {
+    public static String abandonAdvice(List<Hash256> versions) {
         return "run abandontransaction in the wallet for "
                 + versions.stream().map(Hash256::toString).collect(Collectors.joining(" and "));
     }
@@ -234,7 +234,7 @@ final class PaymentContext {
      *
      * @param payments the payments that this transaction confirmed
      */
-    boolean isMissing(Hash256 txid, List<Payment> payments) {
+    public boolean isMissing(Hash256 txid, List<Payment> payments) {
         List<TxOutPoint> inputs = PaymentTransactions.inputs(payments, txid);
         return !inputs.isEmpty() && wallet.isMissing(txid, inputs);
     }
@@ -243,7 +243,7 @@ final class PaymentContext {
      * Returns how many of the payment's payees another transaction pays, whatever the amount; 0 if the wallet does not
      * have that transaction.
      */
-    long countPayeesPaidBy(Payment payment, Hash256 conflictingTxid) {
+    public long countPayeesPaidBy(Payment payment, Hash256 conflictingTxid) {
         List<PaymentOutput> paid =
                 wallet.find(conflictingTxid).map(WalletTransaction::outputs).orElse(List.of());
         return ledger.scripts(payment).stream()
@@ -262,7 +262,7 @@ final class PaymentContext {
      *
      * @param isAbandoned whether it was abandoned in the wallet, in which case it only has to be out of the mempool
      */
-    boolean canNeverConfirm(TransactionState state, List<TxOutPoint> inputs, boolean isAbandoned) {
+    public boolean canNeverConfirm(TransactionState state, List<TxOutPoint> inputs, boolean isAbandoned) {
         Hash256 conflictingTxid = state.conflict();
         return switch (state.status()) {
             case CONFIRMED, IN_MEMPOOL -> false;

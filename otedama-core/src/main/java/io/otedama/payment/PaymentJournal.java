@@ -36,7 +36,7 @@ import org.jspecify.annotations.Nullable;
  * Searches the journal for what the ledger state no longer holds, such as completed payments. Methods scan records and
  * may be slow. An instance is not thread-safe; create one per query.
  */
-final class PaymentJournal {
+public final class PaymentJournal {
     /** The binary search by time stops at a range of this many records. */
     private static final long MIN_SEARCH_RANGE = 100_000;
 
@@ -50,7 +50,7 @@ final class PaymentJournal {
     /** The accounts of manual payments, by payment id. */
     private final Map<Long, Set<Integer>> payees = new HashMap<>();
 
-    PaymentJournal(JournalSource journal) {
+    public PaymentJournal(JournalSource journal) {
         this.journal = journal;
     }
 
@@ -287,7 +287,7 @@ final class PaymentJournal {
      *
      * @param lastSequence the sequence of a record that the journal has
      */
-    KnownTransactions transactionsSince(long epochMillis, long lastSequence) {
+    public KnownTransactions transactionsSince(long epochMillis, long lastSequence) {
         KnownTransactions found = new KnownTransactions();
         Map<Long, Set<Hash256>> versions = new HashMap<>();
         try (JournalCursor cursor = journal.readFrom(sequenceBefore(epochMillis, lastSequence))) {
@@ -403,8 +403,8 @@ final class PaymentJournal {
      * @param manual for each manual payment's transaction, the base units recorded per account; the transaction may
      *     have paid more
      */
-    record KnownTransactions(Set<Hash256> accounted, Map<Hash256, Map<Integer, Long>> manual) {
-        KnownTransactions() {
+    public record KnownTransactions(Set<Hash256> accounted, Map<Hash256, Map<Integer, Long>> manual) {
+        public KnownTransactions() {
             this(new HashSet<>(), new HashMap<>());
         }
 
@@ -425,7 +425,7 @@ final class PaymentJournal {
     }
 
     /** A block that the journal mentions; {@link #NONE} if it mentions none. */
-    record KnownBlock(@Nullable Hash256 hash, int height) {
+    public record KnownBlock(@Nullable Hash256 hash, int height) {
         static final KnownBlock NONE = new KnownBlock(null, 0);
 
         KnownBlock higher(KnownBlock other) {

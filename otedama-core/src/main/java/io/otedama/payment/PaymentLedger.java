@@ -51,14 +51,14 @@ import org.slf4j.spi.LoggingEventBuilder;
  * order, so a query sees the effect of every earlier write. If a status record is lost, the next iteration of the
  * payout loop writes it again. Thread-safe; methods block.
  */
-final class PaymentLedger {
+public final class PaymentLedger {
     private static final Logger LOG = LoggerFactory.getLogger(PaymentLedger.class);
 
     /** The timeout for a query or a write. */
-    static final long TIMEOUT_MS = FutureResults.DEFAULT_TIMEOUT_MS;
+    public static final long TIMEOUT_MS = FutureResults.DEFAULT_TIMEOUT_MS;
 
     /** The limit on open payments, whose transactions the ledger keeps in memory. */
-    static final int MAX_OPEN = 64;
+    public static final int MAX_OPEN = 64;
 
     private static final int MAX_WATCHED_MATURE_BLOCKS = 256;
 
@@ -70,12 +70,12 @@ final class PaymentLedger {
     private final Logger logger;
     private final LedgerHistory history;
 
-    PaymentLedger(BooksGate pipeline, Network network, PoolClock clock, long timeoutMs) {
+    public PaymentLedger(BooksGate pipeline, Network network, PoolClock clock, long timeoutMs) {
         this(pipeline, Optional::empty, network, clock, timeoutMs);
     }
 
     /** @param oldestState loads the oldest ledger state from which a pruned journal can be replayed */
-    PaymentLedger(
+    public PaymentLedger(
             BooksGate pipeline,
             Supplier<Optional<byte[]>> oldestState,
             Network network,
@@ -91,7 +91,7 @@ final class PaymentLedger {
     }
 
     /** Copies the ledger as it is now. The caller must close the copy. */
-    LedgerCopy copy() {
+    public LedgerCopy copy() {
         return new LedgerCopy(pipeline.journal(), query(Accounting::state));
     }
 
@@ -104,24 +104,24 @@ final class PaymentLedger {
         return pipeline instanceof LedgerCopy;
     }
 
-    JournalSource journal() {
+    public JournalSource journal() {
         return pipeline.journal();
     }
 
-    LedgerHistory history() {
+    public LedgerHistory history() {
         return history;
     }
 
-    Network network() {
+    public Network network() {
         return network;
     }
 
-    PoolClock clock() {
+    public PoolClock clock() {
         return clock;
     }
 
     /** The outcome of a journal write. */
-    enum WriteResult {
+    public enum WriteResult {
         DURABLE,
         /** The record was not stored and never will be. */
         REFUSED,
@@ -129,16 +129,16 @@ final class PaymentLedger {
         UNKNOWN
     }
 
-    WriteResult publish(RecordView record) {
+    public WriteResult publish(RecordView record) {
         return await(append(record));
     }
 
     /** Starts a write, whose result {@link #await} returns. */
-    CompletableFuture<Long> append(RecordView record) {
+    public CompletableFuture<Long> append(RecordView record) {
         return pipeline.publish(record);
     }
 
-    WriteResult await(CompletableFuture<Long> write) {
+    public WriteResult await(CompletableFuture<Long> write) {
         try {
             write.get(timeoutMs, TimeUnit.MILLISECONDS);
             return WriteResult.DURABLE;
@@ -158,19 +158,19 @@ final class PaymentLedger {
      * @param description describes the record in the error message
      * @throws JournalException if it may not have been stored
      */
-    void writeDurably(RecordView record, String description) {
+    public void writeDurably(RecordView record, String description) {
         if (publish(record) != WriteResult.DURABLE) {
             throw new JournalException("the journal did not store " + description + "; check the journal's health");
         }
     }
 
     /** Creates the intent record for a transaction that the pool is about to broadcast. */
-    PaymentIntentRecord intent(long id, PreparedTransaction t, List<Output> outputs) {
+    public PaymentIntentRecord intent(long id, PreparedTransaction t, List<Output> outputs) {
         WalletTransaction transaction = new WalletTransaction(t.txid(), t.raw(), t.inputs(), t.outputs(), t.fee());
         return intent(clock.epochMillis(), id, transaction, outputs);
     }
 
-    static PaymentIntentRecord intent(long epochMillis, long id, WalletTransaction t, List<Output> outputs) {
+    public static PaymentIntentRecord intent(long epochMillis, long id, WalletTransaction t, List<Output> outputs) {
         List<Input> spent =
                 t.inputs().stream().map(i -> new Input(i.txid(), i.index())).toList();
         int length = PaymentIntentRecord.bytes(spent.size(), outputs.size(), t.raw().length);
@@ -183,14 +183,14 @@ final class PaymentLedger {
      *
      * @throws JournalException if it may not have been stored
      */
-    long recordExternalPayment(long epochMillis, WalletTransaction sent, List<Output> outputs) {
+    public long recordExternalPayment(long epochMillis, WalletTransaction sent, List<Output> outputs) {
         long id = lastPaymentId() + 1;
         writeDurably(intent(epochMillis, id, sent, outputs), "the booking of transaction " + sent.txid());
         return id;
     }
 
     /** Journals a new status, unless the payment already has it. */
-    void recordStatus(Payment payment, Status status, int confirmations, Hash256 txid) {
+    public void recordStatus(Payment payment, Status status, int confirmations, Hash256 txid) {
         if (payment.status() != status) {
             recordStatus(payment.id(), status, confirmations, txid);
             log(txid).log("payment {} is {}", payment.id(), status);
@@ -198,7 +198,7 @@ final class PaymentLedger {
     }
 
     /** Starts a log line about a payment. It names the chain because each coin numbers its payments from 1. */
-    LoggingEventBuilder log(Hash256 txid) {
+    public LoggingEventBuilder log(Hash256 txid) {
         return logger.atInfo().addKeyValue("chain", network.name()).addKeyValue("txid", txid);
     }
 
@@ -207,7 +207,7 @@ final class PaymentLedger {
      *
      * @throws JournalException if it may not have been stored
      */
-    void recordStatus(long paymentId, Status status, int confirmations, Hash256 txid) {
+    public void recordStatus(long paymentId, Status status, int confirmations, Hash256 txid) {
         PaymentStatusRecord record = new PaymentStatusRecord()
                 .encode(
                         LittleEndian.bytes(PaymentStatusRecord.BYTES),
@@ -224,7 +224,7 @@ final class PaymentLedger {
      *
      * @throws JournalException if that may not have been stored
      */
-    void reopen(long paymentId, Hash256 txid) {
+    public void reopen(long paymentId, Hash256 txid) {
         recordStatus(paymentId, Status.UNDONE, 0, txid);
         logger.warn(
                 "A reorganisation removed {} payment {} (transaction {}) from the chain after it was final;"
@@ -239,7 +239,7 @@ final class PaymentLedger {
      *
      * @throws JournalException if it may not have been stored
      */
-    void recordManualPayment(Hash256 txid, List<Output> outputs) {
+    public void recordManualPayment(Hash256 txid, List<Output> outputs) {
         long deductedFee =
                 outputs.stream().mapToLong(o -> o.debited() - o.sent()).sum();
         WalletTransaction placeholder = new WalletTransaction(txid, new byte[0], List.of(), List.of(), deductedFee);
@@ -251,7 +251,7 @@ final class PaymentLedger {
      *
      * @throws JournalException if it may not have been stored
      */
-    void recordPoolFee(Hash256 txid, long fee) {
+    public void recordPoolFee(Hash256 txid, long fee) {
         if (fee > 0) {
             String reason = "fee of transaction " + txid;
             ByteBuffer bytes = LittleEndian.bytes(64 + reason.length());
@@ -269,7 +269,7 @@ final class PaymentLedger {
     }
 
     /** Notes that the node rejects every payment to this account. Losing the note only costs another attempt. */
-    void recordRejectedPayee(int account, String reason) {
+    public void recordRejectedPayee(int account, String reason) {
         publish(new PaymentNoteRecord().encodeRefused(noteBuffer(), clock.epochMillis(), account, reason));
     }
 
@@ -278,7 +278,7 @@ final class PaymentLedger {
      *
      * @throws JournalException if that may not have been stored
      */
-    void recordIgnored(Hash256 id, String reason) {
+    public void recordIgnored(Hash256 id, String reason) {
         writeDurably(
                 new PaymentNoteRecord().encodeIgnored(noteBuffer(), clock.epochMillis(), id, reason),
                 "the decision to ignore " + id);
@@ -293,7 +293,7 @@ final class PaymentLedger {
      *
      * @throws PoolException if there is none
      */
-    Payment open(long paymentId) {
+    public Payment open(long paymentId) {
         return open().stream()
                 .filter(p -> p.id() == paymentId)
                 .findFirst()
@@ -301,18 +301,18 @@ final class PaymentLedger {
                         new PoolException("there is no open payment " + paymentId + "; `payout status` lists them"));
     }
 
-    List<Payment> open() {
+    public List<Payment> open() {
         return query(accounting -> accounting.payments().open());
     }
 
     /** Returns the open payments and the final ones that the ledger state retains, oldest first. */
-    List<Payment> recentPayments() {
+    public List<Payment> recentPayments() {
         return Stream.concat(open().stream(), lastConfirmed().values().stream().flatMap(List::stream))
                 .sorted(Comparator.comparingLong(Payment::id))
                 .toList();
     }
 
-    long lastPaymentId() {
+    public long lastPaymentId() {
         return query(accounting -> accounting.payments().lastId());
     }
 
@@ -320,12 +320,12 @@ final class PaymentLedger {
      * Returns when the last wallet payment was created, or when payouts were enabled if there is none yet; 0 if neither
      * is known.
      */
-    long lastPaymentMillis() {
+    public long lastPaymentMillis() {
         return query(accounting -> accounting.payments().lastMillis());
     }
 
     /** Whether this ledger was restored from a backup and has not been reconciled with the wallet yet. */
-    boolean isUnreconciled() {
+    public boolean isUnreconciled() {
         return query(accounting -> accounting.restoreStatus().isUnreconciled());
     }
 
@@ -333,7 +333,7 @@ final class PaymentLedger {
      * Records that the restored ledger is reconciled, which clears {@link #isUnreconciled}. A journal in an older
      * format cannot record that, and is compared again.
      */
-    void markReconciled() {
+    public void markReconciled() {
         if (query(accounting ->
                 accounting.tracksRestores() && accounting.restoreStatus().isUnreconciled())) {
             if (query(accounting ->
@@ -346,28 +346,28 @@ final class PaymentLedger {
     }
 
     /** Whether the ledger was restored from its continuous backup, and still counts as complete without a check. */
-    boolean hasUncheckedRuns() {
+    public boolean hasUncheckedRuns() {
         return query(accounting -> !accounting.backupStatus().uncheckedRuns().isEmpty());
     }
 
     /** Makes the ledgers of all coins old copies. */
-    void markOldCopy() {
+    public void markOldCopy() {
         writeDurably(PaymentNoteRecord.logCut(clock.epochMillis()), "the restore");
     }
 
     /** Whether the ledger state keeps decisions and has none for this id. */
-    boolean lacksDecision(Hash256 id) {
+    public boolean lacksDecision(Hash256 id) {
         return query(accounting -> accounting.payments().recalls()
                 && !accounting.payments().explained().contains(id));
     }
 
     /** Returns {@link io.otedama.ledger.PaymentBook#lastConfirmed}. */
-    Map<Hash256, List<Payment>> lastConfirmed() {
+    public Map<Hash256, List<Payment>> lastConfirmed() {
         return query(accounting -> accounting.payments().lastConfirmed());
     }
 
     /** Returns the miners' account names by number, in order. Accounts that were merged into another are left out. */
-    Map<Integer, String> miners() {
+    public Map<Integer, String> miners() {
         return query(accounting -> {
             Map<Integer, String> names = new LinkedHashMap<>();
             for (int account = AccountTable.FIRST_MINER;
@@ -383,24 +383,24 @@ final class PaymentLedger {
     }
 
     /** Returns the most recent credited blocks, lowest first. Older ones are beyond the reach of a reorganisation. */
-    List<BlockBook.Entry> matureBlocks() {
+    public List<BlockBook.Entry> matureBlocks() {
         List<BlockBook.Entry> mature = query(Accounting::creditedBlocks).stream()
                 .sorted(Comparator.comparingInt(BlockBook.Entry::height))
                 .toList();
         return mature.subList(Math.max(0, mature.size() - MAX_WATCHED_MATURE_BLOCKS), mature.size());
     }
 
-    long lastSequence() {
+    public long lastSequence() {
         return query(Accounting::lastSequence);
     }
 
     /** Returns the ids of recent payments, and of ignored transactions and blocks, that the ledger state retains. */
-    Set<Hash256> explainedIds() {
+    public Set<Hash256> explainedIds() {
         return query(accounting -> accounting.payments().explained());
     }
 
     /** Streams the numbers of the miners with a positive payable balance, in order. Call on the ledger's thread. */
-    static IntStream owedAccounts(Accounting accounting) {
+    public static IntStream owedAccounts(Accounting accounting) {
         return IntStream.range(AccountTable.FIRST_MINER, accounting.accounts().size())
                 .filter(account -> accounting.ledger().balance(account, Bucket.PAYABLE) > 0
                         && accounting.accounts().isMiner(account));
@@ -410,7 +410,7 @@ final class PaymentLedger {
      * Returns the output scripts of a payment's payees, in order. The script is empty for a name that is not an
      * address.
      */
-    List<byte[]> scripts(Payment payment) {
+    public List<byte[]> scripts(Payment payment) {
         return query(accounting -> payment.outputs().stream()
                         .map(o -> accounting.accounts().name(o.account()))
                         .toList())
@@ -419,19 +419,19 @@ final class PaymentLedger {
                 .toList();
     }
 
-    String name(int account) {
+    public String name(int account) {
         return query(accounting -> accounting.accounts().name(account));
     }
 
-    MinerScripts minerScripts() {
+    public MinerScripts minerScripts() {
         return new MinerScripts(network, miners(), query(Accounting::customers));
     }
 
-    boolean hasNamedAccounts() {
+    public boolean hasNamedAccounts() {
         return query(accounting -> accounting.transfers().hasNamedAccounts());
     }
 
-    boolean hasMiners() {
+    public boolean hasMiners() {
         return query(accounting -> IntStream.range(
                         AccountTable.FIRST_MINER, accounting.accounts().size())
                 .anyMatch(accounting.accounts()::isMiner));
@@ -442,7 +442,7 @@ final class PaymentLedger {
      *
      * @throws PoolException if the ledger does not respond
      */
-    <T extends @Nullable Object> T query(Function<Accounting, T> query) {
+    public <T extends @Nullable Object> T query(Function<Accounting, T> query) {
         return FutureResults.await(
                 pipeline.query(query),
                 timeoutMs,

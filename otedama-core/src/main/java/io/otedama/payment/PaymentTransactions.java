@@ -9,20 +9,20 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /** Static helpers for the transactions of a payment and their inputs. */
-final class PaymentTransactions {
+public final class PaymentTransactions {
     /** The number of versions after which automatic bumping stops. */
-    static final int MAX_VERSIONS = 5;
+    public static final int MAX_VERSIONS = 5;
 
     private PaymentTransactions() {}
 
-    static List<TxOutPoint> inputs(Transaction transaction) {
+    public static List<TxOutPoint> inputs(Transaction transaction) {
         return transaction.inputs().stream()
                 .map(i -> new TxOutPoint(i.txid(), i.index()))
                 .toList();
     }
 
     /** Returns every UTXO that any version of these payments spends. */
-    static Set<TxOutPoint> inputs(List<Payment> payments) {
+    public static Set<TxOutPoint> inputs(List<Payment> payments) {
         return payments.stream()
                 .flatMap(p -> p.transactions().stream())
                 .flatMap(t -> inputs(t).stream())
@@ -33,7 +33,7 @@ final class PaymentTransactions {
      * Returns the inputs of one version of these payments; empty for a manual payment, whose transaction the journal
      * does not have.
      */
-    static List<TxOutPoint> inputs(List<Payment> payments, Hash256 txid) {
+    public static List<TxOutPoint> inputs(List<Payment> payments, Hash256 txid) {
         return payments.stream()
                 .flatMap(p -> p.transactions().stream())
                 .filter(t -> t.txid().equals(txid))
@@ -41,12 +41,12 @@ final class PaymentTransactions {
                 .toList();
     }
 
-    static boolean hasVersion(Payment payment, Hash256 txid) {
+    public static boolean hasVersion(Payment payment, Hash256 txid) {
         return payment.transactions().stream().anyMatch(t -> t.txid().equals(txid));
     }
 
     /** Whether a transaction with these inputs conflicts with every version of the payment. */
-    static boolean conflictsWithAllVersions(List<TxOutPoint> spent, Payment payment) {
+    public static boolean conflictsWithAllVersions(List<TxOutPoint> spent, Payment payment) {
         return payment.transactions().stream().allMatch(t -> inputs(t).stream().anyMatch(spent::contains));
     }
 }

@@ -35,7 +35,7 @@ import org.jspecify.annotations.Nullable;
  * may also lack the payee's account, so until it is reconciled, every transaction that pays anybody counts. So does a
  * {@linkplain LostPayments lost payment} in a copy that is not marked as restored. Confined to the payment thread.
  */
-final class UnbookedTransactions {
+public final class UnbookedTransactions {
     private static final long HOUR_MS = TimeUnit.HOURS.toMillis(1);
 
     private final PaymentContext context;
@@ -77,7 +77,7 @@ final class UnbookedTransactions {
     }
 
     /** Takes over what another instance has seen, so that a dry run judges each transaction as that one would. */
-    void continueFrom(UnbookedTransactions other) {
+    public void continueFrom(UnbookedTransactions other) {
         lostPayments.continueFrom(other.lostPayments);
         journaled.addAll(other.journaled);
         missing.addAll(other.missing);
@@ -93,7 +93,7 @@ final class UnbookedTransactions {
      * Returns the unrecorded sends to miners, oldest first. A partly recorded send is reduced to its unrecorded
      * remainder.
      */
-    List<WalletSend> find() {
+    public List<WalletSend> find() {
         ledger.open().forEach(p -> p.transactions().forEach(t -> journaled.add(t.txid())));
         checkpointCandidates.clear();
         isRestored = ledger.isUnreconciled();
@@ -163,7 +163,7 @@ final class UnbookedTransactions {
      * Makes a ledger that was restored from its continuous backup an old copy, if it lacks a transaction that a pool may have
      * built. Only a backup whose end was removed does.
      */
-    void checkRestoredEnd() {
+    public void checkRestoredEnd() {
         if (ledger.hasUncheckedRuns()) {
             context.requireWalletSynced();
             if (find().stream().anyMatch(send -> context.wallet().origin(send.txid()) != Wallet.Origin.OTHER)) {
@@ -198,7 +198,7 @@ final class UnbookedTransactions {
     }
 
     /** Lists the sends without judging them. It reads as far as {@link #find}, because {@link Wallet#abandoned} depends on that. */
-    List<WalletSend> recent() {
+    public List<WalletSend> recent() {
         return context.wallet().sentSince(checkpoints::contains);
     }
 
@@ -333,7 +333,7 @@ final class UnbookedTransactions {
     }
 
     /** Drops what is cached about a transaction whose status in the journal is about to change. */
-    void forget(Hash256 txid) {
+    public void forget(Hash256 txid) {
         journaled.remove(txid);
         missing.remove(txid);
         partlyRecorded.remove(txid);

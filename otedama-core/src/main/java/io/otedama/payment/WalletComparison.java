@@ -21,7 +21,7 @@ import java.util.List;
  * <p>It owns the classes that find each kind of difference, which {@link OperatorDecisions} resolves. Confined to the
  * payment thread.
  */
-final class WalletComparison {
+public final class WalletComparison {
     private final PaymentContext context;
     private final FeePayer feePayer;
     private final UnbookedTransactions sends;
@@ -32,7 +32,7 @@ final class WalletComparison {
     private final FinalPayments finalPayments;
 
     /** @param maxFee the highest fee that the payout policy allows, in base units */
-    WalletComparison(PaymentContext context, FeePayer feePayer, long maxFee) {
+    public WalletComparison(PaymentContext context, FeePayer feePayer, long maxFee) {
         this.context = context;
         this.feePayer = feePayer;
         this.cancelledPayments = new CancelledPayments(context);
@@ -47,7 +47,7 @@ final class WalletComparison {
         return feePayer;
     }
 
-    UnbookedTransactions sends() {
+    public UnbookedTransactions sends() {
         return sends;
     }
 
@@ -63,11 +63,11 @@ final class WalletComparison {
         return lostReceipts;
     }
 
-    CancelledPayments cancelledPayments() {
+    public CancelledPayments cancelledPayments() {
         return cancelledPayments;
     }
 
-    FinalPayments finalPayments() {
+    public FinalPayments finalPayments() {
         return finalPayments;
     }
 
@@ -77,7 +77,7 @@ final class WalletComparison {
      * @throws PaymentsHeldException if the operator must decide something first
      * @throws PaymentsWaitException if the wallet is behind its chain
      */
-    void check() {
+    public void check() {
         check(true);
     }
 
@@ -85,7 +85,7 @@ final class WalletComparison {
      * Like {@link #check()}, for a payment that is in the journal already. Lost blocks do not hold it, because they cannot
      * be reversed until it is final.
      */
-    void checkForPending() {
+    public void checkForPending() {
         check(false);
     }
 
