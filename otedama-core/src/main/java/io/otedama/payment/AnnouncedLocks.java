@@ -1,6 +1,8 @@
 package io.otedama.payment;
 
 import io.otedama.accounting.Accounting;
+import io.otedama.payment.context.PaymentContext;
+import io.otedama.payment.context.PaymentTransactions;
 import io.otedama.spi.PaymentNoteRecord;
 import io.otedama.spi.TxOutPoint;
 import java.util.Arrays;

@@ -2,7 +2,10 @@ package io.otedama.payment;
 
 import io.otedama.chain.Hash256;
 import io.otedama.ledger.PaymentBook.Payment;
-import io.otedama.payment.ObstacleException.PaymentsWaitException;
+import io.otedama.payment.context.Obstacle;
+import io.otedama.payment.context.ObstacleException.PaymentsWaitException;
+import io.otedama.payment.context.PaymentContext;
+import io.otedama.payment.repair.WalletComparison;
 import io.otedama.spi.BroadcastResult;
 import java.time.Duration;
 

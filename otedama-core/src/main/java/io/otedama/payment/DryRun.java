@@ -1,6 +1,10 @@
 package io.otedama.payment;
 
 import io.otedama.chain.Hash256;
+import io.otedama.payment.context.LedgerCopy;
+import io.otedama.payment.context.PaymentContext;
+import io.otedama.payment.repair.OperatorDecisions;
+import io.otedama.payment.repair.SendsNotInJournal;
 import io.otedama.payment.restore.Charges;
 import io.otedama.spi.WalletSend;
 import java.util.List;
@@ -15,7 +19,7 @@ final class DryRun implements AutoCloseable {
     private final PaymentSettlement settlement;
     private final OperatorDecisions decisions;
 
-    DryRun(PaymentContext live, PaymentPolicy policy, UnbookedTransactions liveSends) {
+    DryRun(PaymentContext live, PaymentPolicy policy, SendsNotInJournal liveSends) {
         this.copy = live.ledger().copy();
         // A booking on a copy needs no rehearsal.
         PayoutParts parts = PayoutParts.of(live.on(copy), policy, (send, charges) -> {});
@@ -25,10 +29,10 @@ final class DryRun implements AutoCloseable {
     }
 
     BalancePreview book(List<Hash256> txids, List<Charge> charges) {
-        BalanceComparison comparison = new BalanceComparison(copy);
+        DryRunReport report = new DryRunReport(copy);
         List<Hash256> selected = txids.isEmpty() ? decisions.waiting() : txids;
         decisions.book(txids, Charge.stated(charges));
-        return comparison.finish(selected);
+        return report.finish(selected);
     }
 
     /** Throws if the booking of this transaction would be rejected. */
@@ -37,10 +41,10 @@ final class DryRun implements AutoCloseable {
     }
 
     BalancePreview cancel(long paymentId) {
-        BalanceComparison comparison = new BalanceComparison(copy);
+        DryRunReport report = new DryRunReport(copy);
         settlement.rejectCancelOfLivePayment(paymentId);
         decisions.cancel(paymentId);
-        return comparison.finish(List.of());
+        return report.finish(List.of());
     }
 
     FeeBumpPreview bumpFee(long paymentId) {

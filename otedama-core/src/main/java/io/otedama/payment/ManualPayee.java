@@ -4,6 +4,7 @@ import io.otedama.accounting.Accounting;
 import io.otedama.accounting.Customers;
 import io.otedama.chain.Address;
 import io.otedama.error.PoolException;
+import io.otedama.payment.context.PaymentLedger;
 import io.otedama.security.WorkerNames;
 import java.util.ArrayList;
 import java.util.HashMap;

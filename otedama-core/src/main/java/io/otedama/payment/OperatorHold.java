@@ -2,8 +2,10 @@ package io.otedama.payment;
 
 import io.otedama.accounting.Accounting;
 import io.otedama.accounting.SafetyHold;
-import io.otedama.payment.Obstacle.Occurrence;
-import io.otedama.payment.ObstacleException.PaymentsWaitException;
+import io.otedama.payment.context.Obstacle;
+import io.otedama.payment.context.Obstacle.Occurrence;
+import io.otedama.payment.context.ObstacleException.PaymentsWaitException;
+import io.otedama.payment.context.PaymentLedger;
 import io.otedama.spi.PaymentNoteRecord;
 import java.util.Optional;
 

@@ -2,7 +2,8 @@ package io.otedama.payment;
 
 import io.otedama.error.PoolException;
 import io.otedama.internal.Threads;
-import io.otedama.payment.ObstacleException.PaymentsWaitException;
+import io.otedama.payment.context.Obstacle;
+import io.otedama.payment.context.ObstacleException.PaymentsWaitException;
 import io.otedama.spi.PoolClock;
 import io.otedama.spi.TxOutPoint;
 import io.otedama.spi.Wallet;

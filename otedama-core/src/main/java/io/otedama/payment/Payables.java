@@ -6,6 +6,7 @@ import io.otedama.accounting.WaitingTransfer;
 import io.otedama.annotation.Internal;
 import io.otedama.ledger.Bucket;
 import io.otedama.payment.PayoutPlan.Transfer;
+import io.otedama.payment.context.PaymentLedger;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;

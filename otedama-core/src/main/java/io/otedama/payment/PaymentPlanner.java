@@ -12,6 +12,7 @@ import io.otedama.payment.PayoutPlan.Payee;
 import io.otedama.payment.PayoutPlan.Skipped;
 import io.otedama.payment.PayoutPlan.Skipped.Reason;
 import io.otedama.payment.PayoutPlan.Transfer;
+import io.otedama.payment.context.PaymentLedger;
 import io.otedama.security.WorkerNames;
 import io.otedama.spi.PaymentOutput;
 import io.otedama.spi.TransactionPlan.FeePayer;

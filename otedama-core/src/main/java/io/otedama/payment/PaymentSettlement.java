@@ -4,10 +4,15 @@ import io.otedama.chain.Hash256;
 import io.otedama.error.PoolException;
 import io.otedama.ledger.PaymentBook.Payment;
 import io.otedama.ledger.PaymentBook.Transaction;
-import io.otedama.payment.Obstacle.Occurrence;
-import io.otedama.payment.ObstacleException.PaymentsHeldException;
-import io.otedama.payment.ObstacleException.PaymentsWaitException;
-import io.otedama.payment.PaymentContext.Depth;
+import io.otedama.payment.context.Obstacle;
+import io.otedama.payment.context.Obstacle.Occurrence;
+import io.otedama.payment.context.ObstacleException.PaymentsHeldException;
+import io.otedama.payment.context.ObstacleException.PaymentsWaitException;
+import io.otedama.payment.context.PaymentContext;
+import io.otedama.payment.context.PaymentContext.Depth;
+import io.otedama.payment.context.PaymentLedger;
+import io.otedama.payment.context.PaymentTransactions;
+import io.otedama.payment.repair.ConfirmedPaymentCheck;
 import io.otedama.spi.BroadcastResult;
 import io.otedama.spi.BroadcastResult.Outcome;
 import io.otedama.spi.PaymentStatusRecord.Status;
@@ -36,7 +41,7 @@ final class PaymentSettlement {
     private final PaymentLedger ledger;
     private final BroadcastCheck broadcastCheck;
     private final PaymentVersions versions;
-    private final FinalPayments finalPayments;
+    private final ConfirmedPaymentCheck confirmedPayments;
 
     /** Replacements that this process has rebroadcast while an older version was in the mempool. */
     private final Set<Hash256> rebroadcastReplacements = new HashSet<>();
@@ -51,7 +56,7 @@ final class PaymentSettlement {
         this.ledger = context.ledger();
         this.broadcastCheck = broadcastCheck;
         this.versions = new PaymentVersions(context, policy, broadcastCheck);
-        this.finalPayments = broadcastCheck.comparison().finalPayments();
+        this.confirmedPayments = broadcastCheck.comparison().confirmedPayments();
     }
 
     /** A transaction that is in neither the chain nor the mempool. */
@@ -67,7 +72,7 @@ final class PaymentSettlement {
         problems.clear();
         unsent.clear();
         holds.clear();
-        finalPayments.verify().forEach(discrepancy -> addHold(Obstacle.WRONG_BOOKING, discrepancy.explain()));
+        confirmedPayments.verify().forEach(discrepancy -> addHold(Obstacle.WRONG_BOOKING, discrepancy.explain()));
         List<Payment> open = ledger.open();
         Set<TxOutPoint> inputs = PaymentTransactions.inputs(open);
         if (!inputs.isEmpty()) {

@@ -4,6 +4,9 @@ import io.otedama.accounting.SafetyHold;
 import io.otedama.annotation.Internal;
 import io.otedama.chain.Network;
 import io.otedama.ledger.BlockBook;
+import io.otedama.payment.context.Obstacle;
+import io.otedama.payment.context.PaymentLedger;
+import io.otedama.payment.repair.BlocksNotInChain;
 import io.otedama.pipeline.BooksGate;
 import io.otedama.spi.ComponentHealth;
 import io.otedama.spi.PoolClock;
@@ -64,7 +67,7 @@ public final class PayoutHolds {
             PoolClock clock,
             BlockBook.Entry block,
             String reason) {
-        LostBlocks.recordAccepted(
+        BlocksNotInChain.recordAccepted(
                 new PaymentLedger(gate, oldestState, chain, clock, PaymentLedger.TIMEOUT_MS), block, reason);
     }
 }

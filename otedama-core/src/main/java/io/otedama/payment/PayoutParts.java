@@ -1,5 +1,9 @@
 package io.otedama.payment;
 
+import io.otedama.payment.context.PaymentContext;
+import io.otedama.payment.repair.OperatorDecisions;
+import io.otedama.payment.repair.SendsNotInJournal;
+import io.otedama.payment.repair.WalletComparison;
 import io.otedama.payment.restore.Charges;
 import io.otedama.spi.WalletSend;
 import java.util.function.BiConsumer;
@@ -16,7 +20,7 @@ record PayoutParts(BroadcastCheck broadcastCheck, PaymentSettlement settlement, 
         return new PayoutParts(broadcastCheck, settlement, new OperatorDecisions(context, comparison, steps));
     }
 
-    UnbookedTransactions sends() {
+    SendsNotInJournal sends() {
         return broadcastCheck.comparison().sends();
     }
 }

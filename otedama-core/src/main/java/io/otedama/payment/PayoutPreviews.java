@@ -4,6 +4,7 @@ import io.otedama.error.PoolException;
 import io.otedama.error.WalletException;
 import io.otedama.internal.RecentMap;
 import io.otedama.payment.PayoutPreview.Excess;
+import io.otedama.payment.context.PaymentContext;
 import io.otedama.spi.TransactionPlan;
 import java.security.SecureRandom;
 import java.util.Collections;

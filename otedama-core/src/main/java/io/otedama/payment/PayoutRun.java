@@ -12,6 +12,11 @@ import io.otedama.error.PoolException;
 import io.otedama.internal.Threads;
 import io.otedama.internal.Timeline;
 import io.otedama.payment.PayoutPreview.Excess;
+import io.otedama.payment.context.Obstacle;
+import io.otedama.payment.context.PaymentContext;
+import io.otedama.payment.context.PaymentLedger;
+import io.otedama.payment.repair.OperatorDecisions;
+import io.otedama.payment.repair.SendsNotInJournal;
 import io.otedama.payment.restore.Charges;
 import io.otedama.pipeline.BackupWait;
 import io.otedama.pipeline.BooksGate;
@@ -69,7 +74,7 @@ public final class PayoutRun implements PoolComponent {
 
     private final PaymentContext context;
     private final PaymentPolicy policy;
-    private final UnbookedTransactions sends;
+    private final SendsNotInJournal sends;
     private final PaymentSettlement settlement;
     private final OperatorDecisions decisions;
     private final PayoutRounds rounds;

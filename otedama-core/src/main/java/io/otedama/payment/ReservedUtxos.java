@@ -1,7 +1,9 @@
 package io.otedama.payment;
 
 import io.otedama.ledger.PaymentBook.Payment;
-import io.otedama.payment.PaymentLedger.WriteResult;
+import io.otedama.payment.context.PaymentContext;
+import io.otedama.payment.context.PaymentLedger.WriteResult;
+import io.otedama.payment.context.PaymentTransactions;
 import io.otedama.spi.PaymentIntentRecord;
 import io.otedama.spi.PreparedTransaction;
 import io.otedama.spi.TxOutPoint;

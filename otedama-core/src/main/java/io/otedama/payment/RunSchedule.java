@@ -2,6 +2,7 @@ package io.otedama.payment;
 
 import io.otedama.internal.StoredTimes;
 import io.otedama.payment.PaymentPolicy.Approval;
+import io.otedama.payment.context.PaymentContext;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 

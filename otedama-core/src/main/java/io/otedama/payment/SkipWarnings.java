@@ -1,6 +1,8 @@
 package io.otedama.payment;
 
 import io.otedama.error.PoolException;
+import io.otedama.payment.context.Obstacle;
+import io.otedama.payment.context.PaymentContext;
 import java.util.Optional;
 
 /**

@@ -1,6 +1,7 @@
 package io.otedama.payment;
 
 import io.otedama.payment.PayoutPlan.Skipped.Reason;
+import io.otedama.payment.context.Obstacle;
 import java.util.Optional;
 
 /**

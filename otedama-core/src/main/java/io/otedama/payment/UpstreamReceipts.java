@@ -4,6 +4,9 @@ import io.otedama.accounting.Accounting;
 import io.otedama.accounting.Earnings;
 import io.otedama.accounting.EarningsAccount;
 import io.otedama.chain.Hash256;
+import io.otedama.payment.context.PaymentContext;
+import io.otedama.payment.context.PaymentLedger;
+import io.otedama.payment.repair.SendsNotInJournal;
 import io.otedama.spi.ChainView;
 import io.otedama.spi.ChainView.BlockPosition;
 import io.otedama.spi.ChainView.State;
@@ -38,10 +41,10 @@ final class UpstreamReceipts {
 
     private final PaymentContext context;
     private final PaymentLedger ledger;
-    private final UnbookedTransactions sends;
+    private final SendsNotInJournal sends;
     private long nextRescanNs;
 
-    UpstreamReceipts(PaymentContext context, UnbookedTransactions sends) {
+    UpstreamReceipts(PaymentContext context, SendsNotInJournal sends) {
         this.sends = sends;
         this.context = context;
         this.ledger = context.ledger();

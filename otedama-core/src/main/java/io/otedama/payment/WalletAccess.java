@@ -1,6 +1,8 @@
 package io.otedama.payment;
 
 import io.otedama.annotation.Internal;
+import io.otedama.payment.context.PaymentContext;
+import io.otedama.payment.repair.SendsNotInJournal;
 import io.otedama.spi.Wallet;
 import io.otedama.spi.WalletSend;
 import java.util.List;
@@ -12,9 +14,9 @@ import java.util.List;
 @Internal
 public final class WalletAccess {
     private final PaymentContext context;
-    private final UnbookedTransactions sends;
+    private final SendsNotInJournal sends;
 
-    WalletAccess(PaymentContext context, UnbookedTransactions sends) {
+    WalletAccess(PaymentContext context, SendsNotInJournal sends) {
         this.context = context;
         this.sends = sends;
     }

@@ -3,6 +3,8 @@ package io.otedama.payment;
 import io.otedama.accounting.Accounting;
 import io.otedama.annotation.Internal;
 import io.otedama.ledger.PaymentBook.Payment;
+import io.otedama.payment.context.PaymentContext;
+import io.otedama.payment.context.PaymentTransactions;
 import io.otedama.spi.PaymentIntentRecord.Output;
 import io.otedama.spi.PaymentOutput;
 import io.otedama.spi.TransactionState;

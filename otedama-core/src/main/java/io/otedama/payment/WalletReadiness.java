@@ -1,6 +1,9 @@
 package io.otedama.payment;
 
 import io.otedama.error.ConfigurationException;
+import io.otedama.payment.context.Obstacle;
+import io.otedama.payment.context.ObstacleException;
+import io.otedama.payment.repair.WalletComparison;
 import io.otedama.spi.Wallet;
 
 /**

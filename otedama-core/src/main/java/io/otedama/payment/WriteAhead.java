@@ -2,7 +2,8 @@ package io.otedama.payment;
 
 import io.otedama.chain.Hash256;
 import io.otedama.error.BackupPendingException;
-import io.otedama.payment.ObstacleException.PaymentsWaitException;
+import io.otedama.payment.context.Obstacle;
+import io.otedama.payment.context.ObstacleException.PaymentsWaitException;
 import io.otedama.pipeline.BackupWait;
 import io.otedama.spi.JournalCursor;
 import io.otedama.spi.JournalSource;

@@ -19,9 +19,9 @@
  * <pre>
  *   PayoutRounds       decides when to pay    RunSchedule, WalletReadiness, PaymentPlanner, PayoutQueue
  *   PaymentMaker       signs and journals     BatchSearch, OtherPayers, ReservedUtxos
- *   PaymentSettlement  tracks open payments   PaymentVersions (RBF), FinalPayments (reorganisations)
- *   BroadcastCheck     guards each broadcast  UnbookedTransactions, Withdrawals, MissingPayments, LostBlocks
- *   OperatorDecisions  book, ignore, cancel   Cancellations, CancelledPayments, DryRun
+ *   PaymentSettlement  tracks open payments   PaymentVersions (RBF), ConfirmedPaymentCheck (reorganisations)
+ *   BroadcastCheck     guards each broadcast  SendsNotInJournal, WithdrawalNotes, PaymentsNotInWallet, BlocksNotInChain
+ *   OperatorDecisions  book, ignore, cancel   PaymentCanceller, CancelledPaymentGuard, DryRun
  *   PaymentContext     shared by all of them  the wallet, the chain, the policy, PaymentLedger and LedgerHistory
  * </pre>
  *

@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.otedama.chain.Hash256;
 import io.otedama.ledger.PaymentBook.Transaction;
 import io.otedama.payment.PayoutStatus.State;
+import io.otedama.payment.context.PaymentTransactions;
 import io.otedama.spi.TxOutPoint;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;

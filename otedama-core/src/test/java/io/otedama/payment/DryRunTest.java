@@ -10,6 +10,7 @@ import io.otedama.chain.Hash256;
 import io.otedama.ledger.PaymentBook.Transaction;
 import io.otedama.payment.BalancePreview.Change;
 import io.otedama.payment.PayoutStatus.State;
+import io.otedama.payment.context.PaymentTransactions;
 import io.otedama.spi.PaymentNoteRecord;
 import java.time.Duration;
 import java.util.List;

@@ -10,6 +10,7 @@ import io.otedama.history.PaymentRows;
 import io.otedama.ledger.Bucket;
 import io.otedama.ledger.PaymentBook.Transaction;
 import io.otedama.payment.PayoutStatus.State;
+import io.otedama.payment.context.PaymentTransactions;
 import io.otedama.spi.BlockRecord;
 import io.otedama.spi.BlockRecord.Status;
 import io.otedama.spi.ChainView.BlockPosition;

@@ -2,6 +2,7 @@ package io.otedama.payment;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.otedama.payment.context.PaymentTransactions;
 import io.otedama.testkit.FakeWallet;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;

@@ -11,6 +11,7 @@ import io.otedama.error.PoolException;
 import io.otedama.ledger.AccountTable;
 import io.otedama.ledger.Bucket;
 import io.otedama.payment.PayoutStatus.State;
+import io.otedama.payment.context.PaymentLedger;
 import io.otedama.spi.BlockRecord;
 import io.otedama.spi.ConfigRecord;
 import io.otedama.spi.PaymentIntentRecord.Output;

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.otedama.chain.Hash256;
 import io.otedama.ledger.Bucket;
 import io.otedama.payment.PayoutStatus.State;
+import io.otedama.payment.context.PaymentTransactions;
 import io.otedama.spi.PaymentOutput;
 import io.otedama.spi.PaymentStatusRecord;
 import io.otedama.spi.TxOutPoint;

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.otedama.chain.Network;
 import io.otedama.ledger.PaymentBook.Payment;
 import io.otedama.payment.PayoutStatus.State;
+import io.otedama.payment.context.PaymentLedger;
+import io.otedama.payment.context.PaymentTransactions;
 import io.otedama.spi.FeeRate;
 import io.otedama.spi.PaymentIntentRecord;
 import io.otedama.spi.PaymentIntentRecord.Input;

@@ -6,6 +6,7 @@ import io.otedama.chain.Hash256;
 import io.otedama.ledger.Bucket;
 import io.otedama.ledger.PaymentBook.Transaction;
 import io.otedama.payment.PayoutStatus.State;
+import io.otedama.payment.context.PaymentTransactions;
 import io.otedama.testkit.FakeTransaction;
 import io.otedama.testkit.FakeWallet;
 import java.util.List;

@@ -9,6 +9,7 @@ import io.otedama.error.NodeException;
 import io.otedama.ledger.Bucket;
 import io.otedama.ledger.PaymentBook.Payment;
 import io.otedama.payment.PayoutStatus.State;
+import io.otedama.payment.context.PaymentTransactions;
 import io.otedama.spi.ChainView;
 import io.otedama.spi.ChainView.BlockPosition;
 import io.otedama.spi.ComponentHealth;

@@ -13,6 +13,8 @@ import io.otedama.ledger.PaymentBook.Payment;
 import io.otedama.ledger.PaymentBook.Transaction;
 import io.otedama.metrics.InMemoryMetrics;
 import io.otedama.payment.PayoutStatus.State;
+import io.otedama.payment.context.PaymentContext;
+import io.otedama.payment.context.PaymentLedger;
 import io.otedama.pipeline.BooksGate;
 import io.otedama.pipeline.JournalReplay;
 import io.otedama.pipeline.PipelineConfig;

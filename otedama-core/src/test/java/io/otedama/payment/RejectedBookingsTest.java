@@ -9,6 +9,7 @@ import io.otedama.chain.Hash256;
 import io.otedama.ledger.Bucket;
 import io.otedama.ledger.PaymentBook.Payment;
 import io.otedama.ledger.PaymentBook.Transaction;
+import io.otedama.payment.context.PaymentTransactions;
 import io.otedama.spi.TxOutPoint;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.otedama.ledger.PaymentBook.Transaction;
 import io.otedama.payment.PayoutStatus.State;
+import io.otedama.payment.context.PaymentTransactions;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;

@@ -119,7 +119,7 @@ class ExtensionChecklistTest {
                 "history/RecordSubject",
                 "history/StatementEntries",
                 "history/StoreProjection",
-                "payment/PaymentJournal")) {
+                "payment/context/PaymentJournal")) {
             String source = SourceTree.read(ROOT.resolve("otedama-core/src/main/java/io/otedama/" + name + ".java"));
 
             assertThat(source).as(name).contains("switch (record.type())").doesNotContain("default ->");

@@ -43,7 +43,7 @@ public final class Bookings implements AutoCloseable {
     private final OverpaymentRecorder overpayments;
     private final LaterEarnings laterEarnings;
 
-    /** @param isFromBeforeStartup see {@link LostPayments#isFromBeforeStartup} */
+    /** @param isFromBeforeStartup see {@link UnmarkedRestoreDetector#isFromBeforeStartup} */
     public Bookings(PayoutAccess payouts, ChargeWriter chargeWriter, FeePayer feePayer, Predicate<WalletSend> isFromBeforeStartup) {
         this.payouts = payouts;
         this.chargeWriter = chargeWriter;

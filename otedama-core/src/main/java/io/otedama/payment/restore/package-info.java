@@ -5,7 +5,7 @@
  * exported.
  *
  * <pre>
- *   LostPayments   was this transaction a payment of the pool?   BookedWithdrawals
+ *   UnmarkedRestoreDetector   was this transaction a payment of the pool?   BookedWithdrawals
  *   Bookings       whose money did it pay?
  *     -> LaterEarnings        what was earned after it, and so stays owed
  *     -> Booking              what it takes from each balance; Charges and ListedAccounts decide for named accounts

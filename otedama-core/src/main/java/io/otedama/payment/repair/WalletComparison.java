@@ -1,9 +1,11 @@
-package io.otedama.payment;
+package io.otedama.payment.repair;
 
 import io.otedama.chain.CoinUnit;
 import io.otedama.chain.Hash256;
 import io.otedama.ledger.BlockBook;
-import io.otedama.payment.ObstacleException.PaymentsHeldException;
+import io.otedama.payment.context.Obstacle;
+import io.otedama.payment.context.ObstacleException.PaymentsHeldException;
+import io.otedama.payment.context.PaymentContext;
 import io.otedama.spi.TransactionPlan.FeePayer;
 import io.otedama.spi.WalletReceipt;
 import io.otedama.spi.WalletSend;
@@ -24,51 +26,51 @@ import java.util.List;
 public final class WalletComparison {
     private final PaymentContext context;
     private final FeePayer feePayer;
-    private final UnbookedTransactions sends;
-    private final MissingPayments missingPayments;
-    private final LostBlocks lostBlocks;
-    private final LostReceipts lostReceipts;
-    private final CancelledPayments cancelledPayments;
-    private final FinalPayments finalPayments;
+    private final SendsNotInJournal sends;
+    private final PaymentsNotInWallet paymentsNotInWallet;
+    private final BlocksNotInChain blocksNotInChain;
+    private final ReceiptsNotInChain receiptsNotInChain;
+    private final CancelledPaymentGuard cancelledPayments;
+    private final ConfirmedPaymentCheck confirmedPayments;
 
     /** @param maxFee the highest fee that the payout policy allows, in base units */
     public WalletComparison(PaymentContext context, FeePayer feePayer, long maxFee) {
         this.context = context;
         this.feePayer = feePayer;
-        this.cancelledPayments = new CancelledPayments(context);
-        this.sends = new UnbookedTransactions(context, cancelledPayments, maxFee);
-        this.missingPayments = new MissingPayments(context);
-        this.lostBlocks = new LostBlocks(context);
-        this.lostReceipts = new LostReceipts(context);
-        this.finalPayments = new FinalPayments(context);
+        this.cancelledPayments = new CancelledPaymentGuard(context);
+        this.sends = new SendsNotInJournal(context, cancelledPayments, maxFee);
+        this.paymentsNotInWallet = new PaymentsNotInWallet(context);
+        this.blocksNotInChain = new BlocksNotInChain(context);
+        this.receiptsNotInChain = new ReceiptsNotInChain(context);
+        this.confirmedPayments = new ConfirmedPaymentCheck(context);
     }
 
     FeePayer feePayer() {
         return feePayer;
     }
 
-    public UnbookedTransactions sends() {
+    public SendsNotInJournal sends() {
         return sends;
     }
 
-    MissingPayments missingPayments() {
-        return missingPayments;
+    PaymentsNotInWallet paymentsNotInWallet() {
+        return paymentsNotInWallet;
     }
 
-    LostBlocks lostBlocks() {
-        return lostBlocks;
+    BlocksNotInChain blocksNotInChain() {
+        return blocksNotInChain;
     }
 
-    LostReceipts lostReceipts() {
-        return lostReceipts;
+    ReceiptsNotInChain receiptsNotInChain() {
+        return receiptsNotInChain;
     }
 
-    public CancelledPayments cancelledPayments() {
+    public CancelledPaymentGuard cancelledPayments() {
         return cancelledPayments;
     }
 
-    public FinalPayments finalPayments() {
-        return finalPayments;
+    public ConfirmedPaymentCheck confirmedPayments() {
+        return confirmedPayments;
     }
 
     /**
@@ -99,18 +101,18 @@ public final class WalletComparison {
                     Obstacle.OTHER_BRANCH, "payouts are on hold: " + PaymentContext.explainOtherBranch(block));
         });
         context.requireWalletSynced();
-        List<BlockBook.Entry> blocks = holdsForLostBlocks ? lostBlocks.find() : List.of();
+        List<BlockBook.Entry> blocks = holdsForLostBlocks ? blocksNotInChain.find() : List.of();
         if (!blocks.isEmpty()) {
-            throw new PaymentsHeldException(Obstacle.LOST_BLOCKS, LostBlocks.explain(blocks));
+            throw new PaymentsHeldException(Obstacle.LOST_BLOCKS, BlocksNotInChain.explain(blocks));
         }
-        List<WalletReceipt> receipts = lostReceipts.find();
+        List<WalletReceipt> receipts = receiptsNotInChain.find();
         if (!receipts.isEmpty()) {
-            throw new PaymentsHeldException(Obstacle.LOST_RECEIPTS, lostReceipts.explain(receipts));
+            throw new PaymentsHeldException(Obstacle.LOST_RECEIPTS, receiptsNotInChain.explain(receipts));
         }
         List<WalletSend> unknown = sends.find();
-        List<Hash256> missing = missingPayments.find(sends.listed());
+        List<Hash256> missing = paymentsNotInWallet.find(sends.listed());
         if (!missing.isEmpty()) {
-            throw new PaymentsHeldException(Obstacle.MISSING_PAYMENTS, MissingPayments.explain(missing));
+            throw new PaymentsHeldException(Obstacle.MISSING_PAYMENTS, PaymentsNotInWallet.explain(missing));
         }
         if (!unknown.isEmpty()) {
             WalletSend first = unknown.get(0);

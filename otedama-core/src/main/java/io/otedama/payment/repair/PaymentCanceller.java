@@ -1,9 +1,12 @@
-package io.otedama.payment;
+package io.otedama.payment.repair;
 
 import io.otedama.chain.Hash256;
 import io.otedama.error.PoolException;
 import io.otedama.ledger.PaymentBook.Payment;
 import io.otedama.ledger.PaymentBook.Transaction;
+import io.otedama.payment.context.PaymentContext;
+import io.otedama.payment.context.PaymentLedger;
+import io.otedama.payment.context.PaymentTransactions;
 import io.otedama.spi.PaymentIntentRecord.Output;
 import io.otedama.spi.PaymentStatusRecord.Status;
 import io.otedama.spi.TransactionState;
@@ -23,14 +26,14 @@ import java.util.stream.Stream;
  * booked has replaced them. A cancellation is rejected if it could lead to a double payment. Confined to the payment
  * thread.
  */
-final class Cancellations {
+final class PaymentCanceller {
     private final PaymentContext context;
     private final Wallet wallet;
     private final PaymentLedger ledger;
-    private final UnbookedTransactions sends;
-    private final CancelledPayments cancelledPayments;
+    private final SendsNotInJournal sends;
+    private final CancelledPaymentGuard cancelledPayments;
 
-    Cancellations(PaymentContext context, WalletComparison comparison) {
+    PaymentCanceller(PaymentContext context, WalletComparison comparison) {
         this.context = context;
         this.wallet = context.wallet();
         this.ledger = context.ledger();

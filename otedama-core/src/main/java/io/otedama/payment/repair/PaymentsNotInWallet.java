@@ -1,7 +1,9 @@
-package io.otedama.payment;
+package io.otedama.payment.repair;
 
 import io.otedama.chain.Hash256;
 import io.otedama.ledger.PaymentBook.Payment;
+import io.otedama.payment.context.PaymentContext;
+import io.otedama.payment.context.PaymentLedger;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -13,7 +15,7 @@ import java.util.Set;
  * wallet was restored from an old backup and has not found all of its history. It may be missing other payments too, so
  * its history cannot be relied on to detect payments that are missing from the journal. Confined to the payment thread.
  */
-final class MissingPayments {
+final class PaymentsNotInWallet {
     private final PaymentContext context;
     private final PaymentLedger ledger;
 
@@ -23,7 +25,7 @@ final class MissingPayments {
     /** Missing payments for which the journal has been searched for a decision. */
     private final Set<Hash256> searched = new HashSet<>();
 
-    MissingPayments(PaymentContext context) {
+    PaymentsNotInWallet(PaymentContext context) {
         this.context = context;
         this.ledger = context.ledger();
     }

@@ -1,9 +1,11 @@
-package io.otedama.payment;
+package io.otedama.payment.repair;
 
 import io.otedama.accounting.Earnings;
 import io.otedama.chain.CoinUnit;
 import io.otedama.chain.Hash256;
 import io.otedama.chain.Network;
+import io.otedama.payment.context.PaymentContext;
+import io.otedama.payment.context.PaymentLedger;
 import io.otedama.spi.TransactionState;
 import io.otedama.spi.WalletReceipt;
 import java.util.ArrayList;
@@ -17,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * Finds upstream payments that a reorganisation removed from the chain after they were recorded. Payouts are held until
  * such a transaction is final again, or the operator accepts the loss. Confined to the payment thread.
  */
-final class LostReceipts {
+final class ReceiptsNotInChain {
     private final PaymentContext context;
     private final PaymentLedger ledger;
     private final Set<Hash256> accepted = new HashSet<>();
@@ -29,7 +31,7 @@ final class LostReceipts {
     private @Nullable Hash256 highestBlock;
     private int highestHeight;
 
-    LostReceipts(PaymentContext context) {
+    ReceiptsNotInChain(PaymentContext context) {
         this.context = context;
         this.ledger = context.ledger();
     }

@@ -1,4 +1,4 @@
-package io.otedama.payment;
+package io.otedama.payment.context;
 
 import io.otedama.chain.Hash256;
 import io.otedama.ledger.PaymentBook.Payment;

@@ -1,13 +1,16 @@
-package io.otedama.payment;
+package io.otedama.payment.repair;
 
-import static io.otedama.payment.OutputMatching.byScript;
+import static io.otedama.payment.repair.OutputMatching.byScript;
 
 import io.otedama.chain.CoinUnit;
 import io.otedama.chain.Hash256;
 import io.otedama.error.PoolException;
 import io.otedama.ledger.PaymentBook.Payment;
-import io.otedama.payment.OutputMatching.Evidence;
-import io.otedama.payment.OutputMatching.Row;
+import io.otedama.payment.context.PaymentContext;
+import io.otedama.payment.context.PaymentLedger;
+import io.otedama.payment.context.PaymentTransactions;
+import io.otedama.payment.repair.OutputMatching.Evidence;
+import io.otedama.payment.repair.OutputMatching.Row;
 import io.otedama.payment.restore.StatedCharge;
 import io.otedama.spi.PaymentIntentRecord.Output;
 import io.otedama.spi.PaymentStatusRecord.Status;
@@ -30,7 +33,7 @@ import java.util.Optional;
  * left the chain is reopened, and so tracked again. A manual payment that the chain contradicts is reported for
  * the operator to decide. Confined to the payment thread.
  */
-public final class FinalPayments {
+public final class ConfirmedPaymentCheck {
     private final PaymentContext context;
     private final Wallet wallet;
     private final PaymentLedger ledger;
@@ -49,7 +52,7 @@ public final class FinalPayments {
         }
     }
 
-    FinalPayments(PaymentContext context) {
+    ConfirmedPaymentCheck(PaymentContext context) {
         this.context = context;
         this.wallet = context.wallet();
         this.ledger = context.ledger();
@@ -209,7 +212,7 @@ public final class FinalPayments {
             List<StatedCharge> charges) {
         OutputMatching matching = new OutputMatching(paid);
         Map<Payment, List<Row>> rows = addRows(payments, matching);
-        // A former payout address looks like any miner's. UnbookedTransactions has checked it while it was listed.
+        // A former payout address looks like any miner's. SendsNotInJournal has checked it while it was listed.
         List<String> doubtful = matching.hasNames()
                 ? matching.matchNames(
                         new Evidence(wallet.sentBy(position.txid), output -> true, fee, charges), ledger.minerScripts())

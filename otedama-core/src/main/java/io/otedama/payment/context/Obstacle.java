@@ -1,4 +1,4 @@
-package io.otedama.payment;
+package io.otedama.payment.context;
 
 import io.otedama.error.JournalException;
 import io.otedama.error.NodeException;

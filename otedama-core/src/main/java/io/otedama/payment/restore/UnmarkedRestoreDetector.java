@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * the pool would pay them again by itself. Every transaction that the wallet lists at startup is then suspect, unless
  * it is a {@linkplain BookedWithdrawals booked withdrawal}. Confined to the payment thread.
  */
-public final class LostPayments {
+public final class UnmarkedRestoreDetector {
     private final PayoutAccess payouts;
     private final long maxFee;
     private final Map<Hash256, Boolean> isLostByTxid = new HashMap<>();
@@ -36,14 +36,14 @@ public final class LostPayments {
     private @Nullable Set<Hash256> bookedWithdrawals;
 
     /** @param maxFee the highest fee that the payout policy allows, in base units */
-    public LostPayments(PayoutAccess payouts, long maxFee) {
+    public UnmarkedRestoreDetector(PayoutAccess payouts, long maxFee) {
         this.payouts = payouts;
         this.maxFee = maxFee;
         this.startMillis = payouts.clock().epochMillis();
     }
 
     /** Takes over what another instance has known since its startup. */
-    public void continueFrom(LostPayments other) {
+    public void continueFrom(UnmarkedRestoreDetector other) {
         startMillis = other.startMillis;
         fromBeforeStartup = other.fromBeforeStartup;
         isLostByTxid.putAll(other.isLostByTxid);

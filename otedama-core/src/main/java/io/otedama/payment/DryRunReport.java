@@ -5,6 +5,7 @@ import io.otedama.chain.Hash256;
 import io.otedama.ledger.AccountTable;
 import io.otedama.ledger.Bucket;
 import io.otedama.payment.BalancePreview.Change;
+import io.otedama.payment.context.LedgerCopy;
 import io.otedama.spi.OverpaymentRecord;
 import io.otedama.spi.PaymentIntentRecord;
 import io.otedama.spi.PaymentIntentRecord.Output;
@@ -21,7 +22,7 @@ import java.util.Set;
 import java.util.stream.IntStream;
 
 /** Describes what a {@link DryRun} has done to its copy of the ledger. For a single use. */
-final class BalanceComparison {
+final class DryRunReport {
     private final LedgerCopy copy;
     private final long[] before;
     private final Set<Hash256> booked = new LinkedHashSet<>();
@@ -34,9 +35,9 @@ final class BalanceComparison {
     private Map<String, Long> recordedExcess = Map.of();
 
     /** Remembers the balances before the command. */
-    BalanceComparison(LedgerCopy copy) {
+    DryRunReport(LedgerCopy copy) {
         this.copy = copy;
-        this.before = copy.ask(BalanceComparison::payable);
+        this.before = copy.ask(DryRunReport::payable);
     }
 
     private static long[] payable(Accounting accounting) {
@@ -50,7 +51,7 @@ final class BalanceComparison {
         AccountTable accounts = copy.ask(Accounting::accounts);
         booked.addAll(selected);
         copy.written().forEach(record -> read(record, accounts));
-        long[] after = copy.ask(BalanceComparison::payable);
+        long[] after = copy.ask(DryRunReport::payable);
         List<Change> changes = IntStream.range(0, after.length)
                 .filter(account -> account != AccountTable.CHAIN)
                 .mapToObj(account ->

@@ -1,9 +1,13 @@
-package io.otedama.payment;
+package io.otedama.payment.repair;
 
 import io.otedama.chain.Hash256;
 import io.otedama.internal.RecentMap;
 import io.otedama.ledger.PaymentBook.Payment;
-import io.otedama.payment.ObstacleException.PaymentsWaitException;
+import io.otedama.payment.context.Obstacle;
+import io.otedama.payment.context.ObstacleException.PaymentsWaitException;
+import io.otedama.payment.context.PaymentContext;
+import io.otedama.payment.context.PaymentLedger;
+import io.otedama.payment.context.PaymentTransactions;
 import io.otedama.spi.TransactionState;
 import io.otedama.spi.TransactionState.Status;
 import io.otedama.spi.TxOutPoint;
@@ -26,7 +30,7 @@ import java.util.Set;
  * <p>The cancelled transactions come from the journal and from the wallet, because a restored or pruned journal may
  * lack them. Confined to the payment thread.
  */
-public final class CancelledPayments {
+public final class CancelledPaymentGuard {
     /** Enough for every version of the maximum number of open payments. */
     private static final int MAX_TRANSACTIONS = PaymentLedger.MAX_OPEN * PaymentTransactions.MAX_VERSIONS;
 
@@ -51,7 +55,7 @@ public final class CancelledPayments {
 
     private boolean isJournalRead;
 
-    CancelledPayments(PaymentContext context) {
+    CancelledPaymentGuard(PaymentContext context) {
         this.context = context;
     }
 

@@ -1,11 +1,13 @@
-package io.otedama.payment;
+package io.otedama.payment.repair;
 
 import io.otedama.chain.Hash256;
 import io.otedama.error.PoolException;
 import io.otedama.ledger.BlockBook;
 import io.otedama.ledger.PaymentBook.Payment;
-import io.otedama.payment.Cancellations.Replacement;
-import io.otedama.payment.FinalPayments.Discrepancy;
+import io.otedama.payment.context.PaymentContext;
+import io.otedama.payment.context.PaymentLedger;
+import io.otedama.payment.repair.ConfirmedPaymentCheck.Discrepancy;
+import io.otedama.payment.repair.PaymentCanceller.Replacement;
 import io.otedama.payment.restore.Bookings;
 import io.otedama.payment.restore.Charges;
 import io.otedama.payment.restore.PayoutAccess;
@@ -42,13 +44,13 @@ public final class OperatorDecisions {
     private final PaymentContext context;
     private final Wallet wallet;
     private final PaymentLedger ledger;
-    private final UnbookedTransactions sends;
-    private final LostBlocks lostBlocks;
-    private final LostReceipts lostReceipts;
-    private final FinalPayments finalPayments;
-    private final MissingPayments missingPayments;
-    private final Cancellations cancellations;
-    private final CancelledPayments cancelledPayments;
+    private final SendsNotInJournal sends;
+    private final BlocksNotInChain blocksNotInChain;
+    private final ReceiptsNotInChain receiptsNotInChain;
+    private final ConfirmedPaymentCheck confirmedPayments;
+    private final PaymentsNotInWallet paymentsNotInWallet;
+    private final PaymentCanceller canceller;
+    private final CancelledPaymentGuard cancelledPayments;
     private final PayoutAccess restoreAccess;
     private final FeePayer feePayer;
     private final PayoutSteps steps;
@@ -58,12 +60,12 @@ public final class OperatorDecisions {
         this.wallet = context.wallet();
         this.ledger = context.ledger();
         this.sends = comparison.sends();
-        this.lostBlocks = comparison.lostBlocks();
-        this.lostReceipts = comparison.lostReceipts();
-        this.missingPayments = comparison.missingPayments();
-        this.cancellations = new Cancellations(context, comparison);
+        this.blocksNotInChain = comparison.blocksNotInChain();
+        this.receiptsNotInChain = comparison.receiptsNotInChain();
+        this.paymentsNotInWallet = comparison.paymentsNotInWallet();
+        this.canceller = new PaymentCanceller(context, comparison);
         this.cancelledPayments = comparison.cancelledPayments();
-        this.finalPayments = comparison.finalPayments();
+        this.confirmedPayments = comparison.confirmedPayments();
         this.feePayer = comparison.feePayer();
         this.steps = steps;
         this.restoreAccess = new PayoutRestoreAdapter(context);
@@ -73,14 +75,14 @@ public final class OperatorDecisions {
     public List<Hash256> waiting() {
         context.requireWalletSynced();
         Set<Hash256> txids = new LinkedHashSet<>();
-        finalPayments.verify().forEach(discrepancy -> txids.add(discrepancy.txid()));
+        confirmedPayments.verify().forEach(discrepancy -> txids.add(discrepancy.txid()));
         sends.find().stream().map(WalletSend::txid).forEach(txids::add);
         return List.copyOf(txids);
     }
 
-    /** See {@link Cancellations#cancel}. */
+    /** See {@link PaymentCanceller#cancel}. */
     public void cancel(long paymentId) {
-        cancellations.cancel(paymentId);
+        canceller.cancel(paymentId);
     }
 
     /**
@@ -137,7 +139,7 @@ public final class OperatorDecisions {
         if (ledger.isUnreconciled()
                 && context.otherBranch().isEmpty()
                 && findUnrecorded().isEmpty()
-                && missingPayments.find(sends.listed()).isEmpty()) {
+                && paymentsNotInWallet.find(sends.listed()).isEmpty()) {
             ledger.markReconciled();
         }
     }
@@ -148,12 +150,12 @@ public final class OperatorDecisions {
      */
     private Set<Hash256> correct(List<Hash256> txids, List<StatedCharge> charges) {
         Set<Hash256> handled = new HashSet<>();
-        List<Discrepancy> discrepancies = finalPayments.verify();
+        List<Discrepancy> discrepancies = confirmedPayments.verify();
         for (Discrepancy discrepancy : discrepancies) {
             if (isSelected(txids, discrepancy.txid())) {
                 requireOwnReplacement(discrepancy);
                 sends.forget(discrepancy.txid());
-                finalPayments.correct(finalPayments.attribute(discrepancy, charges));
+                confirmedPayments.correct(confirmedPayments.attribute(discrepancy, charges));
                 cancelledPayments.add(discrepancy.txid(), discrepancy.position().inputs());
                 handled.add(discrepancy.txid());
             }
@@ -213,8 +215,8 @@ public final class OperatorDecisions {
 
     private void book(WalletSend send, Charges charges, Bookings bookings) {
         if (send.payeesUnknown()) {
-            cancellations.requireNoneDue(account -> true);
-            throw new PoolException("nothing more was booked: " + UnbookedTransactions.explainUnknownPayees(send));
+            canceller.requireNoneDue(account -> true);
+            throw new PoolException("nothing more was booked: " + SendsNotInJournal.explainUnknownPayees(send));
         }
         WalletTransaction transaction = wallet.find(send.txid())
                 .filter(found -> found.raw().length > 0)
@@ -238,12 +240,12 @@ public final class OperatorDecisions {
 
     /** Cancels the payments that a transaction has replaced, and throws if another must be cancelled first. */
     private void cancelReplaced(Replacement replacement, WalletSend send, Charges charges) {
-        if (cancellations.replacesAny(replacement)) {
+        if (canceller.replacesAny(replacement)) {
             // Whether the booking is rejected depends on the balances after the cancellations, which cannot be undone.
             steps.rehearse.accept(send, charges);
-            cancellations.cancelReplaced(replacement);
+            canceller.cancelReplaced(replacement);
         }
-        cancellations.requireNoneDue(replacement.payees()::contains);
+        canceller.requireNoneDue(replacement.payees()::contains);
     }
 
     /** Settles confirmed payments if the limit on open payments has been reached. */
@@ -266,18 +268,18 @@ public final class OperatorDecisions {
      *     waiting
      */
     public int ignore(List<Hash256> txids, String reason) {
-        List<BlockBook.Entry> lost = lostBlocks.find();
-        Set<Hash256> handled = new HashSet<>(lostReceipts.accept(txids, reason));
+        List<BlockBook.Entry> lost = blocksNotInChain.find();
+        Set<Hash256> handled = new HashSet<>(receiptsNotInChain.accept(txids, reason));
         for (BlockBook.Entry block : lost) {
             if (txids.contains(block.hash())) {
-                lostBlocks.accept(block, reason);
+                blocksNotInChain.accept(block, reason);
                 handled.add(block.hash());
             }
         }
         if (!handled.containsAll(txids)) {
-            for (Hash256 txid : missingPayments.find(sends.listed())) {
+            for (Hash256 txid : paymentsNotInWallet.find(sends.listed())) {
                 if (txids.contains(txid)) {
-                    missingPayments.accept(txid, reason);
+                    paymentsNotInWallet.accept(txid, reason);
                     handled.add(txid);
                 }
             }
@@ -286,7 +288,7 @@ public final class OperatorDecisions {
             return handled.size();
         }
         Set<Hash256> chosen = new LinkedHashSet<>();
-        finalPayments.verify().stream()
+        confirmedPayments.verify().stream()
                 .map(Discrepancy::txid)
                 .filter(txid -> isSelected(txids, txid))
                 .forEach(chosen::add);
@@ -294,7 +296,7 @@ public final class OperatorDecisions {
         Map<Hash256, Long> unbookedFees = new HashMap<>();
         for (WalletSend send : choose(findUnrecorded(), txids, handled)) {
             if (send.payeesUnknown()) { // Ignoring it is the last step of booking it by hand.
-                cancellations.requireNoneDue(account -> true);
+                canceller.requireNoneDue(account -> true);
                 unbookedFees.put(send.txid(), unbookedFee(send.txid()));
             }
             chosen.add(send.txid());

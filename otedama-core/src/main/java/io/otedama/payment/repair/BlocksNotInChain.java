@@ -1,7 +1,9 @@
-package io.otedama.payment;
+package io.otedama.payment.repair;
 
 import io.otedama.chain.Hash256;
 import io.otedama.ledger.BlockBook;
+import io.otedama.payment.context.PaymentContext;
+import io.otedama.payment.context.PaymentLedger;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -13,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * receives their rewards, so payouts are held until the operator decides who bears the loss. Confined to the payment
  * thread.
  */
-public final class LostBlocks {
+public final class BlocksNotInChain {
     private final PaymentContext context;
     private final PaymentLedger ledger;
     private final Set<Hash256> accepted = new HashSet<>();
@@ -26,7 +28,7 @@ public final class LostBlocks {
      */
     private BlockBook.@Nullable Entry newestVerified;
 
-    LostBlocks(PaymentContext context) {
+    BlocksNotInChain(PaymentContext context) {
         this.context = context;
         this.ledger = context.ledger();
     }
@@ -74,7 +76,7 @@ public final class LostBlocks {
 
     public static void recordAccepted(PaymentLedger ledger, BlockBook.Entry block, String reason) {
         // Reissue first, so that an interrupted command leaves payouts on hold.
-        new LostCoinbases(ledger).reissue(block);
+        new CoinbaseReissue(ledger).reissue(block);
         ledger.recordIgnored(block.hash(), reason);
     }
 

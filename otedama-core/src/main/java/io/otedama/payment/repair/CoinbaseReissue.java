@@ -1,8 +1,9 @@
-package io.otedama.payment;
+package io.otedama.payment.repair;
 
 import io.otedama.accounting.Accounting;
 import io.otedama.error.PoolException;
 import io.otedama.ledger.BlockBook;
+import io.otedama.payment.context.PaymentLedger;
 import io.otedama.spi.BlockRecord.Status;
 import io.otedama.spi.CoinbaseSplitSource;
 import io.otedama.spi.ReversalRecord;
@@ -16,13 +17,13 @@ import org.slf4j.LoggerFactory;
  * Makes the coinbase payments of a lost block owed again, when the operator has decided to pay its miners at the pool's
  * expense. Confined to the payment thread.
  */
-final class LostCoinbases {
+final class CoinbaseReissue {
     private static final String REASON = "the block is lost, and the pool pays its miners";
-    private static final Logger LOG = LoggerFactory.getLogger(LostCoinbases.class);
+    private static final Logger LOG = LoggerFactory.getLogger(CoinbaseReissue.class);
 
     private final PaymentLedger ledger;
 
-    LostCoinbases(PaymentLedger ledger) {
+    CoinbaseReissue(PaymentLedger ledger) {
         this.ledger = ledger;
     }
 

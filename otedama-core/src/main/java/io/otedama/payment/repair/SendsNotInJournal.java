@@ -1,12 +1,14 @@
-package io.otedama.payment;
+package io.otedama.payment.repair;
 
 import io.otedama.accounting.MinerScripts;
 import io.otedama.chain.Hash256;
-import io.otedama.payment.OutputMatching.Evidence;
-import io.otedama.payment.PaymentJournal.KnownBlock;
-import io.otedama.payment.PaymentJournal.KnownTransactions;
-import io.otedama.payment.restore.LostPayments;
+import io.otedama.payment.context.PaymentContext;
+import io.otedama.payment.context.PaymentJournal.KnownBlock;
+import io.otedama.payment.context.PaymentJournal.KnownTransactions;
+import io.otedama.payment.context.PaymentLedger;
+import io.otedama.payment.repair.OutputMatching.Evidence;
 import io.otedama.payment.restore.Sighting;
+import io.otedama.payment.restore.UnmarkedRestoreDetector;
 import io.otedama.spi.ChainView;
 import io.otedama.spi.TransactionState;
 import io.otedama.spi.Wallet;
@@ -31,18 +33,18 @@ import org.jspecify.annotations.Nullable;
  * <p>It reads the wallet's history back to a known payment and compares by txid, or by amount for manual payments. Each
  * transaction that it finds puts payouts on hold until {@link OperatorDecisions} records or ignores it.
  *
- * <p>A transaction that pays no miner is normally taken for a {@linkplain Withdrawals withdrawal}. A restored backup
+ * <p>A transaction that pays no miner is normally taken for a {@linkplain WithdrawalNotes withdrawal}. A restored backup
  * may also lack the payee's account, so until it is reconciled, every transaction that pays anybody counts. So does a
- * {@linkplain LostPayments lost payment} in a copy that is not marked as restored. Confined to the payment thread.
+ * {@linkplain UnmarkedRestoreDetector lost payment} in a copy that is not marked as restored. Confined to the payment thread.
  */
-public final class UnbookedTransactions {
+public final class SendsNotInJournal {
     private static final long HOUR_MS = TimeUnit.HOURS.toMillis(1);
 
     private final PaymentContext context;
     private final PaymentLedger ledger;
-    private final Withdrawals withdrawals;
-    private final LostPayments lostPayments;
-    private final CancelledPayments cancelledPayments;
+    private final WithdrawalNotes withdrawals;
+    private final UnmarkedRestoreDetector unmarkedRestore;
+    private final CancelledPaymentGuard cancelledPayments;
 
     /** Listed sends that are accounted for: in the journal, or recognised as withdrawals. */
     private final Set<Hash256> journaled = new HashSet<>();
@@ -67,18 +69,18 @@ public final class UnbookedTransactions {
     private boolean isRestored;
     private @Nullable Predicate<WalletSend> isOlderThanDebts;
 
-    UnbookedTransactions(PaymentContext context, CancelledPayments cancelledPayments, long maxFee) {
+    SendsNotInJournal(PaymentContext context, CancelledPaymentGuard cancelledPayments, long maxFee) {
         this.cancelledPayments = cancelledPayments;
         this.context = context;
         this.ledger = context.ledger();
-        this.withdrawals = new Withdrawals(ledger);
-        this.lostPayments = new LostPayments(
+        this.withdrawals = new WithdrawalNotes(ledger);
+        this.unmarkedRestore = new UnmarkedRestoreDetector(
                 new PayoutRestoreAdapter(context), maxFee);
     }
 
     /** Takes over what another instance has seen, so that a dry run judges each transaction as that one would. */
-    public void continueFrom(UnbookedTransactions other) {
-        lostPayments.continueFrom(other.lostPayments);
+    public void continueFrom(SendsNotInJournal other) {
+        unmarkedRestore.continueFrom(other.unmarkedRestore);
         journaled.addAll(other.journaled);
         missing.addAll(other.missing);
         partlyRecorded.putAll(other.partlyRecorded);
@@ -99,18 +101,18 @@ public final class UnbookedTransactions {
         isRestored = ledger.isUnreconciled();
         Map<Hash256, TransactionState> returned = cancelledPayments.returned();
         List<WalletSend> sends = readHistory(returned.keySet());
-        lostPayments.onListed(sends);
+        unmarkedRestore.onListed(sends);
         listed = sends.stream().map(WalletSend::txid).collect(Collectors.toSet());
         journaled.retainAll(listed);
         missing.retainAll(listed);
         partlyRecorded.keySet().retainAll(listed);
-        lostPayments.retain(listed);
+        unmarkedRestore.retain(listed);
         sends.removeIf(send -> journaled.contains(send.txid()));
         if (!sends.isEmpty()) {
             MinerScripts miners = ledger.minerScripts();
             recordWithdrawals(
                     sends,
-                    lostPayments.excludeLost(sends.stream()
+                    unmarkedRestore.excludeLost(sends.stream()
                             .filter(send -> isWithdrawal(send, miners))
                             .toList()));
         }
@@ -122,7 +124,7 @@ public final class UnbookedTransactions {
             sends.removeIf(ledger.history().isNewerThanBackup().negate().and(this::isOlderThanDebts));
         } else {
             sends.removeIf(this::isOlderThanDebts);
-            recordWithdrawals(sends, withdrawals.olderThanTheirPayees(lostPayments.excludeLost(sends)));
+            recordWithdrawals(sends, withdrawals.olderThanTheirPayees(unmarkedRestore.excludeLost(sends)));
         }
         sends.replaceAll(send -> isPartlyRecorded(send) ? unrecordedRemainder(send, ledger.minerScripts()) : send);
         noteFirstSeen(sends);
@@ -174,12 +176,12 @@ public final class UnbookedTransactions {
 
     /** Stands for the comparison at startup in a ledger without miners, which cannot have lost a payment. */
     void skipComparison() {
-        lostPayments.onListed(List.of());
+        unmarkedRestore.onListed(List.of());
     }
 
-    /** See {@link LostPayments#isFromBeforeStartup}. */
+    /** See {@link UnmarkedRestoreDetector#isFromBeforeStartup}. */
     boolean isFromBeforeStartup(WalletSend send) {
-        return lostPayments.isFromBeforeStartup(send);
+        return unmarkedRestore.isFromBeforeStartup(send);
     }
 
     private boolean isWithdrawal(WalletSend send, MinerScripts miners) {
@@ -262,8 +264,8 @@ public final class UnbookedTransactions {
     }
 
     private boolean hasNote(WalletSend send, KnownTransactions known) {
-        return known.accounted().contains(Withdrawals.noteId(send.txid()))
-                || (isPartlyRecorded(send) && known.accounted().contains(Withdrawals.remainderNoteId(send.txid())));
+        return known.accounted().contains(WithdrawalNotes.noteId(send.txid()))
+                || (isPartlyRecorded(send) && known.accounted().contains(WithdrawalNotes.remainderNoteId(send.txid())));
     }
 
     /** The unrecorded part may be a withdrawal, under the same conditions as a whole transaction. */
@@ -290,7 +292,7 @@ public final class UnbookedTransactions {
         partlyRecorded
                 .getOrDefault(send.txid(), Map.of())
                 .forEach((account, amount) -> matching.add(account, miners.script(account), amount));
-        // FinalPayments reports a name that is short or in doubt.
+        // ConfirmedPaymentCheck reports a name that is short or in doubt.
         var unused = matching.matchNames(
                 new Evidence(send.outputs(), output -> miners.owners(output).isEmpty(), Long.MAX_VALUE, List.of()),
                 miners);

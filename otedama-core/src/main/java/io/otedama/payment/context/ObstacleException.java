@@ -1,4 +1,4 @@
-package io.otedama.payment;
+package io.otedama.payment.context;
 
 import io.otedama.error.PoolException;
 

@@ -1,8 +1,9 @@
-package io.otedama.payment;
+package io.otedama.payment.repair;
 
 import io.otedama.accounting.MinerScripts;
 import io.otedama.chain.Hash256;
 import io.otedama.chain.Sha256d;
+import io.otedama.payment.context.PaymentLedger;
 import io.otedama.spi.WalletSend;
 import java.nio.ByteBuffer;
 import java.util.HashMap;
@@ -21,15 +22,15 @@ import org.slf4j.LoggerFactory;
  * <p>A restored ledger recognises no new withdrawals until it is reconciled, because it may lack the accounts that the
  * wallet has paid. Confined to the payment thread.
  */
-final class Withdrawals {
-    private static final Logger LOG = LoggerFactory.getLogger(Withdrawals.class);
+final class WithdrawalNotes {
+    private static final Logger LOG = LoggerFactory.getLogger(WithdrawalNotes.class);
 
     private final PaymentLedger ledger;
 
     /** The block height at which each transaction was last compared with the age of its payees' accounts. */
     private final Map<Hash256, Integer> comparedAt = new HashMap<>();
 
-    Withdrawals(PaymentLedger ledger) {
+    WithdrawalNotes(PaymentLedger ledger) {
         this.ledger = ledger;
     }
 

@@ -1,12 +1,12 @@
-package io.otedama.payment;
+package io.otedama.payment.context;
 
 import io.otedama.chain.Hash256;
 import io.otedama.error.NodeException;
 import io.otedama.internal.StoredTimes;
 import io.otedama.ledger.PaymentBook.Payment;
 import io.otedama.ledger.PaymentBook.Transaction;
-import io.otedama.payment.ObstacleException.PaymentsWaitException;
-import io.otedama.payment.PaymentJournal.KnownBlock;
+import io.otedama.payment.context.ObstacleException.PaymentsWaitException;
+import io.otedama.payment.context.PaymentJournal.KnownBlock;
 import io.otedama.spi.ChainView;
 import io.otedama.spi.ChainView.State;
 import io.otedama.spi.PaymentOutput;

@@ -1,4 +1,4 @@
-package io.otedama.payment;
+package io.otedama.payment.context;
 
 import io.otedama.accounting.LastJobSearch;
 import io.otedama.accounting.LedgerReplay;
@@ -6,8 +6,8 @@ import io.otedama.accounting.MinerScripts;
 import io.otedama.chain.Hash256;
 import io.otedama.ledger.BlockBook;
 import io.otedama.ledger.PostingListener;
-import io.otedama.payment.PaymentJournal.KnownBlock;
-import io.otedama.payment.PaymentJournal.KnownTransactions;
+import io.otedama.payment.context.PaymentJournal.KnownBlock;
+import io.otedama.payment.context.PaymentJournal.KnownTransactions;
 import io.otedama.pipeline.BooksGate;
 import io.otedama.spi.BlockRecord;
 import io.otedama.spi.JournalSource;

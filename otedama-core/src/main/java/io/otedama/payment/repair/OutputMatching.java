@@ -1,4 +1,4 @@
-package io.otedama.payment;
+package io.otedama.payment.repair;
 
 import io.otedama.accounting.MinerScripts;
 import io.otedama.payment.restore.StatedCharge;

@@ -1,4 +1,4 @@
-package io.otedama.payment;
+package io.otedama.payment.repair;
 
 import io.otedama.accounting.Accounting;
 import io.otedama.accounting.EarningsAccount;
@@ -8,6 +8,8 @@ import io.otedama.chain.Hash256;
 import io.otedama.chain.Network;
 import io.otedama.error.PoolException;
 import io.otedama.ledger.Bucket;
+import io.otedama.payment.context.PaymentContext;
+import io.otedama.payment.context.PaymentLedger;
 import io.otedama.payment.restore.PayoutAccess;
 import io.otedama.spi.BlockRecord;
 import io.otedama.spi.FundsRecord;
@@ -132,7 +134,7 @@ final class PayoutRestoreAdapter implements PayoutAccess {
         Set<Hash256> explainedIds = ledger.explainedIds();
         long journalStartMillis = ledger.history().journalStartMillis();
         return send ->
-                send.epochMillis() < journalStartMillis || explainedIds.contains(Withdrawals.noteId(send.txid()));
+                send.epochMillis() < journalStartMillis || explainedIds.contains(WithdrawalNotes.noteId(send.txid()));
     }
 
     @Override
