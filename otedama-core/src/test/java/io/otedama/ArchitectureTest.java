@@ -16,9 +16,15 @@ import com.tngtech.archunit.core.domain.JavaModifier;
 import com.tngtech.archunit.core.domain.JavaType;
 import com.tngtech.archunit.library.dependencies.SliceAssignment;
 import com.tngtech.archunit.library.dependencies.SliceIdentifier;
+import io.otedama.accounting.Accounting;
 import io.otedama.accounting.RestoreOffsets;
+import io.otedama.coin.restore.SuspendedTransfers;
+import io.otedama.payment.restore.PayoutAccess;
+import io.otedama.pipeline.BooksGate;
 import io.otedama.security.detect.AlarmKind;
 import io.otedama.spi.BlockRecord;
+import io.otedama.spi.RecordView;
+import io.otedama.spi.Wallet;
 import io.otedama.testkit.HouseRules;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -65,6 +71,8 @@ class ArchitectureTest {
             Set.of("pipeline", "family", "simulator"),
             Set.of("snapshot", "history", "watch", "upstream"),
             Set.of("payment.restore"),
+            Set.of("payment.context"),
+            Set.of("payment.repair"),
             Set.of("payment"),
             Set.of("funds"),
             Set.of("coin.restore"),
@@ -93,6 +101,8 @@ class ArchitectureTest {
             "accounting.restore",
             "merged",
             "payment",
+            "payment.context",
+            "payment.repair",
             "payment.restore",
             "funds");
 
@@ -172,6 +182,8 @@ class ArchitectureTest {
                         "accounting.restore",
                         "coin",
                         "coin.restore",
+                        "payment.context",
+                        "payment.repair",
                         "payment.restore",
                         "history",
                         "host",
@@ -181,7 +193,7 @@ class ArchitectureTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"engine", "operator", "offline"})
+    @ValueSource(strings = {"engine", "operator", "offline", "payment", "payment.repair"})
     void noCyclesAmongTheClassesBehindTheFacades(String name) {
         SliceAssignment byTopLevelClass = new SliceAssignment() {
             @Override
@@ -209,6 +221,22 @@ class ArchitectureTest {
                 .should()
                 .dependOnClassesThat(areIn(Set.of("accounting.restore")))
                 .check(CLASSES);
+    }
+
+    /** Any of these would let the frozen code ask or change whatever it likes. */
+    @Test
+    void theRestorePackagesGetNoOpenAccess() {
+        noClasses()
+                .that(areIn(Set.of("payment.restore", "coin.restore")))
+                .and()
+                .doNotBelongToAnyOf(SuspendedTransfers.class) // It only reads, for a health issue.
+                .should()
+                .dependOnClassesThat(JavaClass.Predicates.equivalentTo(BooksGate.class)
+                        .or(JavaClass.Predicates.equivalentTo(Wallet.class)))
+                .check(CLASSES);
+        assertThat(CLASSES.get(PayoutAccess.class).getMethods())
+                .flatExtracting(JavaCodeUnit::getAllInvolvedRawTypes)
+                .noneMatch(type -> type.isEquivalentTo(Accounting.class) || type.isEquivalentTo(RecordView.class));
     }
 
     @Test
@@ -363,8 +391,8 @@ class ArchitectureTest {
     }
 
     /**
-     * Returns the first segment after {@code io.otedama}, or a rank of that package. A {@code restore} subpackage has its
-     * own rank, so that it cannot use its parent. Arrays count as their elements.
+     * Returns the first segment after {@code io.otedama}, or a rank of that package. A {@code restore} subpackage, and each
+     * subpackage of {@code payment}, has its own rank, so that it cannot use its parent. Arrays count as their elements.
      */
     private static String packageOf(JavaClass type) {
         JavaClass element = type.getBaseComponentType();
@@ -373,7 +401,7 @@ class ArchitectureTest {
             return isValue(element) ? VALUES : FACADES;
         }
         String relative = name.substring(ROOT.length() + 1);
-        return relative.endsWith(".restore") ? relative : relative.replaceFirst("\\..*", "");
+        return relative.endsWith(".restore") || relative.startsWith("payment.") ? relative : relative.replaceFirst("\\..*", "");
     }
 
     private static boolean isValue(JavaClass type) {

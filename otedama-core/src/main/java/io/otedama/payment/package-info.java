@@ -17,17 +17,17 @@
  * mines.
  *
  * <pre>
- *   PayoutRounds       decides when to pay    RunSchedule, WalletReadiness, PaymentPlanner, PayoutQueue
+ *   PayoutRounds       decides when to pay    RunSchedule, WalletReadiness, OperatorHold, BoundApproval
+ *   PaymentPlanner     decides whom to pay    Payables, Standing, Split, PayoutQueue
  *   PaymentMaker       signs and journals     BatchSearch, OtherPayers, ReservedUtxos
- *   PaymentSettlement  tracks open payments   PaymentVersions (RBF), ConfirmedPaymentCheck (reorganisations)
- *   BroadcastCheck     guards each broadcast  SendsNotInJournal, WithdrawalNotes, PaymentsNotInWallet, BlocksNotInChain
- *   OperatorDecisions  book, ignore, cancel   PaymentCanceller, CancelledPaymentGuard, DryRun
- *   PaymentContext     shared by all of them  the wallet, the chain, the policy, PaymentLedger and LedgerHistory
+ *   BroadcastCheck     guards each broadcast  WriteAhead
+ *   PaymentSettlement  tracks open payments   PaymentVersions (RBF)
  * </pre>
  *
  * <p>{@code BroadcastCheck} blocks every broadcast while the wallet and the journal disagree about who has been paid.
- * {@link io.otedama.payment.HandPayments} records manual payments. What has to be inferred about a transaction that the
- * journal lacks, as after the restore of an old copy, is in the subpackage {@code restore}.
+ * That comparison, and the commands that repair a difference, are in the subpackage {@code repair}. {@code PayoutParts}
+ * connects it to this package, and {@code DryRun} previews its commands. Both packages reach the wallet and the ledger
+ * through the subpackage {@code context}. {@link io.otedama.payment.HandPayments} records manual payments.
  */
 @NullMarked
 package io.otedama.payment;

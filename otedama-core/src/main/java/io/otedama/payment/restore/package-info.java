@@ -1,12 +1,12 @@
 /**
  * Infers what a wallet has paid when the journal does not show it, as after the restore of an old copy of the data
  * directory. {@code payout book} uses the same inference for a transaction that the operator made manually. Nothing here
- * signs or broadcasts, and it reaches the payout run only through {@link io.otedama.payment.restore.PayoutAccess}. Not
- * exported.
+ * signs or broadcasts, and it reaches the payout run only through {@link io.otedama.payment.restore.PayoutAccess} and
+ * {@link io.otedama.payment.restore.Bookings.ChargeWriter}. Not exported.
  *
  * <pre>
  *   UnmarkedRestoreDetector   was this transaction a payment of the pool?   BookedWithdrawals
- *   Bookings       whose money did it pay?
+ *   Bookings                  whose money did it pay?
  *     -> LaterEarnings        what was earned after it, and so stays owed
  *     -> Booking              what it takes from each balance; Charges and ListedAccounts decide for named accounts
  *     -> OverpaymentRecorder  journals what it paid beyond the balances

@@ -1,0 +1,22 @@
+/**
+ * Compares the journal with the wallet and the chain, and carries out the operator's decisions where they differ. Nothing
+ * here signs or broadcasts. It runs on the payment thread. Not exported.
+ *
+ * <pre>
+ *   WalletComparison         holds payouts while one of these finds something:
+ *     SendsNotInJournal        the wallet has paid, and the journal does not know   WithdrawalNotes, OutputMatching
+ *     PaymentsNotInWallet      the journal has a payment, and the wallet does not know
+ *     BlocksNotInChain         a credited block has left the chain                  CoinbaseReissue
+ *     ReceiptsNotInChain       a credited upstream payment has left the chain
+ *   ConfirmedPaymentCheck    a final payment has left the chain, or a manual one paid less than was booked
+ *   OperatorDecisions        payout book, ignore and cancel                         PaymentCanceller
+ *   CancelledPaymentGuard    keeps a cancelled payment from confirming beside the next one
+ * </pre>
+ *
+ * <p>What {@code payout book} has to infer about a transaction is in {@code io.otedama.payment.restore}, which sees the
+ * ledger and the wallet through {@code PayoutRestoreAdapter}.
+ */
+@NullMarked
+package io.otedama.payment.repair;
+
+import org.jspecify.annotations.NullMarked;
