@@ -98,7 +98,9 @@ public record LedgerAudit(
                 result.compared(),
                 result.unreadable(),
                 comparison == null ? Optional.empty() : comparison.firstDifference(),
-                LateBlockSearch.run(journal).stream().map(LedgerAudit::lateBlock).toList());
+                LateBlockSearch.run(journal).stream()
+                        .map(LedgerAudit::lateBlock)
+                        .toList());
     }
 
     private static LateBlock lateBlock(LateBlockSearch.Finding found) {

@@ -401,7 +401,9 @@ class ArchitectureTest {
             return isValue(element) ? VALUES : FACADES;
         }
         String relative = name.substring(ROOT.length() + 1);
-        return relative.endsWith(".restore") || relative.startsWith("payment.") ? relative : relative.replaceFirst("\\..*", "");
+        return relative.endsWith(".restore") || relative.startsWith("payment.")
+                ? relative
+                : relative.replaceFirst("\\..*", "");
     }
 
     private static boolean isValue(JavaClass type) {

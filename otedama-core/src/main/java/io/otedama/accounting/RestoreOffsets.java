@@ -92,15 +92,16 @@ public final class RestoreOffsets {
 
     /** Returns how much would be offset if these rewards were shared in this order. */
     long alreadyPaid(List<SharedReward> rewards) {
-        return overpayments.alreadyPaid(rewards.stream().map(SharedReward::credits).toList());
+        return overpayments.alreadyPaid(
+                rewards.stream().map(SharedReward::credits).toList());
     }
 
     /** Returns how much would be offset if a recovered reward were shared by this list. */
     long alreadyPaidByList(Map<String, Long> listed, int spendableHeight) {
         Predicate<Timing> mayHavePaid = Overpayments.mayHaveSpent(spendableHeight);
         return listed.entrySet().stream()
-                .mapToLong(credit ->
-                        overpayments.alreadyPaid(credit.getKey(), credit.getValue(), transfers.customers(), mayHavePaid))
+                .mapToLong(credit -> overpayments.alreadyPaid(
+                        credit.getKey(), credit.getValue(), transfers.customers(), mayHavePaid))
                 .sum();
     }
 

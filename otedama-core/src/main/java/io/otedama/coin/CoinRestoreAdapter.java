@@ -69,7 +69,8 @@ final class CoinRestoreAdapter implements CoinAccess {
 
     @Override
     public Optional<BlockBook.Entry> findBlock(Hash256 block) {
-        return context.gate().ask(accounting -> Optional.ofNullable(accounting.blocks().find(block)));
+        return context.gate()
+                .ask(accounting -> Optional.ofNullable(accounting.blocks().find(block)));
     }
 
     @Override

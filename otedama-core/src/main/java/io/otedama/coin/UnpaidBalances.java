@@ -127,10 +127,10 @@ final class UnpaidBalances implements AutoCloseable {
     private void pollOffsets() {
         try {
             long now = clock.epochMillis();
-            offsetCredits.update(gate.ask(
-                    accounting -> accounting.restoreOffsets().lateOffsets(now)));
-            offsetCredits.updateDoubled(gate.ask(
-                    accounting -> accounting.restoreOffsets().doubledCredits(now)));
+            offsetCredits.update(
+                    gate.ask(accounting -> accounting.restoreOffsets().lateOffsets(now)));
+            offsetCredits.updateDoubled(
+                    gate.ask(accounting -> accounting.restoreOffsets().doubledCredits(now)));
             offsetCredits.updateReduced(
                     gate.ask(accounting -> accounting.restoreOffsets().recentReductions(now)));
         } catch (RuntimeException e) {

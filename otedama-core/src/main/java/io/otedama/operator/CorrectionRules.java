@@ -64,12 +64,10 @@ final class CorrectionRules {
         long owed = owed(from) - earned - recovered;
         long amount = correction.amount() == null ? owed : correction.amount();
         int to = accounting.accounts().find(target);
-        long alreadyPaid = correction.additional()
-                ? 0
-                : accounting.restoreOffsets().alreadyPaid(target, amount);
-        Map<Integer, Long> refunds = alreadyPaid == 0
-                ? Map.of()
-                : accounting.restoreOffsets().refundsAfter(target, amount);
+        long alreadyPaid =
+                correction.additional() ? 0 : accounting.restoreOffsets().alreadyPaid(target, amount);
+        Map<Integer, Long> refunds =
+                alreadyPaid == 0 ? Map.of() : accounting.restoreOffsets().refundsAfter(target, amount);
         long refunded = refunds.values().stream().reduce(0L, Math::addExact);
         long returned = from == AccountTable.POOL ? alreadyPaid - refunded : 0;
         if (amount - returned > Math.max(0, owed) || amount <= 0) {

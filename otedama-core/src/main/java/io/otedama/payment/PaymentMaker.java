@@ -66,7 +66,8 @@ final class PaymentMaker {
     /** The accounts of the last run in which every payee was rejected. */
     private Set<Integer> allRejected = Set.of();
 
-    PaymentMaker(PaymentContext context, PaymentPolicy policy, BroadcastCheck broadcastCheck, OperatorHold operatorHold) {
+    PaymentMaker(
+            PaymentContext context, PaymentPolicy policy, BroadcastCheck broadcastCheck, OperatorHold operatorHold) {
         this.operatorHold = operatorHold;
         this.context = context;
         this.policy = policy;
@@ -166,7 +167,8 @@ final class PaymentMaker {
      * Has the wallet prepare the batch's transaction. Returns null if the batch was split, shrunk or deferred instead.
      */
     private @Nullable PreparedTransaction prepare(BatchSearch search, Batch batch, List<Payment> open) {
-        Set<TxOutPoint> spendFirst = broadcastCheck.comparison().cancelledPayments().inputsToSpend(open);
+        Set<TxOutPoint> spendFirst =
+                broadcastCheck.comparison().cancelledPayments().inputsToSpend(open);
         try {
             return wallet.prepare(plan(batch), spendFirst);
         } catch (PaymentTooDearException e) {
@@ -284,8 +286,7 @@ final class PaymentMaker {
                             + " locked again before the next attempt");
         }
         List<PaymentOutput> planned = plan(batch).outputs();
-        boolean matches = transaction.outputs().size() == planned.size()
-                && transaction.fee() <= policy.maxFee();
+        boolean matches = transaction.outputs().size() == planned.size() && transaction.fee() <= policy.maxFee();
         for (int i = 0; matches && i < planned.size(); i++) {
             PaymentOutput actual = transaction.outputs().get(i);
             PaymentOutput expected = planned.get(i);

@@ -131,8 +131,8 @@ final class PaymentVersions {
      */
     Optional<String> bumpAutomatically(Payment payment, List<Payment> openPayments) {
         if (payment.transactions().size() >= PaymentTransactions.MAX_VERSIONS) {
-            return Optional.of(
-                    "its fee was already bumped " + (PaymentTransactions.MAX_VERSIONS - 1) + " times; use `payout raise` to bump it again");
+            return Optional.of("its fee was already bumped " + (PaymentTransactions.MAX_VERSIONS - 1)
+                    + " times; use `payout raise` to bump it again");
         }
         Attempt last = attempts.get(payment.id());
         long now = context.clock().nanoTime();

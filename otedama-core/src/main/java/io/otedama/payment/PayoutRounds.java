@@ -83,7 +83,12 @@ final class PayoutRounds {
     /** The payout that is due and waits for approval, apart from what the current run will pay. */
     private Optional<PayoutPlan> unapproved = Optional.empty();
 
-    PayoutRounds(PaymentContext context, PaymentPolicy policy, BroadcastCheck broadcastCheck, PaymentSettlement settlement, ErrorHandler errors) {
+    PayoutRounds(
+            PaymentContext context,
+            PaymentPolicy policy,
+            BroadcastCheck broadcastCheck,
+            PaymentSettlement settlement,
+            ErrorHandler errors) {
         this.context = context;
         this.ledger = context.ledger();
         this.broadcastCheck = broadcastCheck;
@@ -94,7 +99,8 @@ final class PayoutRounds {
         this.operatorHold = new OperatorHold(ledger);
         this.ownAddresses = new OwnAddresses(context.wallet());
         this.maker = new PaymentMaker(context, policy, broadcastCheck, operatorHold);
-        this.receipts = new UpstreamReceipts(context, broadcastCheck.comparison().sends());
+        this.receipts =
+                new UpstreamReceipts(context, broadcastCheck.comparison().sends());
         this.schedule = new RunSchedule(context, policy);
         this.readiness = new WalletReadiness(context.wallet(), broadcastCheck.comparison());
         this.reports = new FailureReports(context.clock(), errors);

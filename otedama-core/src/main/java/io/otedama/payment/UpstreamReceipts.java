@@ -64,8 +64,7 @@ final class UpstreamReceipts {
         }
         long now = context.clock().nanoTime();
         boolean isRescan = now - nextRescanNs >= 0;
-        int recentDepth =
-                Collections.max(maturities.values()) + context.confirmations() + EXTRA_DEPTH;
+        int recentDepth = Collections.max(maturities.values()) + context.confirmations() + EXTRA_DEPTH;
         List<WalletReceipt> finalReceipts =
                 context.wallet().receipts(maturities.keySet(), isRescan ? Integer.MAX_VALUE : recentDepth).stream()
                         .filter(receipt -> receipt.confirmations() >= requiredConfirmations(receipt, maturities))

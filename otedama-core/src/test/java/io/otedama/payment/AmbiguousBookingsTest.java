@@ -349,8 +349,7 @@ class AmbiguousBookingsTest {
     }
 
     private Map<String, Long> doubledCredits() {
-        return rig.query(
-                accounting -> accounting.restoreOffsets().doubledCredits(rig.clock.epochMillis()));
+        return rig.query(accounting -> accounting.restoreOffsets().doubledCredits(rig.clock.epochMillis()));
     }
 
     private void assertStatementsAndFeedAddUp() {

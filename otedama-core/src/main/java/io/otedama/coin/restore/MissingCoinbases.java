@@ -152,8 +152,7 @@ public final class MissingCoinbases implements AutoCloseable {
     /** Journals a coinbase unless its block is already in the ledger, and returns its payees. */
     private List<Payment> recordCoinbase(ChainCoinbase coinbase, CoinbaseBreakdown breakdown) {
         Hash256 hash = coinbase.block();
-        Optional<BlockBook.Entry> existing =
-                coin.findBlock(hash);
+        Optional<BlockBook.Entry> existing = coin.findBlock(hash);
         if (existing.isPresent()) {
             long splitId = existing.get().splitId();
             return splitId == CoinbaseSplitSource.POOL_SPLIT || splitId == CoinbaseSplitSource.OWNER_SPLIT

@@ -39,7 +39,8 @@ public final class OperatorDecisions {
      * @param settle checks every open payment once, and closes those that are final
      * @param rehearse tries {@link OperatorDecisions#bookChecked} on a copy of the ledger, and throws what that throws
      */
-    public record PayoutSteps(Runnable settle, Bookings.ChargeWriter chargeWriter, BiConsumer<WalletSend, Charges> rehearse) {}
+    public record PayoutSteps(
+            Runnable settle, Bookings.ChargeWriter chargeWriter, BiConsumer<WalletSend, Charges> rehearse) {}
 
     private final PaymentContext context;
     private final Wallet wallet;

@@ -85,7 +85,8 @@ final class OutputMatching {
      * @param tolerance the base units by which such outputs may fall short of a booking and still count as its payment
      * @param charges the operator's statements of whose money an address received
      */
-    record Evidence(List<PaymentOutput> sent, Predicate<PaymentOutput> isFree, long tolerance, List<StatedCharge> charges) {}
+    record Evidence(
+            List<PaymentOutput> sent, Predicate<PaymentOutput> isFree, long tolerance, List<StatedCharge> charges) {}
 
     /** Returns the addresses whose outputs only the operator can attribute; empty unless a name is short. */
     List<String> matchNames(Evidence evidence, MinerScripts miners) {

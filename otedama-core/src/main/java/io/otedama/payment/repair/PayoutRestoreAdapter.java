@@ -126,7 +126,8 @@ final class PayoutRestoreAdapter implements PayoutAccess {
                 PaymentLedger.owedAccounts(accounting)
                         .boxed()
                         .collect(Collectors.toMap(
-                                account -> account, account -> accounting.ledger().balance(account, Bucket.PAYABLE)))));
+                                account -> account,
+                                account -> accounting.ledger().balance(account, Bucket.PAYABLE)))));
     }
 
     @Override

@@ -74,8 +74,7 @@ public final class SendsNotInJournal {
         this.context = context;
         this.ledger = context.ledger();
         this.withdrawals = new WithdrawalNotes(ledger);
-        this.unmarkedRestore = new UnmarkedRestoreDetector(
-                new PayoutRestoreAdapter(context), maxFee);
+        this.unmarkedRestore = new UnmarkedRestoreDetector(new PayoutRestoreAdapter(context), maxFee);
     }
 
     /** Takes over what another instance has seen, so that a dry run judges each transaction as that one would. */

@@ -128,9 +128,7 @@ public final class WalletComparison {
      * operator must supply a fee that the miners bore.
      */
     private String feeAdvice(WalletSend send) {
-        if (!send.payeesUnknown()
-                || send.height() == WalletSend.WAITS
-                || feePayer != FeePayer.OUTPUTS) {
+        if (!send.payeesUnknown() || send.height() == WalletSend.WAITS || feePayer != FeePayer.OUTPUTS) {
             return "";
         }
         return context.wallet()

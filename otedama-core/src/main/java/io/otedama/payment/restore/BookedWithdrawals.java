@@ -63,8 +63,7 @@ final class BookedWithdrawals {
         return send.epochMillis() <= entry.epochMillis + MAX_DELAY.toMillis()
                 && fee >= 0
                 && fee <= maxFee // This saves a wallet call for nearly every transaction.
-                && (fee == 0
-                        || payouts.fee(send.txid()).equals(Optional.of(fee)))
+                && (fee == 0 || payouts.fee(send.txid()).equals(Optional.of(fee)))
                 && payouts.origin(send.txid()) != Origin.POOL;
     }
 }

@@ -44,7 +44,11 @@ public final class Bookings implements AutoCloseable {
     private final LaterEarnings laterEarnings;
 
     /** @param isFromBeforeStartup see {@link UnmarkedRestoreDetector#isFromBeforeStartup} */
-    public Bookings(PayoutAccess payouts, ChargeWriter chargeWriter, FeePayer feePayer, Predicate<WalletSend> isFromBeforeStartup) {
+    public Bookings(
+            PayoutAccess payouts,
+            ChargeWriter chargeWriter,
+            FeePayer feePayer,
+            Predicate<WalletSend> isFromBeforeStartup) {
         this.payouts = payouts;
         this.chargeWriter = chargeWriter;
         this.feePayer = feePayer;

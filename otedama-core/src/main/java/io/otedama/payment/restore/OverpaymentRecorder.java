@@ -75,10 +75,10 @@ final class OverpaymentRecorder {
         if (isLost && !outputs.isEmpty()) {
             long lastActivityMillis = laterEarnings.timing(send).completeUntilMillis();
             payouts.recordLostPayment(
-                            send.txid(),
-                            lastActivityMillis == 0 ? send.epochMillis() : lastActivityMillis,
-                            outputs.stream().mapToLong(Output::sent).sum(),
-                            excess.values().stream().reduce(0L, Math::addExact));
+                    send.txid(),
+                    lastActivityMillis == 0 ? send.epochMillis() : lastActivityMillis,
+                    outputs.stream().mapToLong(Output::sent).sum(),
+                    excess.values().stream().reduce(0L, Math::addExact));
         }
     }
 
