@@ -84,7 +84,7 @@ public final class Bookings implements AutoCloseable {
         List<Output> outputs = booking.debit(charges, mayBeLost, laterEarnings::hasEarned);
         requireOlderEarningsCredited(send, booking.overpaid());
         chargeWriter.charge(send, booking.returns(), booking.transfers());
-        if (mayBeLost) {
+        if (mayBeLost && overpayments.showsOldCopy(send, laterEarnings)) {
             overpayments.noteLostPayment(send, laterEarnings, outputs, booking.excess());
             overpayments.record(send, laterEarnings.timing(send), booking.excess(), miners);
         }

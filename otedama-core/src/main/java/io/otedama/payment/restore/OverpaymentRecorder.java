@@ -65,14 +65,18 @@ final class OverpaymentRecorder {
     }
 
     /**
-     * Journals that the transaction shows this ledger to be an old copy, if it does. One that the operator made, or
-     * that the wallet sent while this journal's pool was running, has other explanations.
+     * Returns whether the transaction shows this ledger to be an old copy. One that the operator made, or that the wallet
+     * sent while this journal's pool was running, has other explanations.
      */
+    boolean showsOldCopy(WalletSend send, LaterEarnings laterEarnings) {
+        return payouts.isUnreconciled()
+                || (laterEarnings.wasSentWhileDown(send) && payouts.origin(send.txid()) != Origin.OTHER);
+    }
+
+    /** Journals that the ledger lacks this payment. */
     void noteLostPayment(
             WalletSend send, LaterEarnings laterEarnings, List<Output> outputs, Map<Integer, Long> excess) {
-        boolean isLost = payouts.isUnreconciled()
-                || (laterEarnings.wasSentWhileDown(send) && payouts.origin(send.txid()) != Origin.OTHER);
-        if (isLost && !outputs.isEmpty()) {
+        if (!outputs.isEmpty()) {
             long lastActivityMillis = laterEarnings.timing(send).completeUntilMillis();
             payouts.recordLostPayment(
                     send.txid(),
