@@ -9,6 +9,7 @@ import io.otedama.operator.ConfirmNewLedgerAction;
 import io.otedama.operator.DepositAction;
 import io.otedama.operator.HandPaymentAction;
 import io.otedama.operator.OperatorLedger;
+import io.otedama.operator.ReconcileAction;
 import io.otedama.operator.RecoveredRewardsQuery;
 import io.otedama.operator.ReversalAction;
 import io.otedama.operator.RewardSharingAction;
@@ -98,11 +99,33 @@ public final class Treasury {
     }
 
     /**
+     * Returns the sheet that reconciles a restored ledger, with the operator's edits; empty if there is nothing to
+     * reconcile. Writes nothing, and blocks on the wallet.
+     */
+    public Optional<Reconciliation> reconciliation(Reconciliation.Edits edits) {
+        return Optional.ofNullable(
+                ledger.preview(new ReconcileAction(edits, "")).sheet());
+    }
+
+    /**
+     * Books exactly the amounts of a sheet, which closes the restore and ends the hold on payouts. It is rejected if the
+     * wallet's transactions, the lost income or a restored balance has changed since the sheet was shown. The records are
+     * durable on return, and a call that failed can be repeated.
+     *
+     * @param sheetId the {@link Reconciliation#id} that {@link #reconciliation} returned for the same edits
+     */
+    public void reconcile(String sheetId, Reconciliation.Edits edits) {
+        ledger.apply(new ReconcileAction(edits, sheetId));
+    }
+
+    /**
      * Declares the restore from an old copy finished, which ends its health issue. It is rejected while the wallet has
      * transactions that the ledger lacks. The record is durable on return.
      *
      * @return false if no restore was open
+     * @deprecated {@link #reconcile} closes a restore
      */
+    @Deprecated
     public boolean closeRestore() {
         return ledger.apply(new CloseRestoreAction()).record() != null;
     }

@@ -32,6 +32,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** A continuous backup that may lack more than its last seconds is an old copy, even without a wallet to show it. */
+@SuppressWarnings("deprecation") // The released way to close a restore stays under test.
 class BackupGapTest {
     private static final int EXTRANONCE_BYTES = 12;
 

@@ -24,6 +24,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A pool on an old copy of its journal is degraded until the operator closes the restore. */
+@SuppressWarnings("deprecation") // The released way to close a restore stays under test.
 class OldCopyTest {
 
     private static final String ALICE = FakeAddresses.of(1);
@@ -95,8 +96,8 @@ class OldCopyTest {
         start();
         HistoryGap gap = new HistoryGap(backupMillis, rig.clock.epochMillis());
 
-        assertThat(issue().orElseThrow().detail()).contains(gap.describe(), "payout book all");
-        assertThatThrownBy(coin().treasury()::closeRestore).hasMessageContaining("payout book all");
+        assertThat(issue().orElseThrow().detail()).contains(gap.describe());
+        assertThatThrownBy(coin().treasury()::closeRestore).hasMessageContaining("transactions that the ledger lacks");
         payouts().previewBooking(List.of(), List.of()).join();
         assertThat(openRestore().payments()).as("after a dry run").isZero();
 

@@ -34,6 +34,7 @@ import io.otedama.spi.PaymentNoteRecord;
 import io.otedama.spi.PaymentStatusRecord;
 import io.otedama.spi.PayoutScriptRecord;
 import io.otedama.spi.ReceiptRecord;
+import io.otedama.spi.ReconciliationRecord;
 import io.otedama.spi.RecordType;
 import io.otedama.spi.RecordView;
 import io.otedama.spi.RegionBatchRecord;
@@ -159,12 +160,17 @@ public final class Accounting implements AutoCloseable {
             case DIFFICULTY_PIN -> state.difficultyPins.apply(DifficultyPinRecord.of(record));
             case BAN_DECISION -> state.banDecisions.apply(BanDecisionRecord.of(record));
             case CREDENTIAL -> state.credentials.apply(CredentialRecord.of(record));
+            case RECONCILIATION -> state.reconciliations.onRecord(ReconciliationRecord.of(record));
             case MERGED, TARGET -> {} // These records serve the ledgers of other coins and the round statistics.
         }
-        if (record.type() != RecordType.SHARE) { // Shares cause no postings.
+        if (record.type() == RecordType.SHARE) { // Shares cause no postings.
+            state.ledger.commit();
+        } else {
             state.carriedDebts.settle();
+            state.reconciliations.beforeCommit(record);
+            state.ledger.commit();
+            state.reconciliations.afterCommit(record);
         }
-        state.ledger.commit();
         state.lastSequence = sequence;
     }
 
@@ -234,9 +240,18 @@ public final class Accounting implements AutoCloseable {
                 state.restoreStatus.onCoinbasesUnchecked(record.sequence());
             }
             case CUT_RUNS_CHECKED -> state.backupStatus.onChecked();
-            case RESTORE_OPENED -> state.restores.onOpened(record);
-            case LOST_PAYMENT -> state.restores.onLostPayment(record);
-            case RESTORE_CLOSED -> state.restores.onClosed();
+            case RESTORE_OPENED -> {
+                state.restores.onOpened(record);
+                state.reconciliations.onRestored();
+            }
+            case LOST_PAYMENT -> {
+                state.restores.onLostPayment(record);
+                state.reconciliations.onDeprecatedProcedure();
+            }
+            case RESTORE_CLOSED -> {
+                state.restores.onClosed();
+                state.reconciliations.onDeprecatedProcedure();
+            }
         }
         if (isAccepted) {
             state.schemes.publishTerms();
@@ -269,6 +284,9 @@ public final class Accounting implements AutoCloseable {
             case RESTORED, RECONCILED, COINBASES_CHECKED -> state.restoreStatus.onNote(note);
             case PAYEE_REFUSED, SEND_IGNORED, PAYOUTS_HELD, PAYOUTS_RELEASED -> state.payments.onNote(note);
             case TRANSFERS_RESUMED, UTXO_LOCKS -> {}
+        }
+        if (note.kind() == PaymentNoteRecord.Kind.RESTORED) {
+            state.reconciliations.onRestored();
         }
         if (state.rules.supportsAccounts()) {
             state.transfers.onNote(note);
@@ -431,6 +449,15 @@ public final class Accounting implements AutoCloseable {
     /** Returns whether every reader of the journal supports the records of BOOT format 10. */
     public boolean tracksAccess() {
         return state.rules.tracksAccess();
+    }
+
+    /** Returns whether every reader of the journal supports the records of BOOT format 11. */
+    public boolean supportsReconciliation() {
+        return state.rules.supportsReconciliation();
+    }
+
+    public Reconciliations reconciliations() {
+        return state.reconciliations;
     }
 
     /** Returns the registered accounts. Unlike the rest of the ledger, they may be read on any thread. */

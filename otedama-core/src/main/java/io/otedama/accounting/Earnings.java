@@ -6,8 +6,10 @@ import io.otedama.chain.Hash256;
 import io.otedama.ledger.AccountTable;
 import io.otedama.ledger.Bucket;
 import io.otedama.ledger.Ledger;
+import io.otedama.ledger.PostingCause;
 import io.otedama.ledger.StateReader;
 import io.otedama.ledger.StateWriter;
+import io.otedama.payout.BlockWeights;
 import io.otedama.payout.EarningsRule;
 import io.otedama.payout.PayoutTerms;
 import io.otedama.spi.AssignmentRecord;
@@ -16,6 +18,7 @@ import io.otedama.spi.JobRecord;
 import io.otedama.spi.ShareRecord;
 import io.otedama.spi.WalletReceipt;
 import io.otedama.spi.WriteOffRecord;
+import java.math.BigInteger;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.HashMap;
@@ -24,6 +27,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -210,6 +214,52 @@ public final class Earnings {
         return match.isPresent();
     }
 
+    /** Returns whether a sheet's receipts are unassigned, or not in the ledger at all. */
+    boolean canShare(List<SheetApproval.Receipt> listed) {
+        long recorded = 0;
+        for (SheetApproval.Receipt receipt : listed) {
+            WalletReceipt paid = receipt.paid();
+            Receipt existing = find(paid.txid(), paid.address());
+            if (!byAddress.containsKey(paid.address())
+                    || (existing != null && (existing.sharedAt != 0 || !existing.paid.equals(paid)))) {
+                return false;
+            }
+            recorded += existing == null ? 0 : paid.amount();
+        }
+        return recorded <= unassigned();
+    }
+
+    /** Debits a receipt whose credits are a sheet's lines, and settles the work that the sheet says it paid for. */
+    void onSharedBySheet(SheetApproval.Receipt listed) {
+        WalletReceipt paid = listed.paid();
+        int source =
+                find(paid.txid(), paid.address()) == null ? AccountTable.CHAIN : accounts.find(AccountTable.UNASSIGNED);
+        ledger.post(PostingCause.LOST_INCOME, source, Bucket.PAYABLE, -paid.amount());
+        EarningsAccount account = accountOf(paid);
+        List<EarningsPeriod> periods = account.periods();
+        List<EarningsPeriod> paidFor = periods.stream()
+                .filter(period -> period.endHour() <= listed.settledUntilHour())
+                .toList();
+        EarningsMatch work = new EarningsMatch(BlockWeights.reserve(), 0, listed.settledUntilHour(), paidFor);
+        account.settle(periods, work, paid.amount());
+        waiting.onDistributed(paid, new Match(work, List.of()));
+        put(new Receipt(paid, ledger.sequence()));
+    }
+
+    /** Returns the expected value of the work that no upstream has paid for yet, and of the last day's in any case. */
+    BlockWeights newestWork() {
+        List<EarningsPeriod> all = byAddress.values().stream()
+                .flatMap(account -> account.periods().stream())
+                .toList();
+        long newestHour = all.stream().mapToLong(EarningsPeriod::endHour).max().orElse(0);
+        Map<Integer, BigInteger> values = new TreeMap<>();
+        all.stream()
+                .filter(period -> !period.settled() || period.endHour() > newestHour - EarningsPeriod.HOURS_PER_DAY)
+                .forEach(period ->
+                        period.values().forEach((value, account) -> values.merge(account, value, BigInteger::add)));
+        return BlockWeights.of(values, BigInteger.ZERO);
+    }
+
     /** Settles days without a payment. Returns false, and changes nothing, if they have no work. */
     boolean onWriteOff(WriteOffRecord record) {
         EarningsAccount account = byAddress.get(record.address());
@@ -348,12 +398,7 @@ public final class Earnings {
         for (EarningsAccount account : bySlot) {
             out.putText(account == null ? "" : account.address());
         }
-        out.putAll(receipts.values(), receipt -> {
-            WalletReceipt paid = receipt.paid();
-            out.putHash(paid.txid()).putText(paid.address()).putLong(paid.amount());
-            out.putHash(paid.block()).putInt(paid.height()).putLong(paid.blockMillis());
-            out.putBoolean(paid.coinbase()).putInt(paid.confirmations()).putLong(receipt.sharedAt());
-        });
+        out.putAll(receipts.values(), receipt -> writePaid(out, receipt.paid()).putLong(receipt.sharedAt()));
         if (rules.tracksRestores()) {
             waiting.write(out, paid -> out.putHash(paid.txid()).putText(paid.address()));
         }
@@ -373,7 +418,13 @@ public final class Earnings {
         }
     }
 
-    private static WalletReceipt readPaid(StateReader in) {
+    static StateWriter writePaid(StateWriter out, WalletReceipt paid) {
+        out.putHash(paid.txid()).putText(paid.address()).putLong(paid.amount());
+        out.putHash(paid.block()).putInt(paid.height()).putLong(paid.blockMillis());
+        return out.putBoolean(paid.coinbase()).putInt(paid.confirmations());
+    }
+
+    static WalletReceipt readPaid(StateReader in) {
         return new WalletReceipt(
                 in.getHash(),
                 in.getText(),

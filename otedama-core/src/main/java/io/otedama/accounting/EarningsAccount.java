@@ -5,6 +5,7 @@ import io.otedama.ledger.StateWriter;
 import io.otedama.ledger.WorkSums;
 import io.otedama.payout.BlockWeights;
 import io.otedama.payout.EarningsRule;
+import io.otedama.spi.WalletReceipt;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -203,6 +204,14 @@ public final class EarningsAccount {
     /** Returns the confirmations after which a coinbase receipt can be spent. */
     public int maturity() {
         return maturity;
+    }
+
+    /** Returns the hour since 1970 at which the last work ends that a receipt can have paid for. */
+    public long endOfWorkBefore(WalletReceipt receipt) {
+        long hour = EarningsPeriod.hourOf(receipt.blockMillis());
+        return rule instanceof EarningsRule.Daily
+                ? hour - Math.floorMod(hour - rule.cutoffHour(), EarningsPeriod.HOURS_PER_DAY)
+                : hour;
     }
 
     /** Returns the expected value of the work that no receipt has paid for, in base units by day since 1970. */

@@ -35,6 +35,8 @@ import io.otedama.spi.BootRecord;
  *       paid out before a restore is divided again, those who were paid cover the difference before those who were not.
  *       Upstream work keeps its hour while it waits for the first template of the pool's own node.
  *   <li>Version 12 starts with BOOT format 10. The state keeps a cluster's API credentials, and who has placed a hold.
+ *   <li>Version 13 starts with BOOT format 11. After a restore, the state keeps how much of each balance is older than the
+ *       restore, and a reconciliation sheet can be approved.
  * </ul>
  */
 final class LedgerRules {
@@ -49,7 +51,8 @@ final class LedgerRules {
     static final int REGIONS = 10;
     static final int FUNDS = 11;
     static final int ACCESS = 12;
-    static final int NEWEST = ACCESS;
+    static final int RECONCILIATION = 13;
+    static final int NEWEST = RECONCILIATION;
 
     private int version = OLDEST;
 
@@ -64,7 +67,9 @@ final class LedgerRules {
                     + " on, the journal uses the accounting rules of a newer version of Otedama. Run that"
                     + " version or a later one");
         }
-        if (boot.tracksAccess()) {
+        if (boot.supportsReconciliation()) {
+            upgradeTo(RECONCILIATION);
+        } else if (boot.tracksAccess()) {
             upgradeTo(ACCESS);
         } else if (boot.tracksFunds()) {
             upgradeTo(FUNDS);
@@ -124,6 +129,10 @@ final class LedgerRules {
 
     boolean tracksAccess() {
         return version >= ACCESS;
+    }
+
+    boolean supportsReconciliation() {
+        return version >= RECONCILIATION;
     }
 
     boolean supportsRegions() {

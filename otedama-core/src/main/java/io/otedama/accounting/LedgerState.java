@@ -30,6 +30,7 @@ final class LedgerState {
     final BackupStatus backupStatus = new BackupStatus();
     final RestoreHistory restores = new RestoreHistory();
     final RecoveredRewards recovered = new RecoveredRewards(this);
+    final Reconciliations reconciliations = new Reconciliations(this);
     final LedgerRules rules = new LedgerRules();
     final RegionBook regions = new RegionBook(rules::tracksFunds);
     final BlockBook blocks = new BlockBook(rules::keepsHistory, rules::tracksFunds);
@@ -57,7 +58,7 @@ final class LedgerState {
     Hash256 genesis = Hash256.ZERO;
 
     LedgerState(JournalSource journal, PostingListener postings) {
-        ledger = new Ledger(accounts, postings);
+        ledger = new Ledger(accounts, reconciliations.countingFor(postings));
         payments = new PaymentBook(ledger, rules::keepsHistory, rules::tracksFunds);
         ownFees = new OwnFees(accounts, ledger, customers);
         schemes = new ActiveSchemes(rules, accounts, ledger, journal, workers, ownFees, this::hasOpenRounds);
@@ -125,6 +126,9 @@ final class LedgerState {
         if (format >= LedgerRules.ACCESS) {
             credentials.write(out);
         }
+        if (format >= LedgerRules.RECONCILIATION) {
+            reconciliations.write(out);
+        }
         if (!earnings.isEmpty()) {
             earnings.write(out);
         }
@@ -177,6 +181,9 @@ final class LedgerState {
         }
         if (format >= LedgerRules.ACCESS) {
             credentials.read(in);
+        }
+        if (format >= LedgerRules.RECONCILIATION) {
+            reconciliations.read(in);
         }
         if (format >= LedgerRules.REVERSALS && in.hasMore()) {
             earnings.read(in);

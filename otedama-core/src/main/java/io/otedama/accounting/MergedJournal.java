@@ -66,7 +66,8 @@ public record MergedJournal(JournalSource pool, String chain, String ticker) imp
                     REGION_NOTE,
                     DIFFICULTY_PIN,
                     BAN_DECISION,
-                    CREDENTIAL -> foreign(record);
+                    CREDENTIAL,
+                    RECONCILIATION -> foreign(record);
         };
     }
 
@@ -106,7 +107,8 @@ public record MergedJournal(JournalSource pool, String chain, String ticker) imp
                     REGION_NOTE,
                     DIFFICULTY_PIN,
                     BAN_DECISION,
-                    CREDENTIAL -> false;
+                    CREDENTIAL,
+                    RECONCILIATION -> false;
         };
     }
 

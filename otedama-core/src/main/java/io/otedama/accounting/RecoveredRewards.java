@@ -58,6 +58,7 @@ public final class RecoveredRewards {
         byBlock.put(reward.block, reward);
         state.ledger.post(AccountTable.CHAIN, Bucket.PAYABLE, -reward.amount);
         postUnassigned(reward.amount);
+        state.reconciliations.onIncomeChanged(reward.block, reward.height, true);
         return true;
     }
 
@@ -112,6 +113,24 @@ public final class RecoveredRewards {
         return true;
     }
 
+    /** Returns whether a sheet's reward is unassigned, or not in the ledger at all. */
+    boolean canShare(SheetApproval.Reward listed) {
+        Reward reward = byBlock.get(listed.block());
+        return reward == null ? !isKnown(listed.block()) : reward.isUnassigned() && reward.amount == listed.amount();
+    }
+
+    /**
+     * Debits a reward whose credits are a sheet's lines. If its block is recorded later, {@code pool:fee} bears its
+     * withdrawal until the next sheet is approved.
+     */
+    void onSharedBySheet(SheetApproval.Reward listed) {
+        int source =
+                byBlock.containsKey(listed.block()) ? state.accounts.find(AccountTable.UNASSIGNED) : AccountTable.CHAIN;
+        state.ledger.post(PostingCause.LOST_INCOME, source, Bucket.PAYABLE, -listed.amount());
+        AccountAmounts credits = AccountAmounts.NONE.plus(AccountTable.POOL, listed.amount());
+        byBlock.put(listed.block(), new Reward(listed.block(), listed.height(), listed.amount(), credits));
+    }
+
     private void distribute(Reward reward, AccountAmounts credits) {
         postUnassigned(-reward.amount);
         credits.forEach((account, amount) -> state.ledger.post(account, Bucket.PAYABLE, amount));
@@ -130,6 +149,7 @@ public final class RecoveredRewards {
         } else if (block.status() == BlockRecord.Status.MATURE) { // Only now are the block's own credits payable.
             reward.credits.forEach(this::takeBack);
             byBlock.remove(reward.block);
+            state.reconciliations.onIncomeChanged(reward.block, reward.height, false);
         }
     }
 

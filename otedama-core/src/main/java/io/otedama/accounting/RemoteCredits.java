@@ -20,6 +20,7 @@ final class RemoteCredits {
         if (height > 0) {
             state.restoreOffsets.creditRemoteShares(height, state.schemes::publishTerms);
             state.regions.onBacklogCredited();
+            state.reconciliations.onBacklog(height);
         }
     }
 

@@ -63,16 +63,28 @@ public final class RestoreHistory {
         openGap = Optional.empty();
     }
 
-    /** Opens a restore, or extends the open one: a backup can be taken before its own restore is closed. */
+    /** Closes the restore whose first sheet was approved. One that only a lost payment has revealed was never opened. */
+    void onReconciled(HistoryGap gap) {
+        if (openGap.isEmpty()) {
+            open(gap.fromMillis(), gap.toMillis());
+        }
+        onClosed();
+    }
+
     private void open(FundsRecord record) {
+        open(record.sinceMillis(), record.epochMillis());
+    }
+
+    /** Opens a restore, or extends the open one: a backup can be taken before its own restore is closed. */
+    private void open(long sinceMillis, long nowMillis) {
         List<HistoryGap> all = new ArrayList<>(gaps);
-        long fromMillis = Math.min(record.sinceMillis(), record.epochMillis());
+        long fromMillis = Math.min(sinceMillis, nowMillis);
         if (openGap.isPresent()) {
             fromMillis = Math.min(fromMillis, all.remove(all.size() - 1).fromMillis());
         } else {
             booked = Booked.NONE;
         }
-        HistoryGap gap = new HistoryGap(fromMillis, record.epochMillis());
+        HistoryGap gap = new HistoryGap(fromMillis, nowMillis);
         all.add(gap);
         gaps = List.copyOf(all.subList(Math.max(0, all.size() - MAX_GAPS), all.size()));
         openGap = Optional.of(gap);

@@ -47,8 +47,8 @@ public final class RestoreOffsets {
     private final Ledger ledger;
     private final RegionBook regions;
     private final Transfers transfers;
-    private final Overpayments overpayments;
-    private final RepeatedTransfers repeatedTransfers;
+    private Overpayments overpayments;
+    private RepeatedTransfers repeatedTransfers;
 
     RestoreOffsets(LedgerRules rules, AccountTable accounts, Ledger ledger, RegionBook regions, Transfers transfers) {
         this.rules = rules;
@@ -56,8 +56,17 @@ public final class RestoreOffsets {
         this.ledger = ledger;
         this.regions = regions;
         this.transfers = transfers;
-        this.overpayments = new Overpayments(accounts, ledger, regions::maturity, rules::tracksFunds);
-        this.repeatedTransfers = new RepeatedTransfers(accounts, ledger, overpayments, transfers.unpaid()::onOffset);
+        startEmpty();
+    }
+
+    /** Forgets every overpayment, so that nothing is offset from now on. */
+    void forget() {
+        startEmpty();
+    }
+
+    private void startEmpty() {
+        overpayments = new Overpayments(accounts, ledger, regions::maturity, rules::tracksFunds);
+        repeatedTransfers = new RepeatedTransfers(accounts, ledger, overpayments, transfers.unpaid()::onOffset);
     }
 
     /** Returns how much of a correction in favour of this account would be offset. */

@@ -34,6 +34,12 @@ public final class RestoreStatus {
         isNotedAsRestored = note.kind() == PaymentNoteRecord.Kind.RESTORED;
     }
 
+    /** Notes that an approved sheet has accounted for the wallet's payments. */
+    void onApproved(long sequence) {
+        lastNoteSequence = sequence;
+        isNotedAsRestored = false;
+    }
+
     /** Notes that the journal may lack blocks from just before this record. */
     public void onCoinbasesUnchecked(long sequence) {
         if (uncheckedSince == 0) {

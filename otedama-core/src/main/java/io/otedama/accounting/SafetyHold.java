@@ -51,6 +51,7 @@ public enum SafetyHold {
     /** Returns why no coinbase, settlement or manual payment may pay a balance now. Call on the ledger's thread. */
     public static Optional<String> whyBalancesWait(Accounting accounting) {
         return describe(accounting.payments().hold())
+                .or(accounting.reconciliations()::whyBalancesWait)
                 .or(() -> undecidedLosses(accounting).stream()
                         .findFirst()
                         .map(block -> "on hold: mature block " + block.hash()

@@ -2,6 +2,7 @@ package io.otedama.accounting;
 
 import io.otedama.account.Account;
 import io.otedama.account.Payout;
+import io.otedama.account.RegisteredAccount;
 import io.otedama.internal.Apportionment;
 import io.otedama.internal.Sha256;
 import io.otedama.ledger.StateReader;
@@ -49,6 +50,16 @@ public record SplitTotals(long splitId, Map<String, Long> amounts, Map<String, L
                 .sorted()
                 .collect(Collectors.joining(","));
         return ByteBuffer.wrap(Sha256.of(text.getBytes(StandardCharsets.UTF_8))).getLong();
+    }
+
+    /**
+     * Returns the id of the split that a transfer counts towards. There is none if the account's current addresses were not
+     * in effect when the money is or was paid.
+     */
+    public static long idAt(RegisteredAccount account, String ticker, long payoutMillis) {
+        return account.pendingChange(ticker, payoutMillis).isPresent()
+                ? TransferRecord.NO_SPLIT
+                : idOf(account.settings().payout(ticker).payTo());
     }
 
     /** Returns the amounts if they were transferred under this split, and none otherwise. */

@@ -15,6 +15,7 @@
  *                                        -> CarriedDebts    older balances that those coinbases pay as well
  *                                        -> Decisions       scheme changes, corrections, withdrawals, payments, account merges
  *                                        -> RestoreStatus   whether the ledger was restored, and has been reconciled since
+ *                                        -> Reconciliations approved reconciliation sheets, and the RestoreGap that they are made from
  *                                        -> RestoreOffsets  the only way into the subpackage restore
  *
  *   LedgerState     holds those parts, and writes and reads snapshots of them

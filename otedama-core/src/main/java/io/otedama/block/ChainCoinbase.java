@@ -62,7 +62,7 @@ public record ChainCoinbase(
      *
      * @return empty if its script has no such boot number, or the block has a layout that the pool never produces
      */
-    static Optional<ChainCoinbase> of(Hash256 block, int height, byte[] raw, LongPredicate isBootNumber) {
+    public static Optional<ChainCoinbase> of(Hash256 block, int height, byte[] raw, LongPredicate isBootNumber) {
         try {
             RawCoinbase coinbase = new RawCoinbase(raw, BlockHeader.BYTES);
             ByteBuffer script = coinbase.script();

@@ -1,6 +1,7 @@
 package io.otedama.coin;
 
 import io.otedama.accounting.Accounting;
+import io.otedama.accounting.Reconciliations;
 import io.otedama.accounting.SafetyHold;
 import io.otedama.block.BlockClaim;
 import io.otedama.block.BlockClaim.Finding;
@@ -15,6 +16,7 @@ import io.otedama.chain.Network;
 import io.otedama.chain.Target;
 import io.otedama.coin.restore.MissingCoinbases;
 import io.otedama.error.ErrorHandler;
+import io.otedama.error.PoolException;
 import io.otedama.funds.AuditedCoin;
 import io.otedama.funds.FundsAudit;
 import io.otedama.funds.NewLedgerCheck;
@@ -24,6 +26,7 @@ import io.otedama.ledger.AccountTable;
 import io.otedama.ledger.BlockBook;
 import io.otedama.payment.PayoutHolds;
 import io.otedama.payment.PayoutRun;
+import io.otedama.payment.repair.ApprovedBookings;
 import io.otedama.payout.PayoutBook.DirectPayment;
 import io.otedama.pipeline.BooksGate;
 import io.otedama.session.Worker;
@@ -36,6 +39,7 @@ import io.otedama.spi.ConfigRecord;
 import io.otedama.spi.JoinRecord;
 import io.otedama.spi.PaymentNoteRecord;
 import io.otedama.spi.PoolClock;
+import io.otedama.spi.ReconciliationRecord;
 import io.otedama.spi.RecordView;
 import io.otedama.spi.TargetRecord;
 import io.otedama.spi.WalletReceipt;
@@ -204,8 +208,18 @@ public final class CoinAccounting implements BlockStatusListener, AutoCloseable 
         startupRecords.clear();
         boot = gate.ask(Accounting::bootNumber);
         journalsLosses = gate.ask(Accounting::takesReversals);
+        finishApprovedSheet(); // First, because a backup may have been taken in the middle of it.
         if (gate.ask(ledger -> ledger.tracksRestores() && ledger.restoreStatus().needsNote())) {
             gate.write(PaymentNoteRecord.restored(clock.epochMillis()));
+        }
+    }
+
+    /** A failure must not keep the pool from mining. Payouts then stay on hold, and health reports that. */
+    private void finishApprovedSheet() {
+        try {
+            var unused = new ApprovedBookings(gate, coin.chain(), clock).book();
+        } catch (PoolException e) {
+            coin.warn(LOG, "Could not book the payments of an approved reconciliation sheet: " + e.getMessage());
         }
     }
 
@@ -245,6 +259,9 @@ public final class CoinAccounting implements BlockStatusListener, AutoCloseable 
     /** Reports a new tip of this coin's chain. */
     public void onTip(int height, boolean reorg) {
         tipHeight = height;
+        if (accounting.reconciliations().lacksHeight()) {
+            var unused = gate.publish(ReconciliationRecord.boundary(clock.epochMillis(), height));
+        }
         tracker.onTip(height, reorg);
     }
 
@@ -455,6 +472,11 @@ public final class CoinAccounting implements BlockStatusListener, AutoCloseable 
     /** Returns whether the journal has this hold. Does not block. */
     public boolean isHeldFor(SafetyHold hold) {
         return hold.isIn(accounting.payments().hold());
+    }
+
+    /** Returns the ledger's reconciliations, of which only the thread-safe methods may be called. */
+    public Reconciliations reconciliations() {
+        return accounting.reconciliations();
     }
 
     public BooksGate gate() {

@@ -8,6 +8,7 @@ import io.otedama.internal.FutureResults;
 import io.otedama.ledger.HistoryGap;
 import io.otedama.operator.OperatorLedger;
 import io.otedama.operator.RestoreReports;
+import io.otedama.payment.context.Obstacle;
 import io.otedama.spi.ComponentHealth;
 import io.otedama.spi.FundsRecord;
 import io.otedama.spi.JournalSource;
@@ -24,7 +25,7 @@ import org.slf4j.LoggerFactory;
  */
 final class RestoreWatch {
 
-    private static final String REMEDY = "Finish the steps of the restore, then run ledger close-restore.";
+    private static final String DEPRECATED_REMEDY = "Finish the steps of the restore, then run ledger close-restore.";
     private static final Logger LOG = LoggerFactory.getLogger(RestoreWatch.class);
 
     private final CoinAccounting coin;
@@ -51,10 +52,10 @@ final class RestoreWatch {
         }
         if (history.openGap().isPresent()) {
             FutureResults.await(refresh(), "the ledger did not respond");
-            latest.ifPresent(restore -> LOG.warn(
-                    "{}: {}. Then run `ledger close-restore`",
-                    coin.coin().chain().rules().ticker(),
-                    RestoreReports.describe(restore, coin.coin().chain())));
+        }
+        ComponentHealth issue = health();
+        if (issue != null) {
+            LOG.warn("{}: {}. {}", coin.coin().chain().rules().ticker(), issue.detail(), issue.remedy());
         }
     }
 
@@ -68,14 +69,26 @@ final class RestoreWatch {
      */
     @Nullable
     ComponentHealth health() {
-        HistoryGap gap = history.openGap().orElse(null);
-        if (gap == null) {
-            return null;
+        return RestoreReports.openGap(history, coin.reconciliations())
+                .map(gap -> issue(gap, describe(gap)))
+                .orElse(null);
+    }
+
+    private String describe(HistoryGap gap) {
+        if (coin.reconciliations().isReopened()) {
+            return "income of the period " + gap.describe() + " has arrived since its sheet was approved";
+        }
+        if (coin.reconciliations().hasGap()) {
+            return RestoreReports.describe(gap);
         }
         String detail = latest.filter(restore -> restore.toMillis() == gap.toMillis())
                 .map(restore -> RestoreReports.describe(restore, coin.coin().chain()))
                 .orElseGet(() -> RestoreReports.describe(gap));
         var unused = refresh();
+        return detail;
+    }
+
+    private @Nullable ComponentHealth issue(HistoryGap gap, String detail) {
         return coin.coin()
                 .labelled(ComponentHealth.degraded("restore", detail)
                         .with("fromMillis", gap.fromMillis())
@@ -83,7 +96,7 @@ final class RestoreWatch {
                         .because(
                                 "RESTORE_OPEN",
                                 "the ledger was restored from an old copy, and the restore is not closed",
-                                REMEDY));
+                                coin.reconciliations().hasGap() ? Obstacle.RECONCILE : DEPRECATED_REMEDY));
     }
 
     private CompletableFuture<?> refresh() {

@@ -15,6 +15,7 @@ import io.otedama.payment.WalletFunds;
 import io.otedama.pipeline.BooksGate;
 import io.otedama.spi.ComponentHealth;
 import io.otedama.spi.Wallet;
+import io.otedama.spi.WalletReceipt;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -69,12 +70,28 @@ public final class FundsAudit implements SurplusSource {
         return Optional.of(FutureResults.await(payouts.inspect(this::surplus), "the wallet is busy. Try again later"));
     }
 
+    public AuditedCoin coin() {
+        return coin;
+    }
+
+    /** Reads the wallet's history for this pool's rewards that the ledger lacks, mature or not. */
+    public List<WalletReceipt> findUnbookedRewards(WalletAccess access) {
+        return rewards.findUnbooked(access.wallet());
+    }
+
+    /** Compares the wallet with the ledger as it is; empty while a pending payment has lost an input. */
+    public Optional<Surplus> surplusUnlessConflicted(WalletAccess access) {
+        return WalletFunds.hasConflict(access.wallet(), coin.openPayments())
+                ? Optional.empty()
+                : Optional.of(Surplus.read(coin, access.wallet(), access.funds()));
+    }
+
     private Surplus surplus(WalletAccess access) {
         access.requireSynced();
         Surplus surplus = Surplus.read(coin, access.wallet(), access.funds());
         if (surplus.unexplained() < 0 && access.hasUnbookedTransactions()) {
             throw new PoolException(
-                    "the wallet has made payments that the ledger lacks. Resolve them with `payout book` or `payout ignore`");
+                    "the wallet has made payments that the ledger lacks. Resolve what the payout status reports");
         }
         return surplus;
     }

@@ -62,9 +62,8 @@ final class RewardScan {
     /** @param surplus the wallet's funds less the ledger's total, in base units */
     void run(WalletAccess access, long surplus) {
         withdrawOrphaned(access.wallet());
-        String address = coin.rewardAddress();
-        // What arrives at an earnings account is booked as an upstream's payment.
-        if (address == null || coin.ledger().ask(accounting -> isEarningsAccount(accounting, address))) {
+        String address = scannedAddress();
+        if (address == null) {
             return;
         }
         long nowNs = coin.clock().nanoTime();
@@ -77,6 +76,25 @@ final class RewardScan {
         }
         lowestSurplus = Math.min(lowestSurplus, surplus);
         bookMature(access);
+    }
+
+    /** What arrives at an earnings account is booked as an upstream's payment. */
+    private @Nullable String scannedAddress() {
+        String address = coin.rewardAddress();
+        return address == null || coin.ledger().ask(accounting -> isEarningsAccount(accounting, address))
+                ? null
+                : address;
+    }
+
+    /** Scans now, and returns the rewards that are not booked yet. It books none of them. */
+    List<WalletReceipt> findUnbooked(Wallet wallet) {
+        withdrawOrphaned(wallet);
+        String address = scannedAddress();
+        if (address != null) {
+            scan(wallet, address);
+        }
+        var unused = updateUnbooked();
+        return List.copyOf(unbooked.values());
     }
 
     /** Gives the ledger its first checkpoint, by which the commands for a stopped pool know that it has a wallet. */
@@ -141,13 +159,7 @@ final class RewardScan {
      * A payment to unknown payees is the reverse: the operator can book it only from balances that include these rewards.
      */
     private void bookMature(WalletAccess access) {
-        if (unbooked.isEmpty()) {
-            return;
-        }
-        List<WalletReceipt> lacking = lackedByLedger(List.copyOf(unbooked.values()));
-        unbooked.values().retainAll(Set.copyOf(lacking));
-        List<WalletReceipt> mature =
-                lacking.stream().filter(this::checkMaturity).toList();
+        List<WalletReceipt> mature = updateUnbooked();
         if (mature.isEmpty() || access.hasBookablePayments()) {
             return;
         }
@@ -162,6 +174,16 @@ final class RewardScan {
                     coin.chain().rules().ticker(),
                     reward.block());
         }
+    }
+
+    /** Drops the rewards that the ledger now has or that were orphaned, and returns the mature ones of the rest. */
+    private List<WalletReceipt> updateUnbooked() {
+        if (unbooked.isEmpty()) {
+            return List.of();
+        }
+        List<WalletReceipt> lacking = lackedByLedger(List.copyOf(unbooked.values()));
+        unbooked.values().retainAll(Set.copyOf(lacking));
+        return lacking.stream().filter(this::checkMaturity).toList();
     }
 
     /** Both the wallet and the pool's nodes must have another block at that height, because one of them may be on a fork. */

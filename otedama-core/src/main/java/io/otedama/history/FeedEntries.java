@@ -132,6 +132,7 @@ public final class FeedEntries implements PostingListener {
             case SHARES -> Kind.SHARES;
             case COINBASE_DEBT -> Kind.COINBASE;
             case OVERPAYMENT -> Kind.OVERPAYMENT;
+            case LOST_INCOME -> Kind.CORRECTION;
             case RECORD -> kind(record);
         };
     }
@@ -162,7 +163,7 @@ public final class FeedEntries implements PostingListener {
             case JOIN -> Kind.ACCOUNT_MERGE;
             case TRANSFER -> Kind.TRANSFER;
             case SETTLEMENT -> Kind.SETTLEMENT;
-            case CORRECTION -> Kind.CORRECTION;
+            case CORRECTION, RECONCILIATION -> Kind.CORRECTION;
             // These have no kind of their own in the feed.
             case BOOT,
                     WORKER,
@@ -235,7 +236,8 @@ public final class FeedEntries implements PostingListener {
                     REGION_NOTE,
                     DIFFICULTY_PIN,
                     BAN_DECISION,
-                    CREDENTIAL -> RecordSubject.of(record, accounting);
+                    CREDENTIAL,
+                    RECONCILIATION -> RecordSubject.of(record, accounting);
         };
     }
 }

@@ -59,6 +59,7 @@ record RecordSubject(String reference, long number, String reason) {
             case JOIN -> ofReason(JoinRecord.of(record).reason());
             // A statement describes a correction that has a reference as an offset.
             case FUNDS -> ofReason(FundsRecord.of(record).reason());
+            case RECONCILIATION -> ofReason("reconciliation after a restore");
             case BOOT,
                     WORKER,
                     JOB,

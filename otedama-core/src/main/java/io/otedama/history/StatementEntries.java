@@ -80,6 +80,7 @@ public final class StatementEntries implements PostingListener {
             case SHARES -> Map.of(EntryKind.SHARES, change.unpaid);
             case COINBASE_DEBT -> Map.of(EntryKind.COINBASE, change.unpaid);
             case OVERPAYMENT -> Map.of(EntryKind.CORRECTION, change.unpaid);
+            case LOST_INCOME -> Map.of(EntryKind.LOST_INCOME, change.unpaid);
             case RECORD ->
                 switch (record.type()) {
                     case BLOCK ->
@@ -106,6 +107,7 @@ public final class StatementEntries implements PostingListener {
                     case SETTLEMENT -> Map.of(EntryKind.SETTLEMENT, change.unpaid);
                     case CORRECTION ->
                         Map.of(isReturn(record) ? EntryKind.TRANSFER_RETURNED : EntryKind.CORRECTION, change.unpaid);
+                    case RECONCILIATION -> Map.of(EntryKind.CORRECTION, change.unpaid);
                     // These have no kind of their own in a statement.
                     case BOOT,
                             WORKER,

@@ -136,7 +136,8 @@ public final class StoreProjection {
                     FUNDS,
                     DIFFICULTY_PIN,
                     BAN_DECISION,
-                    CREDENTIAL -> {}
+                    CREDENTIAL,
+                    RECONCILIATION -> {}
         }
         if (record.type() != RecordType.SHARE) {
             batchSize++;
@@ -179,7 +180,8 @@ public final class StoreProjection {
                     FUNDS,
                     DIFFICULTY_PIN,
                     BAN_DECISION,
-                    CREDENTIAL -> accounting.apply(record);
+                    CREDENTIAL,
+                    RECONCILIATION -> accounting.apply(record);
         }
         rounds.apply(record);
         last.set(record);

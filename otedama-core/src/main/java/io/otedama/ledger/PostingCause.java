@@ -15,5 +15,7 @@ public enum PostingCause {
     /** A coinbase paid a balance from earlier blocks, or an overpayment of that kind was recovered. */
     COINBASE_DEBT,
     /** A credit was offset because a payment that was recorded after a restore had already paid it. */
-    OVERPAYMENT
+    OVERPAYMENT,
+    /** An approved reconciliation sheet divided the income that a restore had lost. */
+    LOST_INCOME
 }

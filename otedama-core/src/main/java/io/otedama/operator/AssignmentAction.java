@@ -50,8 +50,9 @@ public record AssignmentAction(Assignment assignment) implements OperatorAction<
         if (assignment.additional()) {
             JournalFormat.require(accounting.tracksRestores(), "additional credits");
         } else if (accounting.restoreStatus().isUnreconciled()) {
-            throw new PoolException("this ledger was restored from a backup, and the wallet may have paid out receipt "
-                    + paid.txid() + " since. Run `payout book all` first, then assign it");
+            throw new PoolException(
+                    "this ledger was restored from a backup, and the wallet may have paid out receipt " + paid.txid()
+                            + " since. Resolve what the payout status reports first, usually with `ledger reconcile`");
         }
         long available = accounting.earnings().unassigned();
         if (paid.amount() > available) {

@@ -8,7 +8,7 @@ import io.otedama.payment.PayoutRun;
 import io.otedama.spi.FundsRecord;
 import org.jspecify.annotations.Nullable;
 
-/** Records that the operator has finished the restore of an old copy, which ends its health issue. */
+/** Ends a restore that the deprecated procedure has booked, and so its health issue. */
 public record CloseRestoreAction() implements OperatorAction<CloseRestoreAction.Report> {
 
     private static final long WALLET_WAIT_MS = 30_000;
@@ -24,6 +24,10 @@ public record CloseRestoreAction() implements OperatorAction<CloseRestoreAction.
 
     @Override
     public Report preview(CoinLedger ledger) {
+        if (ledger.gate().ask(accounting -> accounting.reconciliations().isReopened())) {
+            throw new PoolException("a sheet has been approved for this restore, so only another one can close it. Run"
+                    + " `ledger reconcile`");
+        }
         if (ledger.gate().ask(accounting -> accounting.restores().openGap().isPresent())) {
             requirePaymentsBooked(ledger);
         }
@@ -57,8 +61,7 @@ public record CloseRestoreAction() implements OperatorAction<CloseRestoreAction.
         PayoutRun payouts = ledger.payouts();
         if (payouts != null && hasUnbookedTransactions(payouts)) {
             throw new PoolException(
-                    "the wallet has sent transactions that the ledger lacks. First run `payout ignore TXID`"
-                            + " for each that was your own withdrawal, and `payout book all` for the others");
+                    "the wallet has sent transactions that the ledger lacks. First resolve what the payout status reports");
         }
     }
 

@@ -2,8 +2,10 @@ package io.otedama.operator;
 
 import io.otedama.OpenRestore;
 import io.otedama.accounting.Accounting;
+import io.otedama.accounting.Reconciliations;
 import io.otedama.accounting.RecoveredRewards;
 import io.otedama.accounting.RecoveredRewards.Reward;
+import io.otedama.accounting.RestoreHistory;
 import io.otedama.accounting.RestoreHistory.Booked;
 import io.otedama.chain.Hash256;
 import io.otedama.chain.Network;
@@ -22,7 +24,7 @@ public final class RestoreReports {
 
     /** Runs on the ledger's thread, and makes no wallet call. */
     static Optional<OpenRestore> read(CoinLedger ledger, Accounting accounting) {
-        return accounting.restores().openGap().map(gap -> {
+        return openGap(accounting.restores(), accounting.reconciliations()).map(gap -> {
             Booked booked = accounting.restores().booked();
             Map<Hash256, Long> rewards = unsharedRewards(ledger, accounting.recoveredRewards());
             return new OpenRestore(
@@ -37,6 +39,12 @@ public final class RestoreReports {
         });
     }
 
+    /** Returns the period of a restore that is not closed, or that late income has opened again. Thread-safe. */
+    public static Optional<HistoryGap> openGap(RestoreHistory history, Reconciliations reconciliations) {
+        List<HistoryGap> gaps = history.gaps();
+        return reconciliations.isReopened() ? Optional.of(gaps.get(gaps.size() - 1)) : history.openGap();
+    }
+
     private static Map<Hash256, Long> unsharedRewards(CoinLedger ledger, RecoveredRewards recovered) {
         FundsAudit audit = ledger.fundsAudit();
         Map<Hash256, Long> rewards = new HashMap<>(audit == null ? Map.of() : audit.unbookedRewards());
@@ -48,6 +56,9 @@ public final class RestoreReports {
     }
 
     private static List<String> steps(CoinLedger ledger, Accounting accounting, boolean hasRewards) {
+        if (accounting.reconciliations().hasGap()) {
+            return List.of("Run `ledger reconcile`, and approve its sheet");
+        }
         List<String> steps = new ArrayList<>();
         if (ledger.payouts() != null && accounting.restoreStatus().isUnreconciled()) {
             steps.add(

@@ -78,8 +78,11 @@ public record RewardSharingAction(RewardSharing sharing) implements OperatorActi
                     && (sharing.method() != Method.WRITE_OFF
                             || accounting.recoveredRewards().unassigned() == 0)) {
                 throw new PoolException(
-                        "this ledger was restored from a backup, and the wallet may have paid out these rewards since. Run `payout book all` first");
+                        "this ledger was restored from a backup, and the wallet may have paid out these rewards since. Resolve what the payout status reports first, usually with `ledger reconcile`");
             }
+            accounting.reconciliations().whyBalancesWait().ifPresent(hold -> {
+                throw new PoolException("no reward can be shared while payouts are " + hold);
+            });
             List<Reward> rewards = select(accounting);
             Map<String, Long> listed = resolveList(accounting, ledger.chain());
             Map<String, Long> credits = new TreeMap<>();

@@ -117,7 +117,7 @@ public record SettlementAction(String account, long total) implements OperatorAc
         }
         if (isUnreconciled(ledger)) {
             throw new PoolException(
-                    "the data directory was restored from a backup, and the wallet may already have paid this balance. Resolve what the payout status reports, usually with `payout book all`, then settle it");
+                    "the data directory was restored from a backup, and the wallet may already have paid this balance. Resolve what the payout status reports, usually with `ledger reconcile`, then settle it");
         }
     }
 

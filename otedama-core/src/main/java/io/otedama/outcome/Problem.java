@@ -179,14 +179,14 @@ enum Problem {
             Kind.UNPAYABLE,
             "FUNDS_REWARDS_UNASSIGNED",
             "rewards of blocks that the ledger lacks have not reached the miners",
-            "Wait until any regional servers have caught up. Then list the rewards with ledger rewards, and share them"
-                    + " or write them off with ledger share."),
+            "While a restore is open, its reconciliation sheet divides them. Otherwise wait until any regional servers have caught up."
+                    + " Then list the rewards with ledger rewards, and share them or write them off with ledger share."),
     REWARDS_UNBOOKED(
             Kind.UNPAYABLE,
             "FUNDS_REWARDS_UNBOOKED",
             "the wallet has rewards of blocks that the ledger lacks",
-            "Wait until they mature, and book any payments that the ledger lacks. The rewards then go to"
-                    + " pool:unassigned, from where you can share them.");
+            "Wait until they mature. While a restore is open, its reconciliation sheet divides them. Otherwise they go to"
+                    + " pool:unassigned, from where you can share them, once no wallet transaction is unbooked.");
 
     private final Kind effect;
     private final String code;

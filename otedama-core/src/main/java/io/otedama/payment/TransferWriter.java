@@ -34,9 +34,6 @@ import org.slf4j.LoggerFactory;
 final class TransferWriter {
     private static final Logger LOG = LoggerFactory.getLogger(TransferWriter.class);
 
-    /** Transfers that share a flush. More would keep shares out of the pipeline for too long. */
-    private static final int GROUP_SIZE = 256;
-
     private static final String RETURN_REASON = "unpaid transfer returned: account on hold or payout addresses changed";
 
     private final PaymentLedger ledger;
@@ -133,30 +130,25 @@ final class TransferWriter {
         return transfer.returnRecord(ledger.clock().epochMillis(), RETURN_REASON);
     }
 
-    /**
-     * @param payoutMillis when the money is or was paid. If the current addresses were not in effect then, the transfer
-     *     does not count towards their split
-     */
+    /** @param payoutMillis when the money is or was paid */
     private TransferRecord recordOf(Transfer transfer, Customers customers, long payoutMillis) {
         RegisteredAccount account = Objects.requireNonNull(customers.find(transfer.account()));
-        long splitId = account.pendingChange(ticker, payoutMillis).isPresent()
-                ? TransferRecord.NO_SPLIT
-                : SplitTotals.idOf(account.settings().payout(ticker).payTo());
         return TransferRecord.of(
                         ledger.clock().epochMillis(), transfer.account(), transfer.version(), transfer.amounts())
-                .underSplit(splitId);
+                .underSplit(SplitTotals.idAt(account, ticker, payoutMillis));
     }
 
     /** Journals a record for each item, and returns the items whose records were rejected. */
     private <T> List<T> write(List<T> items, Function<T, RecordView> encoder) {
         List<CompletableFuture<Long>> published = new ArrayList<>();
-        for (int start = 0; start < items.size(); start += GROUP_SIZE) {
-            List<RecordView> group = items.subList(start, Math.min(start + GROUP_SIZE, items.size())).stream()
-                    .map(encoder)
-                    .toList();
-            if (start > GROUP_SIZE) {
+        for (int start = 0; start < items.size(); start += PaymentLedger.GROUP_SIZE) {
+            List<RecordView> group =
+                    items.subList(start, Math.min(start + PaymentLedger.GROUP_SIZE, items.size())).stream()
+                            .map(encoder)
+                            .toList();
+            if (start > PaymentLedger.GROUP_SIZE) {
                 // The ledger applies one group while the next is flushed. Records complete in order.
-                requireKnown(published.get(start - GROUP_SIZE - 1));
+                requireKnown(published.get(start - PaymentLedger.GROUP_SIZE - 1));
             }
             group.forEach(record -> published.add(ledger.append(record)));
         }

@@ -1,11 +1,13 @@
 package io.otedama.payment;
 
 import io.otedama.annotation.Internal;
+import io.otedama.chain.Hash256;
 import io.otedama.payment.context.PaymentContext;
 import io.otedama.payment.repair.SendsNotInJournal;
 import io.otedama.spi.Wallet;
 import io.otedama.spi.WalletSend;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * The wallet between two rounds of the payout service, when no payment is being made. Valid only during {@link
@@ -48,6 +50,26 @@ public final class WalletAccess {
     /** Returns whether the wallet has made payments to known payees that the journal lacks. Reads the wallet's history. */
     public boolean hasBookablePayments() {
         return sends.find().stream().anyMatch(send -> !send.payeesUnknown());
+    }
+
+    /** Returns why the wallet's history may be incomplete or from another branch of the chain. */
+    public Optional<String> whyNotComparable() {
+        return context.otherBranch().map(PaymentContext::explainOtherBranch).or(context::lag);
+    }
+
+    /** Returns the transactions for a reconciliation sheet, oldest first. Reads the wallet's history. */
+    public List<WalletSend> sendsOfRestore() {
+        return sends.ofRestore(sends.find());
+    }
+
+    /** Returns whether one of the {@link #sendsOfRestore} is only what a manual booking has left of its transaction. */
+    public boolean isPartlyRecorded(WalletSend send) {
+        return sends.isPartlyRecorded(send);
+    }
+
+    /** Has the next comparison look for a transaction in the journal again. */
+    public void onBooked(Hash256 txid) {
+        sends.forget(txid);
     }
 
     /** Returns at least the wallet's sends since it was last compared with the journal. Reads the wallet's history. */

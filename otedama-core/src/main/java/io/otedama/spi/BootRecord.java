@@ -41,6 +41,7 @@ public final class BootRecord extends RecordView {
 
     private static final byte FORMAT_FUNDS = 9;
     private static final byte FORMAT_ACCESS = 10;
+    private static final byte FORMAT_RECONCILIATION = 11;
 
     /**
      * Format 3.
@@ -60,7 +61,7 @@ public final class BootRecord extends RecordView {
 
     /** Returns the newest format that this version writes and reads. */
     public static int newestFormat() {
-        return FORMAT_ACCESS;
+        return FORMAT_RECONCILIATION;
     }
 
     public BootRecord encode(ByteBuffer bytes, long epochMillis, long bootNumber, Hash256 genesis, String poolName) {
@@ -146,6 +147,12 @@ public final class BootRecord extends RecordView {
     @Internal
     public boolean tracksAccess() {
         return format() >= FORMAT_ACCESS;
+    }
+
+    /** Returns whether {@link ReconciliationRecord}s may follow. */
+    @Internal
+    public boolean supportsReconciliation() {
+        return format() >= FORMAT_RECONCILIATION;
     }
 
     public long bootNumber() {

@@ -33,7 +33,9 @@ public enum EntryKind {
     /** What the application has paid to a named account in its own ledger. */
     SETTLEMENT(14, Category.PAYMENT),
     /** An unpaid transfer went back from its address to the named account. */
-    TRANSFER_RETURNED(15, Category.CORRECTION);
+    TRANSFER_RETURNED(15, Category.CORRECTION),
+    /** A part of the income of a period that a restore has lost, as the operator approved it. */
+    LOST_INCOME(16, Category.CREDIT);
 
     /** The total of a statement that a line counts towards. */
     public enum Category {

@@ -38,7 +38,8 @@ public enum RecordType {
     FUNDS(32),
     DIFFICULTY_PIN(33),
     BAN_DECISION(34),
-    CREDENTIAL(35);
+    CREDENTIAL(35),
+    RECONCILIATION(36);
 
     private static final RecordType[] BY_CODE = new RecordType[values()[values().length - 1].code + 1];
 

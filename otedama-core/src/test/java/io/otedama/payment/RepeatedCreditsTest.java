@@ -325,7 +325,7 @@ class RepeatedCreditsTest {
         rig.journal.restoredSequence = 0; // Another cluster node has taken over.
         rig.reboot();
 
-        assertThat(rig.dueRound().reason()).contains("restored", withdrawal.toString(), "payout ignore");
+        assertThat(rig.dueRound().reason()).contains("restored", withdrawal.toString(), "ledger reconcile");
         rig.runCommand(run -> run.ignoreSends(List.of(withdrawal), "mine"));
         rig.journal.restoredSequence = rig.backup;
         rig.sendExternally(8, 7_000);

@@ -533,7 +533,7 @@ class RestoredAccountsTest {
         rig.restore();
 
         assertThatThrownBy(() -> accounts.apply(new SettlementAction("alice", 50_000)))
-                .hasMessageContaining("payout book");
+                .hasMessageContaining("ledger reconcile");
         book(new Charge(address(1), "alice"));
 
         assertThat(accounts.payable("alice")).isZero();
@@ -578,7 +578,7 @@ class RestoredAccountsTest {
         rig.wallet.payeesUnknown.add(txid);
         rig.restore();
 
-        assertThat(rig.round().reason()).contains("under its name");
+        assertThat(rig.round().reason()).contains("ledger reconcile");
         HandPayments byHand = new HandPayments(rig.pipeline, Network.BITCOIN_REGTEST, rig.clock);
         String listed =
                 accounts.get("alice").payout(NamedAccounts.COIN).payTo().get(0).address();

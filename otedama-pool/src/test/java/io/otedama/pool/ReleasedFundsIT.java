@@ -22,6 +22,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /** A pool continues in the middle of a restore that release e75782bc4 began. */
+@SuppressWarnings("deprecation") // The released way to close a restore stays under test.
 class ReleasedFundsIT extends ReleasedDirectories {
     /** Health reports a reduction only for a day, so the ledger is asked about the day on which it was written. */
     private static final Instant WRITTEN = Instant.parse("2026-12-30T15:00:00Z");

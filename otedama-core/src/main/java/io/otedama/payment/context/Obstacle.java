@@ -27,6 +27,9 @@ public enum Obstacle {
             "PAYMENT_PAYEES_UNKNOWN",
             "the wallet has sent a transaction that is not in the journal, and has no record of its payees",
             "Wait until it is confirmed, or remove it as the detail says. If it paid miners, first share any rewards that a restore has lost, and book their amounts with payout paid. Then run payout ignore."),
+    RESTORED_SENDS(UNKNOWN_SENDS.code, UNKNOWN_SENDS.cause, Obstacle.RECONCILE),
+    RESTORED_UNKNOWN_PAYEES(UNKNOWN_PAYEES.code, UNKNOWN_PAYEES.cause, Obstacle.RECONCILE),
+    SHEET_OPEN(SAFETY_HOLD.code, SAFETY_HOLD.cause, Obstacle.RECONCILE),
     LOST_BLOCKS(
             "PAYMENTS_HELD_FOR_LOST_BLOCKS",
             "mature blocks left the chain after miners were credited for them",
@@ -53,12 +56,13 @@ public enum Obstacle {
             "PAYMENT_ABANDONED",
             "a payment was abandoned in the wallet",
             "Run payout book if you paid its miners manually. Otherwise run payout cancel, or payout raise"
-                    + " to send it again."),
+                    + " to send it again. While a restore is open, follow ledger reconcile instead."),
     SPENT_ELSEWHERE(
             "PAYMENT_INPUT_SPENT",
             "an input of a payment was spent elsewhere",
             "When that transaction is final, run payout book if it pays the same miners. Otherwise find out"
-                    + " who else has the wallet's keys, and run payout cancel."),
+                    + " who else has the wallet's keys, and run payout cancel. While a restore is open, follow ledger reconcile"
+                    + " instead."),
     COIN_GONE(
             "PAYMENT_INPUT_REORGANISED",
             "a reorganisation removed an input of a payment",
@@ -154,6 +158,8 @@ public enum Obstacle {
             "payouts have stalled",
             "Check that the wallet and its daemon respond. If they do and this persists, restart the pool."),
     OTHER("PAYMENTS_FAILING", "payouts are failing", "See the detail. They are retried automatically.");
+
+    public static final String RECONCILE = "Run ledger reconcile, and approve its sheet.";
 
     private final String code;
     private final String cause;

@@ -201,7 +201,8 @@ public final class PaymentJournal {
                             FUNDS,
                             DIFFICULTY_PIN,
                             BAN_DECISION,
-                            CREDENTIAL -> {}
+                            CREDENTIAL,
+                            RECONCILIATION -> {}
                 }
             }
         }

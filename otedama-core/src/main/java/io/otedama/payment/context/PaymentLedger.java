@@ -60,6 +60,9 @@ public final class PaymentLedger {
     /** The limit on open payments, whose transactions the ledger keeps in memory. */
     public static final int MAX_OPEN = 64;
 
+    /** How many transfers share a flush. More would keep shares out of the pipeline for too long. */
+    public static final int GROUP_SIZE = 256;
+
     private static final int MAX_WATCHED_MATURE_BLOCKS = 256;
 
     private final BooksGate pipeline;

@@ -1,5 +1,6 @@
 package io.otedama.payment.repair;
 
+import io.otedama.accounting.RestoreGap;
 import io.otedama.chain.Hash256;
 import io.otedama.error.PoolException;
 import io.otedama.ledger.BlockBook;
@@ -103,6 +104,7 @@ public final class OperatorDecisions {
         Set<Hash256> handled = correct(txids, charges);
         List<WalletSend> unrecorded = findUnrecorded();
         List<WalletSend> chosen = choose(unrecorded, txids, handled);
+        requireNoApprovedSheet(sends.ofRestore(unrecorded), chosen);
         Charges validated = new Charges(charges, chosen, restoreAccess);
         try (Bookings bookings = startBookings()) {
             chosen.forEach(send -> bookings.track(send, sends.firstSeen(send)));
@@ -118,6 +120,19 @@ public final class OperatorDecisions {
         }
         endRestoreIfReconciled();
         return handled.size();
+    }
+
+    private void requireNoApprovedSheet(List<WalletSend> ofRestore, List<WalletSend> chosen) {
+        if (chosen.stream().anyMatch(ofRestore::contains)
+                && ledger.query(accounting -> accounting
+                        .reconciliations()
+                        .gap()
+                        .filter(RestoreGap::isApproved)
+                        .isPresent())) {
+            throw new PoolException(
+                    "nothing was booked: transaction " + ofRestore.get(0).txid()
+                            + " is older than the restore, for which a sheet has been approved. Run `ledger reconcile`");
+        }
     }
 
     /** Records one transaction, whose charges and place in the order have been checked. */

@@ -89,8 +89,10 @@ final class PaymentCanceller {
 
     private boolean isExplained(Hash256 txid) {
         context.requireWalletSynced();
-        var unused = sends.find();
-        return sends.isResolved(txid);
+        // A sheet's transactions hold the payouts until they are booked, and the sheet waits for this cancellation.
+        boolean isOnSheet = sends.ofRestore(sends.find()).stream()
+                .anyMatch(send -> send.txid().equals(txid));
+        return isOnSheet || sends.isResolved(txid);
     }
 
     /**

@@ -1,6 +1,7 @@
 package io.otedama.payment.repair;
 
 import io.otedama.accounting.MinerScripts;
+import io.otedama.accounting.RestoreGap;
 import io.otedama.chain.Hash256;
 import io.otedama.payment.context.PaymentContext;
 import io.otedama.payment.context.PaymentJournal.KnownBlock;
@@ -20,6 +21,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
@@ -38,6 +40,9 @@ import org.jspecify.annotations.Nullable;
  * {@linkplain UnmarkedRestoreDetector lost payment} in a copy that is not marked as restored. Confined to the payment thread.
  */
 public final class SendsNotInJournal {
+    private static final String OLD_COPY_ADVICE =
+            ". If this data directory is an older copy, do neither: stop the pool,"
+                    + " create the empty file journal/RESTORED in it, start the pool and run `ledger reconcile`";
     private static final long HOUR_MS = TimeUnit.HOURS.toMillis(1);
 
     private final PaymentContext context;
@@ -281,7 +286,7 @@ public final class SendsNotInJournal {
     }
 
     /** Whether this send is partly recorded, so that {@link #find} returned only its remainder. */
-    boolean isPartlyRecorded(WalletSend send) {
+    public boolean isPartlyRecorded(WalletSend send) {
         return partlyRecorded.containsKey(send.txid());
     }
 
@@ -341,7 +346,41 @@ public final class SendsNotInJournal {
         checkpoints.remove(txid);
     }
 
-    /** Returns the hold message for these sends. */
+    /**
+     * Returns those of the unrecorded sends that belong on a reconciliation sheet: all up to the last one from before the
+     * restore's boundary. Until the first comparison has ended, the pool itself has made no payment, whatever the clocks say.
+     */
+    public List<WalletSend> ofRestore(List<WalletSend> unrecorded) {
+        Optional<Long> boundaryMillis = unrecorded.isEmpty()
+                ? Optional.empty()
+                : ledger.query(accounting -> accounting.reconciliations().gap().map(RestoreGap::boundaryMillis));
+        for (int end = unrecorded.size(); end > 0 && boundaryMillis.isPresent(); end--) {
+            WalletSend send = unrecorded.get(end - 1);
+            if (send.epochMillis() < boundaryMillis.get()
+                    || (isRestored && context.wallet().origin(send.txid()) != Wallet.Origin.OTHER)) {
+                return List.copyOf(unrecorded.subList(0, end));
+            }
+        }
+        return List.of();
+    }
+
+    /** Returns whether a reconciliation sheet must be approved before any of these sends is booked. */
+    boolean awaitsSheet(List<WalletSend> unrecorded) {
+        return !ofRestore(unrecorded).isEmpty()
+                || (isRestored
+                        && ledger.query(
+                                accounting -> accounting.reconciliations().hasGap()));
+    }
+
+    /** Returns the hold message for sends that {@linkplain #awaitsSheet await a sheet}. */
+    static String explainRestore(List<WalletSend> unrecorded) {
+        return "payouts are on hold: this data directory was restored from a backup, and the wallet has sent "
+                + unrecorded.size() + " transaction(s) that the journal lacks, starting with "
+                + unrecorded.get(0).txid() + " at "
+                + Instant.ofEpochMilli(unrecorded.get(0).epochMillis());
+    }
+
+    /** Returns the hold message for any other sends. */
     String explain(List<WalletSend> unrecorded) {
         WalletSend first = unrecorded.get(0);
         if (first.payeesUnknown()) {
@@ -351,10 +390,7 @@ public final class SendsNotInJournal {
                 ? ". Before you book, repeat any changes of payout addresses that this data directory lacks"
                 : "";
         if (isRestored) {
-            return "payouts are on hold: this data directory was restored from a backup, and the wallet has sent "
-                    + unrecorded.size() + " transaction(s) that the journal lacks, starting with " + first.txid()
-                    + " at "
-                    + Instant.ofEpochMilli(first.epochMillis())
+            return explainRestore(unrecorded)
                     + ". Run `payout ignore TXID` for each one that was your own withdrawal, then `payout book all` to"
                     + " count the others as payments" + accountAdvice;
         }
@@ -364,15 +400,15 @@ public final class SendsNotInJournal {
                     + first.txid() + " at " + Instant.ofEpochMilli(first.epochMillis())
                     + ", which pays no known miner. If that was your own withdrawal, run `payout ignore "
                     + first.txid()
-                    + "`. Otherwise this data directory may be an older copy that lacks the payee: run `payout book` to"
-                    + " count it as a payment" + accountAdvice;
+                    + "`. If it paid a miner whom the ledger does not know, run `payout book` to count it as a payment"
+                    + accountAdvice + OLD_COPY_ADVICE;
         }
         return "payouts are on hold: the wallet has sent " + unrecorded.size()
                 + " transaction(s) to miners that the journal lacks in whole or in part, starting with " + first.txid()
                 + " at " + Instant.ofEpochMilli(first.epochMillis())
-                + ". This data directory may be an older copy, a `payout paid` may have been incomplete, or"
-                + " another program may use the wallet. Run `payout book` to count them as payments, or"
-                + " `payout ignore` if they were not payouts of this pool" + accountAdvice;
+                + ". A `payout paid` may have been incomplete, or another program may use the wallet. Run `payout book` to"
+                + " count them as payments, or `payout ignore` if they were not payouts of this pool" + accountAdvice
+                + OLD_COPY_ADVICE;
     }
 
     /** Returns a message that explains why a send with unknown payees cannot be recorded, and what to do instead. */

@@ -10,6 +10,7 @@ import io.otedama.spi.TransactionPlan.FeePayer;
 import io.otedama.spi.WalletReceipt;
 import io.otedama.spi.WalletSend;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Compares the journal with the wallet and the chain, and holds payouts unless
@@ -91,7 +92,7 @@ public final class WalletComparison {
         check(false);
     }
 
-    private void check(boolean holdsForLostBlocks) {
+    private void check(boolean isForNewPayment) {
         if (!context.ledger().hasMiners() && !context.ledger().isUnreconciled()) {
             sends.skipComparison();
             return;
@@ -101,7 +102,7 @@ public final class WalletComparison {
                     Obstacle.OTHER_BRANCH, "payouts are on hold: " + PaymentContext.explainOtherBranch(block));
         });
         context.requireWalletSynced();
-        List<BlockBook.Entry> blocks = holdsForLostBlocks ? blocksNotInChain.find() : List.of();
+        List<BlockBook.Entry> blocks = isForNewPayment ? blocksNotInChain.find() : List.of();
         if (!blocks.isEmpty()) {
             throw new PaymentsHeldException(Obstacle.LOST_BLOCKS, BlocksNotInChain.explain(blocks));
         }
@@ -116,9 +117,19 @@ public final class WalletComparison {
         }
         if (!unknown.isEmpty()) {
             WalletSend first = unknown.get(0);
+            if (sends.awaitsSheet(unknown)) {
+                throw new PaymentsHeldException(
+                        first.payeesUnknown() ? Obstacle.RESTORED_UNKNOWN_PAYEES : Obstacle.RESTORED_SENDS,
+                        SendsNotInJournal.explainRestore(unknown) + ". Run `ledger reconcile`");
+            }
             throw new PaymentsHeldException(
                     first.payeesUnknown() ? Obstacle.UNKNOWN_PAYEES : Obstacle.UNKNOWN_SENDS,
                     sends.explain(unknown) + feeAdvice(first));
+        }
+        Optional<String> sheet = context.ledger()
+                .query(accounting -> accounting.reconciliations().whyBalancesWait());
+        if (isForNewPayment && sheet.isPresent()) {
+            throw new PaymentsHeldException(Obstacle.SHEET_OPEN, "payouts are " + sheet.get());
         }
         context.ledger().markReconciled();
     }

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.function.IntPredicate;
 
 /** Regular backups of the running pool, and the loss of its data directory. */
+@SuppressWarnings("deprecation") // The released way to close a restore stays under test.
 public final class Backups implements Feature {
     private World world;
     private String directory;

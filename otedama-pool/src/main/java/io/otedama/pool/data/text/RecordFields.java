@@ -26,6 +26,7 @@ import io.otedama.spi.PaymentNoteRecord;
 import io.otedama.spi.PaymentStatusRecord;
 import io.otedama.spi.PayoutScriptRecord;
 import io.otedama.spi.ReceiptRecord;
+import io.otedama.spi.ReconciliationRecord;
 import io.otedama.spi.RecordType;
 import io.otedama.spi.RecordView;
 import io.otedama.spi.RegionBatchRecord;
@@ -101,6 +102,7 @@ public final class RecordFields {
             case DIFFICULTY_PIN -> pin(fields, view(new DifficultyPinRecord(), record));
             case BAN_DECISION -> ban(fields, view(new BanDecisionRecord(), record));
             case CREDENTIAL -> credential(fields, CredentialRecord.of(record).entry());
+            case RECONCILIATION -> reconciliation(fields, ReconciliationRecord.of(record));
             case JOIN -> join(fields, view(new JoinRecord(), record));
             case SNAPSHOT -> snapshot(fields, view(new SnapshotRecord(), record));
             case PAYMENT_NOTE -> note(fields, view(new PaymentNoteRecord(), record));
@@ -185,6 +187,15 @@ public final class RecordFields {
         fields.put("moment", weighing.moment());
         fields.put("part", weighing.part() + 1);
         fields.put("parts", weighing.parts());
+    }
+
+    private static void reconciliation(Map<String, Object> fields, ReconciliationRecord record) {
+        if (record.isBoundary()) {
+            fields.put("height", record.height());
+        } else {
+            fields.put("part", record.part() + 1);
+            fields.put("parts", record.parts());
+        }
     }
 
     private static void boot(Map<String, Object> fields, BootRecord boot) {

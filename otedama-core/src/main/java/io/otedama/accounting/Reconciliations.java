@@ -1,0 +1,343 @@
+package io.otedama.accounting;
+
+import io.otedama.accounting.RestoreGap.Source;
+import io.otedama.accounting.SheetApproval.Line;
+import io.otedama.chain.Hash256;
+import io.otedama.ledger.AccountTable;
+import io.otedama.ledger.BlockBook;
+import io.otedama.ledger.Bucket;
+import io.otedama.ledger.HistoryGap;
+import io.otedama.ledger.PostingCause;
+import io.otedama.ledger.PostingListener;
+import io.otedama.ledger.StateReader;
+import io.otedama.ledger.StateWriter;
+import io.otedama.payout.PayoutTerms;
+import io.otedama.spi.AssignmentRecord;
+import io.otedama.spi.BlockRecord;
+import io.otedama.spi.CorrectionRecord;
+import io.otedama.spi.ReceiptRecord;
+import io.otedama.spi.ReconciliationRecord;
+import io.otedama.spi.RecordType;
+import io.otedama.spi.RecordView;
+import java.io.ByteArrayOutputStream;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.ToLongFunction;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The ledger's side of {@code ledger reconcile}. It keeps the {@link RestoreGap} up to date, and posts an approved sheet:
+ * exactly the amounts in its records, and all of them or none. Not thread-safe, except where a method says so.
+ *
+ * <p>An approval credits first. Its payments are debited by their usual records, which follow it. Until they all have, they
+ * wait here and no balance is paid, so that a start after a crash can finish them without a further decision.
+ */
+public final class Reconciliations {
+    private final LedgerState state;
+    private @Nullable RestoreGap gap;
+    private final List<byte[]> parts = new ArrayList<>();
+    private final Deque<SheetBooking> bookings = new ArrayDeque<>();
+    private String lastId = "";
+    private long lastSequence;
+
+    // These describe the record that is being applied.
+    private Source recordSource = Source.OTHER;
+    private Source sharesSource = Source.LATER_WORK;
+    private boolean opensGap;
+
+    private volatile boolean hasGap;
+    private volatile boolean lacksHeight;
+    private volatile boolean isReopened;
+
+    /**
+     * What the backup's weights make of an amount, in base units.
+     *
+     * @param parts by account, including the reserve and the donation. With the fee they add up to less than the amount
+     *     if the weights do not show who earned it
+     */
+    public record Estimate(long fee, Map<String, Long> parts) {}
+
+    Reconciliations(LedgerState state) {
+        this.state = state;
+    }
+
+    /** Makes the ledger after this record the restored one. An earlier restore's sheets end with that. */
+    void onRestored() {
+        if (state.rules.supportsReconciliation()) {
+            state.schemes.publishTerms(); // Credits the backup's shares, which later ones must not be mixed with.
+            opensGap = true;
+        }
+    }
+
+    /** Leaves the restore to {@code payout book} and {@code ledger close-restore}, which have booked first. */
+    void onDeprecatedProcedure() {
+        gap = null;
+    }
+
+    /** Notes that this record credits a regional server's shares that were mined on the block at this height. */
+    void onBacklog(int height) {
+        sharesSource = gap != null && height <= gap.height() ? Source.EARLIER_WORK : Source.LATER_WORK;
+    }
+
+    /** See {@link RestoreGap#onIncomeChanged}. */
+    void onIncomeChanged(Hash256 block, int height, boolean isRecovered) {
+        if (gap != null) {
+            gap.onIncomeChanged(block, height, isRecovered);
+        }
+    }
+
+    void onRecord(ReconciliationRecord record) {
+        if (record.isBoundary()) {
+            if (gap != null) {
+                gap.onTip(record.height());
+            }
+            return;
+        }
+        if (record.part() == 0) {
+            parts.clear(); // An approval was interrupted.
+        }
+        if (record.part() != parts.size()) {
+            state.decisions.reject(record);
+            return;
+        }
+        parts.add(record.content());
+        if (parts.size() == record.parts()) {
+            SheetApproval approval = SheetApproval.of(takeParts());
+            if (gap != null && isCurrent(approval, gap) && isCovered(approval)) {
+                post(approval, gap);
+            } else {
+                state.decisions.reject(record);
+            }
+        }
+    }
+
+    private byte[] takeParts() {
+        ByteArrayOutputStream whole = new ByteArrayOutputStream();
+        parts.forEach(whole::writeBytes);
+        parts.clear();
+        return whole.toByteArray();
+    }
+
+    private boolean isCurrent(SheetApproval approval, RestoreGap open) {
+        return approval.gap() == open.boundaryMillis()
+                && approval.revision() == open.revision()
+                && bookings.isEmpty()
+                && approval.rewards().stream().allMatch(state.recovered::canShare)
+                && state.earnings.canShare(approval.receipts());
+    }
+
+    /** Returns whether the lines divide exactly the income, and overdraw nobody. */
+    private boolean isCovered(SheetApproval approval) {
+        return sum(approval.lines(), Line::part) == approval.income()
+                && sum(approval.lines(), Line::correction) == 0
+                && approval.lines().stream().noneMatch(this::overdraws);
+    }
+
+    private static long sum(List<Line> lines, ToLongFunction<Line> amount) {
+        return lines.stream().mapToLong(amount).reduce(0, Math::addExact);
+    }
+
+    private boolean overdraws(Line line) {
+        int account = state.accounts.find(line.account());
+        long balance = account < 0 ? 0 : state.ledger.balance(state.ledger.owner(account), Bucket.PAYABLE);
+        boolean mayBeNegative = account >= 0 && account < AccountTable.FIRST_MINER;
+        return !mayBeNegative && balance + line.part() + line.correction() < 0;
+    }
+
+    private void post(SheetApproval approval, RestoreGap open) {
+        approval.rewards().forEach(state.recovered::onSharedBySheet);
+        approval.receipts().forEach(state.earnings::onSharedBySheet);
+        for (Line line : approval.lines()) {
+            int account = state.ledger.owner(state.accounts.acquire(line.account()));
+            state.ledger.post(PostingCause.LOST_INCOME, account, Bucket.PAYABLE, line.part());
+            state.ledger.post(account, Bucket.PAYABLE, line.correction());
+            state.transfers.onDebit(account);
+            open.onLine(account, line);
+        }
+        for (SheetBooking booking : approval.bookings()) {
+            if (booking instanceof SheetBooking.Payment payment) {
+                payment.debits().forEach(debit -> state.accounts.acquire(debit.payee()));
+            }
+            bookings.add(booking);
+        }
+        if (!open.isApproved()) {
+            state.restores.onReconciled(new HistoryGap(approval.fromMillis(), open.boundaryMillis()));
+        }
+        open.onApproved(approval);
+        state.restoreStatus.onApproved(state.ledger.sequence());
+        state.restoreOffsets.forget();
+        state.schemes.publishTerms();
+        lastId = approval.id();
+        lastSequence = state.ledger.sequence();
+    }
+
+    /** Call once a record other than a share has made its postings. */
+    void beforeCommit(RecordView record) {
+        if (gap != null) {
+            recordSource = sourceOf(record, gap);
+        }
+    }
+
+    private Source sourceOf(RecordView record, RestoreGap open) {
+        RecordType type = record.type();
+        if (type == RecordType.BLOCK) {
+            BlockBook.Entry block = state.blocks.find(BlockRecord.of(record).hash());
+            return work(block != null && open.includes(block));
+        }
+        if (type == RecordType.RECEIPT) {
+            return work(open.includes(ReceiptRecord.of(record).receipt()));
+        }
+        if (type == RecordType.ASSIGNMENT) {
+            AssignmentRecord assignment = AssignmentRecord.of(record);
+            Earnings.Receipt receipt = state.earnings.find(assignment.txid(), assignment.address());
+            return work(receipt != null && !assignment.isAdditional() && open.includes(receipt.paid()));
+        }
+        // The lines of an approval have been counted already.
+        boolean isLeftOut = type == RecordType.RECONCILIATION
+                || (type == RecordType.CORRECTION && CorrectionRecord.of(record).isAdditional());
+        return isLeftOut ? Source.LATER_WORK : Source.OTHER;
+    }
+
+    private static Source work(boolean isEarlier) {
+        return isEarlier ? Source.EARLIER_WORK : Source.LATER_WORK;
+    }
+
+    /** Returns a listener that counts each posting, and passes it on. */
+    PostingListener countingFor(PostingListener next) {
+        return new PostingListener() {
+            @Override
+            public void onPosting(long sequence, int account, Bucket bucket, long delta) {
+                onPosting(sequence, account, bucket, delta, PostingCause.RECORD);
+            }
+
+            @Override
+            public void onPosting(long sequence, int account, Bucket bucket, long delta, PostingCause cause) {
+                count(account, bucket, delta, cause);
+                next.onPosting(sequence, account, bucket, delta, cause);
+            }
+        };
+    }
+
+    private void count(int account, Bucket bucket, long delta, PostingCause cause) {
+        if (gap != null && bucket == Bucket.PAYABLE && account != AccountTable.CHAIN) {
+            Source source = switch (cause) {
+                case RECORD, LOST_INCOME -> recordSource;
+                case SHARES -> sharesSource;
+                case COINBASE_DEBT, OVERPAYMENT -> Source.OTHER;
+            };
+            gap.onPosting(account, delta, source);
+        }
+    }
+
+    /** Call once a record other than a share is committed. */
+    void afterCommit(RecordView record) {
+        if (opensGap) {
+            gap = RestoreGap.open(state, record.epochMillis());
+        }
+        SheetBooking next = bookings.peek();
+        if (next != null && next.isCompletedBy(record) && !state.decisions.isRejected(record.sequence())) {
+            bookings.remove();
+        }
+        opensGap = false;
+        sharesSource = Source.LATER_WORK;
+        publishFlags();
+    }
+
+    private void publishFlags() {
+        hasGap = gap != null;
+        lacksHeight = gap != null && gap.height() == RestoreGap.UNKNOWN_HEIGHT;
+        isReopened = gap != null && gap.isReopened();
+    }
+
+    /** Returns the latest restore, approved or not; empty if there was none, or the deprecated procedure has it. */
+    public Optional<RestoreGap> gap() {
+        return Optional.ofNullable(gap);
+    }
+
+    /** Returns whether there is a {@link #gap}. Thread-safe. */
+    public boolean hasGap() {
+        return hasGap;
+    }
+
+    /** Returns whether a restore waits for its {@link ReconciliationRecord#boundary}. Thread-safe. */
+    public boolean lacksHeight() {
+        return lacksHeight;
+    }
+
+    /** See {@link RestoreGap#isReopened}. Thread-safe. */
+    public boolean isReopened() {
+        return isReopened;
+    }
+
+    /** Returns the next booking of an approved sheet that the journal lacks. */
+    public Optional<SheetBooking> nextBooking() {
+        return Optional.ofNullable(bookings.peek());
+    }
+
+    /** Returns the record that completed the latest approval, if that was the approval of this sheet. */
+    public Optional<Long> approvalOf(String sheetId) {
+        return lastSequence != 0 && lastId.equals(sheetId) ? Optional.of(lastSequence) : Optional.empty();
+    }
+
+    /** Returns why no balance may be paid now, as the end of the sentence "payouts are …". */
+    public Optional<String> whyBalancesWait() {
+        if (!bookings.isEmpty()) {
+            return Optional.of("on hold: the payments of an approved reconciliation sheet are not all booked. If this"
+                    + " lasts, repeat `ledger reconcile --approve " + lastId + "`, or restart the pool");
+        }
+        return Optional.of("on hold: income from before the restore has arrived since its sheet was approved, and may"
+                        + " have been credited twice. Run `ledger reconcile`")
+                .filter(reason -> isReopened);
+    }
+
+    /**
+     * Divides lost income by the weights of the {@link #gap}, at today's fees. Changes nothing.
+     *
+     * @param isUpstream true for payments from upstream pools, and false for block rewards
+     */
+    public Estimate estimate(long amount, boolean isUpstream) {
+        BackupWeights weights = Objects.requireNonNull(gap).weights();
+        PayoutTerms terms = state.schemes.terms();
+        if (terms == null || amount == 0) {
+            return new Estimate(amount, Map.of());
+        }
+        RewardDivision division =
+                isUpstream ? weights.divideReceipts(amount, terms, state) : weights.divideRewards(amount, terms, state);
+        Map<String, Long> byName = new HashMap<>();
+        division.parts()
+                .forEach((account, part) ->
+                        byName.merge(state.accounts.name(state.ledger.owner(account)), part, Math::addExact));
+        byName.remove(state.accounts.name(AccountTable.POOL)); // It stands for the unknown finder of a solo block.
+        String donee = terms.donationAccount();
+        byName.merge(
+                donee.isEmpty() ? state.accounts.name(AccountTable.ROUNDING) : donee,
+                division.donation(),
+                Math::addExact);
+        byName.values().removeIf(part -> part == 0);
+        return new Estimate(division.fee(), byName);
+    }
+
+    void write(StateWriter out) {
+        out.putBoolean(gap != null);
+        if (gap != null) {
+            gap.write(out);
+        }
+        out.putAll(parts, out::putBytes).putAll(bookings, booking -> booking.write(out));
+        out.putText(lastId).putLong(lastSequence);
+    }
+
+    void read(StateReader in) {
+        gap = in.getBoolean() ? RestoreGap.read(in) : null;
+        parts.addAll(in.getList(in::getBytes));
+        bookings.addAll(in.getList(() -> SheetBooking.read(in)));
+        lastId = in.getText();
+        lastSequence = in.getLong();
+        publishFlags();
+    }
+}

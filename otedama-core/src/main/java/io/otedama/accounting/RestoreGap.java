@@ -1,0 +1,241 @@
+package io.otedama.accounting;
+
+import io.otedama.chain.Hash256;
+import io.otedama.ledger.AccountTable;
+import io.otedama.ledger.BlockBook;
+import io.otedama.ledger.Bucket;
+import io.otedama.ledger.StateReader;
+import io.otedama.ledger.StateWriter;
+import io.otedama.payout.BlockWeights;
+import io.otedama.spi.BlockRecord;
+import io.otedama.spi.WalletReceipt;
+import java.util.Collections;
+import java.util.LinkedHashSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+
+/**
+ * What a reconciliation sheet needs to know about the latest restore: where the period that the ledger lacks ends, how much
+ * of each balance is from before that boundary, and what earlier sheets have decided. It only keeps count, and changes no
+ * balance. Amounts are in base units, by account number. Not thread-safe.
+ */
+public final class RestoreGap {
+    /** The {@link #height} until the pool has seen a chain tip. */
+    public static final int UNKNOWN_HEIGHT = Integer.MAX_VALUE;
+
+    /** Where a posting to a payable balance comes from. */
+    enum Source {
+        /** Work from before the boundary, which the wallet may have paid for. */
+        EARLIER_WORK,
+        /** Work since the boundary. No sheet touches its credits. */
+        LATER_WORK,
+        /** A payment or an entry of the operator. */
+        OTHER
+    }
+
+    private final long boundaryMillis;
+
+    /** Later than every block of the backup, even if the clock has been set back. */
+    private final long laterBlocksMillis;
+
+    private final int highestBlock;
+    private final BackupWeights weights;
+    private final Map<Integer, Long> owed = new TreeMap<>();
+    private int height = UNKNOWN_HEIGHT;
+    private long revision;
+
+    // What the approved sheets have left.
+    private final Map<Integer, Long> positions = new TreeMap<>();
+    private final Map<Integer, Long> proposed = new TreeMap<>();
+    private final Set<Hash256> sharedRewards = new LinkedHashSet<>();
+    private long sharedReceipts;
+    private int approvals;
+    private boolean isReopened;
+
+    private RestoreGap(long boundaryMillis, long laterBlocksMillis, int highestBlock, BackupWeights weights) {
+        this.boundaryMillis = boundaryMillis;
+        this.laterBlocksMillis = laterBlocksMillis;
+        this.highestBlock = highestBlock;
+        this.weights = weights;
+    }
+
+    /** Takes the ledger as it is now for the restored one. */
+    static RestoreGap open(LedgerState state, long nowMillis) {
+        long laterBlocksMillis = nowMillis;
+        int highestBlock = 0;
+        for (BlockBook.Entry block : state.blocks.list()) {
+            laterBlocksMillis = Math.max(laterBlocksMillis, block.foundMillis() + 1);
+            highestBlock = Math.max(highestBlock, block.height());
+        }
+        BlockWeights ofBlocks = PendingWeights.weights(state.schemes, state.weigher::forecast);
+        RestoreGap gap = new RestoreGap(
+                nowMillis, laterBlocksMillis, highestBlock, new BackupWeights(ofBlocks, state.earnings.newestWork()));
+        for (int account = 0; account < state.accounts.size(); account++) {
+            if (account != AccountTable.CHAIN) {
+                put(gap.owed, account, state.ledger.balance(account, Bucket.PAYABLE));
+            }
+        }
+        return gap;
+    }
+
+    private static void put(Map<Integer, Long> amounts, int account, long amount) {
+        if (amount == 0) {
+            amounts.remove(account);
+        } else {
+            amounts.put(account, amount);
+        }
+    }
+
+    void onTip(int tipHeight) {
+        if (height == UNKNOWN_HEIGHT) {
+            height = Math.max(tipHeight, highestBlock);
+        }
+    }
+
+    /** Counts a posting. After an approval, only earlier work adds to what a sheet may debit. */
+    void onPosting(int account, long delta, Source source) {
+        if (source == Source.LATER_WORK || (source == Source.OTHER && isApproved() && delta > 0)) {
+            return;
+        }
+        addOwed(account, delta);
+        if (source == Source.EARLIER_WORK && isApproved() && account >= AccountTable.FIRST_MINER) {
+            long position = positions.getOrDefault(account, 0L);
+            isReopened |= position < 0 && delta > 0;
+            put(positions, account, Math.addExact(position, delta));
+        }
+    }
+
+    private void addOwed(int account, long delta) {
+        long sum = Math.addExact(owed.getOrDefault(account, 0L), delta);
+        boolean mayBeNegative = account < AccountTable.FIRST_MINER && !isApproved();
+        put(owed, account, mayBeNegative ? sum : Math.max(0, sum));
+        revision++;
+    }
+
+    /** Notes that a reward has been recovered, or that the block of a recovered one has been credited after all. */
+    void onIncomeChanged(Hash256 block, int blockHeight, boolean isRecovered) {
+        if (isApproved() && (isRecovered ? blockHeight <= height : sharedRewards.remove(block))) {
+            isReopened = true;
+            revision++;
+        }
+    }
+
+    /** Call for each line of an approval, and then {@link #onApproved}. */
+    void onLine(int account, SheetApproval.Line line) {
+        addOwed(account, Math.addExact(line.part(), line.correction()));
+        put(positions, account, line.position());
+        put(proposed, account, line.proposed());
+    }
+
+    void onApproved(SheetApproval approval) {
+        for (SheetApproval.Reward reward : approval.rewards()) {
+            sharedRewards.add(reward.block());
+            height = Math.max(height, reward.height());
+        }
+        for (SheetApproval.Receipt receipt : approval.receipts()) {
+            sharedReceipts = Math.addExact(sharedReceipts, receipt.paid().amount());
+            height = Math.max(height, receipt.paid().height());
+        }
+        approvals++;
+        revision++;
+        isReopened = false;
+    }
+
+    /** Returns whether a block was mined before the boundary. The time of a regional one is only that of its booking. */
+    public boolean includes(BlockBook.Entry block) {
+        return block.height() <= height
+                && (block.jobNumber() == BlockRecord.REMOTE_JOB || block.foundMillis() < laterBlocksMillis);
+    }
+
+    /** Returns whether income arrived before the boundary. Its time counts too, because a node may have been behind. */
+    public boolean includes(WalletReceipt income) {
+        return income.height() <= height || (!isApproved() && income.blockMillis() < boundaryMillis);
+    }
+
+    /** Returns the time of the first start after the restore. */
+    public long boundaryMillis() {
+        return boundaryMillis;
+    }
+
+    /** Returns the height of the chain's tip at that start, or {@link #UNKNOWN_HEIGHT}. */
+    public int height() {
+        return height;
+    }
+
+    /** Returns a number that changes whenever an amount here does. */
+    public long revision() {
+        return revision;
+    }
+
+    /** Returns the part of each payable balance that is from before the boundary. */
+    public Map<Integer, Long> owed() {
+        return Collections.unmodifiableMap(owed);
+    }
+
+    /** Returns each {@link SheetApproval.Line#position}, with the earlier work that has been credited since. */
+    public Map<Integer, Long> positions() {
+        return Collections.unmodifiableMap(positions);
+    }
+
+    /** See {@link SheetApproval.Line#proposed}. */
+    public Map<Integer, Long> proposed() {
+        return Collections.unmodifiableMap(proposed);
+    }
+
+    /** Returns the blocks whose rewards the sheets have divided, and that the ledger still lacks. */
+    public Set<Hash256> sharedRewards() {
+        return Collections.unmodifiableSet(sharedRewards);
+    }
+
+    /** Returns the sum of the upstream payments that the sheets have divided. */
+    public long sharedReceipts() {
+        return sharedReceipts;
+    }
+
+    public int approvals() {
+        return approvals;
+    }
+
+    public boolean isApproved() {
+        return approvals > 0;
+    }
+
+    /** Returns whether income has appeared since the last approval that may repeat what it credited. */
+    public boolean isReopened() {
+        return isReopened;
+    }
+
+    BackupWeights weights() {
+        return weights;
+    }
+
+    void write(StateWriter out) {
+        out.putLong(boundaryMillis).putLong(laterBlocksMillis).putInt(highestBlock);
+        weights.write(out);
+        out.putInt(height).putLong(revision);
+        writeAmounts(out, owed);
+        writeAmounts(out, positions);
+        writeAmounts(out, proposed);
+        out.putAll(sharedRewards, out::putHash).putLong(sharedReceipts);
+        out.putInt(approvals).putBoolean(isReopened);
+    }
+
+    private static void writeAmounts(StateWriter out, Map<Integer, Long> amounts) {
+        out.putAll(amounts, (account, amount) -> out.putInt(account).putLong(amount));
+    }
+
+    static RestoreGap read(StateReader in) {
+        RestoreGap gap = new RestoreGap(in.getLong(), in.getLong(), in.getInt(), BackupWeights.read(in));
+        gap.height = in.getInt();
+        gap.revision = in.getLong();
+        gap.owed.putAll(in.getMap(in::getInt, in::getLong));
+        gap.positions.putAll(in.getMap(in::getInt, in::getLong));
+        gap.proposed.putAll(in.getMap(in::getInt, in::getLong));
+        gap.sharedRewards.addAll(in.getList(in::getHash));
+        gap.sharedReceipts = in.getLong();
+        gap.approvals = in.getInt();
+        gap.isReopened = in.getBoolean();
+        return gap;
+    }
+}

@@ -1,0 +1,148 @@
+package io.otedama;
+
+import static io.otedama.RestoreRig.ALICE;
+import static io.otedama.RestoreRig.BOB;
+import static io.otedama.RestoreRig.BOUNDARY;
+import static io.otedama.RestoreRig.COIN;
+import static io.otedama.RestoreRig.FEE;
+import static io.otedama.RestoreRig.hash;
+import static io.otedama.RestoreRig.row;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.otedama.Reconciliation.AccountEdit;
+import io.otedama.Reconciliation.Edits;
+import io.otedama.chain.Hash256;
+import io.otedama.payment.PayoutStatus.State;
+import io.otedama.spi.BlockRecord;
+import io.otedama.spi.RegionBatchRecord;
+import io.otedama.spi.RegionBatchRecord.Origin;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** Income and payments from a restore's gap that appear after its first sheet was approved. */
+class SecondSheetTest {
+    private static final int LOST_HEIGHT = BOUNDARY - 110;
+
+    private final RestoreRig rig = new RestoreRig();
+
+    @BeforeEach
+    void mineEqually() {
+        rig.start();
+        rig.mine(ALICE, 1);
+        rig.mine(BOB, 1);
+    }
+
+    @AfterEach
+    void close() {
+        rig.close();
+    }
+
+    private void bookBatchUntil(long untilMillis) {
+        rig.gate().write(RegionBatchRecord.of(rig.now(), new Origin("eu", 1, untilMillis, rig.now()), 1, 0, List.of()));
+    }
+
+    @Test
+    void theFirstSheetWaitsForAKnownRegionalServer() {
+        bookBatchUntil(rig.now());
+        rig.backUp();
+        Hash256 block = rig.loseBlock(10 * COIN, Map.of(ALICE, 9 * COIN / 2));
+        assertThat(rig.sheet().waitsFor()).singleElement().asString().contains("eu");
+
+        rig.matureBlock(block, LOST_HEIGHT, BlockRecord.REMOTE_JOB, 10 * COIN);
+        rig.matureBlock(hash(1), BOUNDARY + 1, BlockRecord.REMOTE_JOB, 20 * COIN);
+        bookBatchUntil(rig.now());
+        Reconciliation sheet = rig.sheet();
+        rig.approve(sheet);
+
+        assertThat(sheet.income()).isEmpty();
+        assertThat(List.of(rig.payable(ALICE), rig.payable(BOB))).containsExactly(9 * COIN, 27 * COIN / 2);
+    }
+
+    @Test
+    void aRegionalBlockWhoseRewardWasDividedHoldsPayoutsUntilItsCreditsAreTakenBack() {
+        rig.backUp();
+        Hash256 block = rig.loseBlock(10 * COIN, Map.of(ALICE, 9 * COIN / 2));
+        Edits first = rig.edits(new AccountEdit(BOB, 1, null));
+        rig.approve(rig.sheet());
+        rig.pay();
+
+        rig.matureBlock(block, LOST_HEIGHT, BlockRecord.REMOTE_JOB, 10 * COIN);
+        rig.start();
+
+        assertThat(rig.pay().state()).isEqualTo(State.HELD);
+        assertThat(rig.issue("RESTORE_OPEN").remedy()).contains("ledger reconcile");
+        assertThatThrownBy(() -> rig.treasury().reconciliation(first)).hasMessageContaining("the open one is");
+        Reconciliation second = rig.sheet();
+        assertThat(second.number()).isEqualTo(2);
+        assertThat(row(second, FEE).part()).isEqualTo(9 * COIN);
+        rig.approve(second);
+
+        assertThat(rig.pay().state()).isEqualTo(State.IDLE);
+        assertThat(List.of(rig.received(ALICE), rig.received(BOB))).containsOnly(9 * COIN / 2);
+        assertThat(rig.issue("RESTORE_OPEN")).isNull();
+        assertThat(rig.surplus()).isZero();
+        rig.assertReplays();
+    }
+
+    @Test
+    void aLateRewardFirstRepaysWhatThePoolHadCovered() {
+        rig.backUp();
+        rig.wallet.fund(10 * COIN);
+        rig.divide(ALICE, 6 * COIN);
+        rig.pay();
+        rig.restore();
+        rig.approve(rig.sheet());
+
+        rig.reward(LOST_HEIGHT, 10 * COIN);
+        rig.start();
+        OutcomeRig.awaitThat(() -> rig.issue("RESTORE_OPEN") != null);
+        assertThatThrownBy(() ->
+                        rig.treasury().share(RewardSharing.byList(hash(LOST_HEIGHT), Map.of(ALICE, COIN), "lost")))
+                .hasMessageContaining("ledger reconcile");
+        Reconciliation second = rig.sheet();
+        rig.approve(second);
+        rig.pay();
+
+        assertThat(row(second, FEE).part()).isEqualTo(7 * COIN);
+        assertThat(List.of(rig.received(ALICE), rig.received(BOB))).containsExactly(6 * COIN, 3 * COIN);
+        assertThat(rig.surplus()).isZero();
+    }
+
+    @Test
+    void aLatePaymentTakesTheOldBalanceButNoLaterEarnings() {
+        rig.credit(ALICE, COIN);
+        rig.backUp();
+        rig.pool.close();
+        Hash256 late = rig.send(ALICE, 3 * COIN, 0);
+        rig.wallet.forgotten.add(late);
+        rig.restore();
+        rig.approve(rig.sheet());
+        rig.payouts().refresh().join();
+        rig.matureBlock(hash(1), BOUNDARY + 1, 1, 10 * COIN);
+
+        rig.wallet.forgotten.clear();
+        assertThat(rig.pay().reason()).contains("ledger reconcile");
+        assertThatThrownBy(() -> rig.payouts().bookSends(List.of()).join()).hasMessageContaining("ledger reconcile");
+        Reconciliation second = rig.sheet();
+        rig.approve(second);
+
+        assertThat(row(second, FEE).part()).isEqualTo(-2 * COIN);
+        assertThat(rig.payable(ALICE)).isEqualTo(9 * COIN / 2);
+    }
+
+    @Test
+    void laterRegionalWorkOpensNoSheet() {
+        rig.backUp();
+        rig.loseBlock(10 * COIN, Map.of(ALICE, 6 * COIN));
+        rig.approve(rig.sheet());
+
+        rig.matureBlock(hash(1), BOUNDARY + 1, BlockRecord.REMOTE_JOB, 10 * COIN);
+        rig.matureBlock(hash(2), BOUNDARY, 1, 10 * COIN); // The pool's own, on a branch that replaced the tip.
+
+        assertThat(rig.treasury().reconciliation(Edits.NONE)).isEmpty();
+    }
+}
