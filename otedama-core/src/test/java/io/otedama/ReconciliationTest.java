@@ -29,15 +29,22 @@ import io.otedama.payment.PayoutStatus.State;
 import io.otedama.spi.BlockRecord.Status;
 import io.otedama.spi.EarningsRecord;
 import io.otedama.spi.EntryKind;
+import io.otedama.spi.FundsRecord;
+import io.otedama.spi.OverpaymentRecord;
+import io.otedama.spi.OverpaymentRecord.Timing;
+import io.otedama.spi.PaymentNoteRecord;
 import io.otedama.spi.TransactionPlan.FeePayer;
 import io.otedama.spi.WalletReceipt;
 import io.otedama.testkit.FakeAddresses;
+import io.otedama.testkit.FaultyJournal;
 import java.time.Duration;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The first sheet of a restore, in a pool whose miners log in with their addresses. */
 class ReconciliationTest {
@@ -426,6 +433,46 @@ class ReconciliationTest {
         assertThatThrownBy(rig::sheet).hasMessageContaining("ledger close-restore");
         assertThatThrownBy(() -> rig.approve(sheet)).hasMessageContaining("ledger close-restore");
         assertThat(rig.issue("RESTORE_OPEN").remedy()).contains("close-restore");
+    }
+
+    /** @param isOldFormat whether the copy is of a release that journaled only the overpayment */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aBookingBeforeTheFirstStartAlsoOwnsTheRestore(boolean isOldFormat) {
+        backUp();
+        rig.pool.close();
+        FaultyJournal journal = rig.pool.journal;
+        journal.restoredSequence = journal.durableSequence();
+        if (!isOldFormat) {
+            journal.append(FundsRecord.lostPayment(rig.now(), hash(5), rig.now(), 3 * COIN, 2 * COIN));
+        }
+        journal.append(OverpaymentRecord.of(rig.now(), hash(5), new Timing(1, 1, 0), Map.of(ALICE, 2 * COIN)));
+        journal.append(PaymentNoteRecord.restored(rig.now()));
+        journal.append(PaymentNoteRecord.reconciled(rig.now()));
+        journal.flush();
+
+        rig.start();
+
+        assertThatThrownBy(rig::sheet).hasMessageContaining("ledger close-restore");
+        assertThat(rig.treasury().openRestore().join().orElseThrow().excess()).isEqualTo(2 * COIN);
+    }
+
+    @Test
+    void aCopyThatLacksNoPaymentDoesNotWaitForItsBlocks() {
+        rig.start();
+        rig.mine(ALICE, 1);
+        rig.recordBlock(hash(1), BOUNDARY - 20, 1, 10 * COIN, Status.FOUND, Status.IN_CHAIN);
+        rig.setConfirmations(hash(1), 5);
+        rig.backUp();
+        rig.restore();
+
+        assertThat(rig.sheet(new ManualPayment(hash(5).toString(), ALICE, COIN)).waitsFor())
+                .hasSize(1);
+        rig.approve(rig.sheet());
+        rig.recordBlock(hash(1), BOUNDARY - 20, 1, 10 * COIN, Status.MATURE);
+
+        assertThat(rig.issue("RESTORE_OPEN")).isNull();
+        assertThat(rig.payable(ALICE)).isEqualTo(9 * COIN);
     }
 
     @Test

@@ -67,9 +67,14 @@ public final class Reconciliations {
         this.state = state;
     }
 
-    /** Makes the ledger after this record the restored one. An earlier restore's sheets end with that. */
+    /**
+     * Makes the ledger after this record the restored one. An earlier restore's sheets end with that. A restore for which
+     * {@code payout book} has booked a payment stays with that procedure, whose offsets a sheet would not know.
+     */
     void onRestored() {
-        if (state.rules.supportsReconciliation()) {
+        boolean isBooked =
+                state.restores.openGap().isPresent() && state.restores.booked().payments() > 0;
+        if (state.rules.supportsReconciliation() && !isBooked) {
             state.schemes.publishTerms(); // Credits the backup's shares, which later ones must not be mixed with.
             opensGap = true;
         }

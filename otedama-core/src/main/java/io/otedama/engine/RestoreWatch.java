@@ -50,6 +50,10 @@ final class RestoreWatch {
                 && !BackupGap.hasMinedSince(journal, backupEnd)) {
             coin.gate().write(FundsRecord.restoreOpened(nowMillis, BackupGap.timeOf(journal, backupEnd)));
         }
+        if (coin.reconciliations().hasGap() && backupEnd > 0 && !BackupGap.hasMinedSince(journal, backupEnd)) {
+            EarlyBookings.unreported(coin.gate().journal(), backupEnd, nowMillis)
+                    .forEach(coin.gate()::write);
+        }
         if (history.openGap().isPresent()) {
             FutureResults.await(refresh(), "the ledger did not respond");
         }

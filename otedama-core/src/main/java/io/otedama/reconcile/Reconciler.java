@@ -128,6 +128,12 @@ public final class Reconciler {
         if (ledger.approvals > 0 && !ledger.isReopened && period.isEmpty() && !findings.isWaiting()) {
             return Optional.empty();
         }
+        boolean mayHaveBeenPaid = ledger.approvals > 0
+                || !period.sends().isEmpty()
+                || !edits.payments().isEmpty();
+        if (ledger.immatureBlocks > 0 && mayHaveBeenPaid) {
+            findings.waitFor(ledger.immatureBlocks + " block(s) from before the restore have yet to mature.");
+        }
         addWaits(ledger, findings);
         try {
             return Optional.of(new Sheet(coin, ledger, period, edits, findings));
@@ -175,9 +181,6 @@ public final class Reconciler {
     }
 
     private void addWaits(RestoredLedger ledger, Findings findings) {
-        if (ledger.immatureBlocks > 0) {
-            findings.waitFor(ledger.immatureBlocks + " block(s) from before the restore have yet to mature.");
-        }
         if (coin.ledger().ask(Accounting::awaitsCoinbaseCheck)) {
             findings.waitFor("The pool is checking the chain for coinbases that paid miners since the backup.");
         }
