@@ -83,7 +83,7 @@ class EarningsRoutesTest {
         journal.flush();
         RigPool rigPool = pool(journal);
         try (GatewayRig rig = GatewayRig.over(rigPool)) {
-            assertThat(assign(rig, DAY, false).body()).contains("payout book all");
+            assertThat(assign(rig, DAY, false).body()).contains("ledger reconcile");
             assertThat(owed(rigPool)).isZero();
 
             String additional = EarningsJournal.assignment(DAY, false).replace("{", "{\"additional\":true,");

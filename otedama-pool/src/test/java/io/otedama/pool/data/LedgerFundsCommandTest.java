@@ -261,7 +261,7 @@ class LedgerFundsCommandTest {
     void restoredLedgerWithoutRewardsAsksForItsPaymentsFirst() {
         append(PaymentNoteRecord.restored(0));
 
-        assertThat(run("share", "--write-off", "--reason", "restore").err()).contains("payout book all");
+        assertThat(run("share", "--write-off", "--reason", "restore").err()).contains("ledger reconcile");
     }
 
     @Test
