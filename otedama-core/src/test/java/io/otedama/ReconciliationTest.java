@@ -33,6 +33,7 @@ import io.otedama.spi.FundsRecord;
 import io.otedama.spi.OverpaymentRecord;
 import io.otedama.spi.OverpaymentRecord.Timing;
 import io.otedama.spi.PaymentNoteRecord;
+import io.otedama.spi.PaymentOutput;
 import io.otedama.spi.TransactionPlan.FeePayer;
 import io.otedama.spi.WalletReceipt;
 import io.otedama.testkit.FakeAddresses;
@@ -41,6 +42,7 @@ import java.time.Duration;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -346,6 +348,21 @@ class ReconciliationTest {
     }
 
     @Test
+    void underAPerShareSchemeTheReserveBearsALostWithdrawal() {
+        rig.scheme = "pps:fee=0,reserve=" + 100 * COIN;
+        backUp();
+        rig.wallet.fund(COIN);
+        rig.pool.close();
+        rig.send(FakeAddresses.of(7), 500, 10);
+        rig.restore();
+
+        Reconciliation sheet = rig.sheet();
+
+        assertThat(sheet.transactions()).extracting(Transaction::account).containsExactly(RESERVE);
+        assertThat(row(sheet, RESERVE).paid()).isEqualTo(510);
+    }
+
+    @Test
     void aSoloRewardWithoutAKnownFinderNeedsTheOperatorsDecision() {
         rig.scheme = "solo:direct=no,fee=10%";
         backUp();
@@ -473,6 +490,69 @@ class ReconciliationTest {
 
         assertThat(rig.issue("RESTORE_OPEN")).isNull();
         assertThat(rig.payable(ALICE)).isEqualTo(9 * COIN);
+    }
+
+    @Test
+    void aPaymentThatNoRecordCouldHoldIsRejectedBeforeTheApproval() {
+        backUp();
+        rig.restore();
+
+        Reconciliation sheet = rig.sheet(IntStream.range(100, 30_100)
+                .mapToObj(i -> new ManualPayment(hash(5).toString(), FakeAddresses.of(i), 1))
+                .toArray());
+
+        assertThat(sheet.problems()).singleElement().asString().contains(hash(5).toString(), "too large");
+    }
+
+    @Test
+    void aRewardAboveTheTipOfALaggingNodeIsOnTheSheet() {
+        backUp();
+        rig.reward(BOUNDARY + 20, 10 * COIN);
+        rig.restore();
+        OutcomeRig.awaitThat(() -> !rig.treasury().recoveredRewards().isEmpty());
+
+        assertThat(rig.sheet().income()).hasSize(1);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void moneyThatWasUnassignedInTheBackupIsDividedOnlyIfItMayHaveBeenPaid(boolean hasLostPayment) {
+        String account = FakeAddresses.of(8);
+        backUp();
+        rig.gate().write(EarningsRecord.of(rig.now(), 1, account, "daily", 100));
+        receive(account, BOUNDARY - 50, 10 * COIN);
+        rig.payouts().refresh().join();
+        rig.backUp();
+        if (hasLostPayment) {
+            rig.send(ALICE, COIN, 0);
+        }
+        rig.restore();
+
+        Reconciliation sheet = rig.sheet();
+        rig.approve(sheet);
+
+        assertThat(sheet.notes().stream().anyMatch(note -> note.contains("pool:unassigned")))
+                .isEqualTo(hasLostPayment);
+        assertThat(rig.payable("pool:unassigned")).isEqualTo(hasLostPayment ? 0 : 10 * COIN);
+        assertThat(rig.treasury().reconciliation(Edits.NONE)).isEmpty();
+    }
+
+    @Test
+    void theSheetWaitsWhileItIsOpenWhichTransactionsWillConfirm() {
+        rig.wallet.reportsHeights = true;
+        backUp();
+        rig.wallet.fund(COIN);
+        rig.payouts().runNow().join();
+        rig.pool.close();
+        Hash256 withdrawal = rig.wallet.payLessFee(new PaymentOutput(RestoreRig.script(FakeAddresses.of(7)), 500), 10);
+        Hash256 rival = rig.wallet.pay(
+                rig.wallet.transactions().get(0).inputs(), List.of(new PaymentOutput(RestoreRig.script(ALICE), COIN)));
+        rig.restore();
+
+        assertThat(rig.sheet().waitsFor())
+                .satisfiesExactly(
+                        wait -> assertThat(wait).contains(rival.toString(), "same input"),
+                        wait -> assertThat(wait).contains(withdrawal.toString(), "confirm"));
     }
 
     @Test

@@ -292,7 +292,7 @@ final class RestoreRig implements AutoCloseable {
         return Hash256.ofDisplay("%064x".formatted(number));
     }
 
-    private static byte[] script(String address) {
+    static byte[] script(String address) {
         return Address.parse(address, Network.BITCOIN_REGTEST).script();
     }
 

@@ -135,6 +135,49 @@ class SecondSheetTest {
     }
 
     @Test
+    void editedPartsAreTakenBackAsTheyWereApprovedOnceTheOperatorConfirmsThat() {
+        rig.backUp();
+        Hash256 block = rig.loseBlock(10 * COIN, Map.of());
+        rig.approve(rig.sheet(new AccountEdit(ALICE, 0, 2 * COIN), new AccountEdit(BOB, 0, 7 * COIN)));
+
+        rig.matureBlock(block, LOST_HEIGHT, BlockRecord.REMOTE_JOB, 10 * COIN);
+
+        assertThat(rig.sheet().problems()).singleElement().asString().contains("earlier sheet", FEE);
+        rig.approve(rig.sheet(new AccountEdit(FEE, 0, row(rig.sheet(), FEE).proposed())));
+        assertThat(List.of(rig.payable(ALICE), rig.payable(BOB))).containsOnly(9 * COIN / 2);
+    }
+
+    @Test
+    void aLateRewardLeavesEditedPartsAlone() {
+        rig.backUp();
+        rig.loseBlock(10 * COIN, Map.of());
+        rig.approve(rig.sheet(new AccountEdit(ALICE, 0, 2 * COIN), new AccountEdit(BOB, 0, 7 * COIN)));
+
+        rig.reward(LOST_HEIGHT + 1, 10 * COIN);
+        rig.approve(rig.sheet());
+
+        assertThat(List.of(rig.payable(ALICE), rig.payable(BOB))).containsExactly(13 * COIN / 2, 23 * COIN / 2);
+    }
+
+    @Test
+    void anotherRestoreKeepsAnOpenSecondSheet() {
+        rig.backUp();
+        Hash256 block = rig.loseBlock(10 * COIN, Map.of(ALICE, 9 * COIN / 2));
+        rig.approve(rig.sheet());
+        rig.pay();
+        rig.matureBlock(block, LOST_HEIGHT, BlockRecord.REMOTE_JOB, 10 * COIN);
+        rig.backUp();
+
+        rig.restore();
+
+        assertThat(rig.pay().state()).isEqualTo(State.HELD);
+        rig.approve(rig.sheet());
+        assertThat(rig.pay().state()).isEqualTo(State.IDLE);
+        assertThat(List.of(rig.received(ALICE), rig.received(BOB))).containsOnly(9 * COIN / 2);
+        rig.assertReplays();
+    }
+
+    @Test
     void laterRegionalWorkOpensNoSheet() {
         rig.backUp();
         rig.loseBlock(10 * COIN, Map.of(ALICE, 6 * COIN));

@@ -2,7 +2,6 @@ package io.otedama.accounting;
 
 import io.otedama.accounting.RestoreGap.Source;
 import io.otedama.accounting.SheetApproval.Line;
-import io.otedama.chain.Hash256;
 import io.otedama.ledger.AccountTable;
 import io.otedama.ledger.BlockBook;
 import io.otedama.ledger.Bucket;
@@ -68,7 +67,7 @@ public final class Reconciliations {
     }
 
     /**
-     * Makes the ledger after this record the restored one. An earlier restore's sheets end with that. A restore for which
+     * Makes the ledger after this record the restored one. A restore for which
      * {@code payout book} has booked a payment stays with that procedure, whose offsets a sheet would not know.
      */
     void onRestored() {
@@ -88,13 +87,6 @@ public final class Reconciliations {
     /** Notes that this record credits a regional server's shares that were mined on the block at this height. */
     void onBacklog(int height) {
         sharesSource = gap != null && height <= gap.height() ? Source.EARLIER_WORK : Source.LATER_WORK;
-    }
-
-    /** See {@link RestoreGap#onIncomeChanged}. */
-    void onIncomeChanged(Hash256 block, int height, boolean isRecovered) {
-        if (gap != null) {
-            gap.onIncomeChanged(block, height, isRecovered);
-        }
     }
 
     void onRecord(ReconciliationRecord record) {
@@ -243,7 +235,7 @@ public final class Reconciliations {
     /** Call once a record other than a share is committed. */
     void afterCommit(RecordView record) {
         if (opensGap) {
-            gap = RestoreGap.open(state, record.epochMillis());
+            gap = RestoreGap.open(state, record.epochMillis(), gap);
         }
         SheetBooking next = bookings.peek();
         if (next != null && next.isCompletedBy(record) && !state.decisions.isRejected(record.sequence())) {

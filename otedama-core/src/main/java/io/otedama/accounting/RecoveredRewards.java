@@ -58,7 +58,7 @@ public final class RecoveredRewards {
         byBlock.put(reward.block, reward);
         state.ledger.post(AccountTable.CHAIN, Bucket.PAYABLE, -reward.amount);
         postUnassigned(reward.amount);
-        state.reconciliations.onIncomeChanged(reward.block, reward.height, true);
+        state.reconciliations.gap().ifPresent(gap -> gap.onRewardRecovered(reward.height));
         return true;
     }
 
@@ -149,7 +149,7 @@ public final class RecoveredRewards {
         } else if (block.status() == BlockRecord.Status.MATURE) { // Only now are the block's own credits payable.
             reward.credits.forEach(this::takeBack);
             byBlock.remove(reward.block);
-            state.reconciliations.onIncomeChanged(reward.block, reward.height, false);
+            state.reconciliations.gap().ifPresent(gap -> gap.onRewardWithdrawn(reward.block));
         }
     }
 

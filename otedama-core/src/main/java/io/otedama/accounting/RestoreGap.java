@@ -14,6 +14,7 @@ import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What a reconciliation sheet needs to know about the latest restore: where the period that the ledger lacks ends, how much
@@ -42,16 +43,19 @@ public final class RestoreGap {
     private final int highestBlock;
     private final BackupWeights weights;
     private final Map<Integer, Long> owed = new TreeMap<>();
+    private final Set<Hash256> unassignedInBackup = new LinkedHashSet<>();
     private int height = UNKNOWN_HEIGHT;
     private long revision;
 
     // What the approved sheets have left.
     private final Map<Integer, Long> positions = new TreeMap<>();
     private final Map<Integer, Long> proposed = new TreeMap<>();
+    private final Map<Integer, Long> edited = new TreeMap<>();
     private final Set<Hash256> sharedRewards = new LinkedHashSet<>();
     private long sharedReceipts;
     private int approvals;
     private boolean isReopened;
+    private boolean hasLateWork;
 
     private RestoreGap(long boundaryMillis, long laterBlocksMillis, int highestBlock, BackupWeights weights) {
         this.boundaryMillis = boundaryMillis;
@@ -60,8 +64,12 @@ public final class RestoreGap {
         this.weights = weights;
     }
 
-    /** Takes the ledger as it is now for the restored one. */
-    static RestoreGap open(LedgerState state, long nowMillis) {
+    /**
+     * Takes the ledger as it is now for the restored one.
+     *
+     * @param previous the restore before this one, if any
+     */
+    static RestoreGap open(LedgerState state, long nowMillis, @Nullable RestoreGap previous) {
         long laterBlocksMillis = nowMillis;
         int highestBlock = 0;
         for (BlockBook.Entry block : state.blocks.list()) {
@@ -76,7 +84,34 @@ public final class RestoreGap {
                 put(gap.owed, account, state.ledger.balance(account, Bucket.PAYABLE));
             }
         }
+        state.recovered.list().stream()
+                .filter(RecoveredRewards.Reward::isUnassigned)
+                .forEach(reward -> gap.unassignedInBackup.add(reward.block()));
+        state.earnings.receipts().stream()
+                .filter(receipt -> receipt.sharedAt() == 0)
+                .forEach(receipt -> gap.unassignedInBackup.add(receipt.paid().txid()));
+        if (previous != null && previous.isReopened) {
+            gap.inherit(previous);
+        }
         return gap;
+    }
+
+    /** Makes this restore's first sheet also do the work of a sheet that was open in the backup. */
+    private void inherit(RestoreGap previous) {
+        positions.putAll(previous.positions);
+        if (previous.isApproved()) { // These amounts are part of the restored balances now.
+            previous.owed.forEach((account, amount) -> {
+                if (account >= AccountTable.FIRST_MINER) {
+                    put(positions, account, positions.getOrDefault(account, 0L) - amount);
+                }
+            });
+        }
+        proposed.putAll(previous.proposed);
+        edited.putAll(previous.edited);
+        sharedRewards.addAll(previous.sharedRewards);
+        sharedReceipts = previous.sharedReceipts;
+        isReopened = true;
+        hasLateWork = previous.hasLateWork;
     }
 
     private static void put(Map<Integer, Long> amounts, int account, long amount) {
@@ -101,7 +136,9 @@ public final class RestoreGap {
         addOwed(account, delta);
         if (source == Source.EARLIER_WORK && isApproved() && account >= AccountTable.FIRST_MINER) {
             long position = positions.getOrDefault(account, 0L);
-            isReopened |= position < 0 && delta > 0;
+            if (delta > 0 && (position < 0 || edited.containsKey(account))) {
+                onLateWork();
+            }
             put(positions, account, Math.addExact(position, delta));
         }
     }
@@ -113,12 +150,21 @@ public final class RestoreGap {
         revision++;
     }
 
-    /** Notes that a reward has been recovered, or that the block of a recovered one has been credited after all. */
-    void onIncomeChanged(Hash256 block, int blockHeight, boolean isRecovered) {
-        if (isApproved() && (isRecovered ? blockHeight <= height : sharedRewards.remove(block))) {
-            isReopened = true;
-            revision++;
+    void onRewardRecovered(int blockHeight) {
+        isReopened |= isApproved() && blockHeight <= height;
+    }
+
+    /** Notes that the block of a recovered reward has been credited after all. */
+    void onRewardWithdrawn(Hash256 block) {
+        if (sharedRewards.remove(block)) {
+            onLateWork();
         }
+    }
+
+    private void onLateWork() {
+        isReopened = true;
+        hasLateWork = true;
+        revision++;
     }
 
     /** Call for each line of an approval, and then {@link #onApproved}. */
@@ -126,6 +172,7 @@ public final class RestoreGap {
         addOwed(account, Math.addExact(line.part(), line.correction()));
         put(positions, account, line.position());
         put(proposed, account, line.proposed());
+        put(edited, account, line.edited());
     }
 
     void onApproved(SheetApproval approval) {
@@ -140,6 +187,7 @@ public final class RestoreGap {
         approvals++;
         revision++;
         isReopened = false;
+        hasLateWork = false;
     }
 
     /** Returns whether a block was mined before the boundary. The time of a regional one is only that of its booking. */
@@ -173,7 +221,15 @@ public final class RestoreGap {
         return Collections.unmodifiableMap(owed);
     }
 
-    /** Returns each {@link SheetApproval.Line#position}, with the earlier work that has been credited since. */
+    /** Returns the rewards by block, and the upstream payments by transaction, that the backup had left unassigned. */
+    public Set<Hash256> unassignedInBackup() {
+        return Collections.unmodifiableSet(unassignedInBackup);
+    }
+
+    /**
+     * Returns each {@link SheetApproval.Line#position}, with the earlier work that has been credited since. Before the first
+     * approval, it is what an earlier restore has left to be added to {@link #owed}.
+     */
     public Map<Integer, Long> positions() {
         return Collections.unmodifiableMap(positions);
     }
@@ -181,6 +237,11 @@ public final class RestoreGap {
     /** See {@link SheetApproval.Line#proposed}. */
     public Map<Integer, Long> proposed() {
         return Collections.unmodifiableMap(proposed);
+    }
+
+    /** See {@link SheetApproval.Line#edited}. */
+    public Map<Integer, Long> edited() {
+        return Collections.unmodifiableMap(edited);
     }
 
     /** Returns the blocks whose rewards the sheets have divided, and that the ledger still lacks. */
@@ -206,6 +267,11 @@ public final class RestoreGap {
         return isReopened;
     }
 
+    /** Returns whether that income is real work, for which the approved parts may have stood in. */
+    public boolean hasLateWork() {
+        return hasLateWork;
+    }
+
     BackupWeights weights() {
         return weights;
     }
@@ -217,8 +283,10 @@ public final class RestoreGap {
         writeAmounts(out, owed);
         writeAmounts(out, positions);
         writeAmounts(out, proposed);
+        writeAmounts(out, edited);
+        out.putAll(unassignedInBackup, out::putHash);
         out.putAll(sharedRewards, out::putHash).putLong(sharedReceipts);
-        out.putInt(approvals).putBoolean(isReopened);
+        out.putInt(approvals).putBoolean(isReopened).putBoolean(hasLateWork);
     }
 
     private static void writeAmounts(StateWriter out, Map<Integer, Long> amounts) {
@@ -232,10 +300,13 @@ public final class RestoreGap {
         gap.owed.putAll(in.getMap(in::getInt, in::getLong));
         gap.positions.putAll(in.getMap(in::getInt, in::getLong));
         gap.proposed.putAll(in.getMap(in::getInt, in::getLong));
+        gap.edited.putAll(in.getMap(in::getInt, in::getLong));
+        gap.unassignedInBackup.addAll(in.getList(in::getHash));
         gap.sharedRewards.addAll(in.getList(in::getHash));
         gap.sharedReceipts = in.getLong();
         gap.approvals = in.getInt();
         gap.isReopened = in.getBoolean();
+        gap.hasLateWork = in.getBoolean();
         return gap;
     }
 }

@@ -37,14 +37,15 @@ public record SheetApproval(
     public record Receipt(WalletReceipt paid, long settledUntilHour) {}
 
     /**
-     * What one account is credited. The last two amounts change no balance, and serve a later sheet of the same restore.
+     * What one account is credited. The last three amounts change no balance, and serve a later sheet of the same restore.
      *
      * @param part its part of the lost income
      * @param correction the corrections of all lines add up to 0
      * @param position what it had from before the restore, less what it was paid since the backup
      * @param proposed the sum of its proposed parts on all sheets so far
+     * @param edited how much more than that the operator has given it
      */
-    public record Line(String account, long part, long correction, long position, long proposed) {}
+    public record Line(String account, long part, long correction, long position, long proposed, long edited) {}
 
     public long income() {
         return Math.addExact(
@@ -52,21 +53,19 @@ public record SheetApproval(
                 receipts.stream().mapToLong(receipt -> receipt.paid.amount()).reduce(0, Math::addExact));
     }
 
-    /** Returns a digest of everything that the approval books. */
+    /** Returns a digest of the amounts. It leaves out the times, which a wallet may change when a transaction confirms. */
     public String id() {
-        StateWriter out = new StateWriter();
-        writeAmounts(out);
-        return Hex.encode(Sha256.of(out.toBytes()), 0, ID_BYTES);
+        List<SheetBooking> timeless = bookings.stream()
+                .map(booking -> booking instanceof SheetBooking.Payment payment
+                        ? new SheetBooking.Payment(payment.transaction(), 0, payment.debits())
+                        : booking)
+                .toList();
+        byte[] amounts = new SheetApproval(gap, 0, 0, rewards, receipts, lines, timeless).toBytes();
+        return Hex.encode(Sha256.of(amounts), 0, ID_BYTES);
     }
 
     public byte[] toBytes() {
-        StateWriter out = new StateWriter().putLong(revision);
-        writeAmounts(out);
-        return out.toBytes();
-    }
-
-    private void writeAmounts(StateWriter out) {
-        out.putLong(gap).putLong(fromMillis);
+        StateWriter out = new StateWriter().putLong(gap).putLong(revision).putLong(fromMillis);
         out.putAll(
                 rewards,
                 reward -> out.putHash(reward.block).putInt(reward.height).putLong(reward.amount));
@@ -77,20 +76,22 @@ public record SheetApproval(
                         .putLong(line.part)
                         .putLong(line.correction)
                         .putLong(line.position)
-                        .putLong(line.proposed));
+                        .putLong(line.proposed)
+                        .putLong(line.edited));
         out.putAll(bookings, booking -> booking.write(out));
+        return out.toBytes();
     }
 
     static SheetApproval of(byte[] bytes) {
         StateReader in = new StateReader(bytes);
-        long revision = in.getLong();
         SheetApproval approval = new SheetApproval(
                 in.getLong(),
-                revision,
+                in.getLong(),
                 in.getLong(),
                 in.getList(() -> new Reward(in.getHash(), in.getInt(), in.getLong())),
                 in.getList(() -> new Receipt(Earnings.readPaid(in), in.getLong())),
-                in.getList(() -> new Line(in.getText(), in.getLong(), in.getLong(), in.getLong(), in.getLong())),
+                in.getList(() ->
+                        new Line(in.getText(), in.getLong(), in.getLong(), in.getLong(), in.getLong(), in.getLong())),
                 in.getList(() -> SheetBooking.read(in)));
         in.end();
         return approval;

@@ -16,7 +16,6 @@ import io.otedama.chain.Network;
 import io.otedama.chain.Target;
 import io.otedama.coin.restore.MissingCoinbases;
 import io.otedama.error.ErrorHandler;
-import io.otedama.error.PoolException;
 import io.otedama.funds.AuditedCoin;
 import io.otedama.funds.FundsAudit;
 import io.otedama.funds.NewLedgerCheck;
@@ -218,7 +217,7 @@ public final class CoinAccounting implements BlockStatusListener, AutoCloseable 
     private void finishApprovedSheet() {
         try {
             var unused = new ApprovedBookings(gate, coin.chain(), clock).book();
-        } catch (PoolException e) {
+        } catch (RuntimeException e) {
             coin.warn(LOG, "Could not book the payments of an approved reconciliation sheet: " + e.getMessage());
         }
     }

@@ -144,7 +144,7 @@ final class PoolEarnings {
                             "payments from upstream pools are unassigned",
                             "List them with ledger earnings. Share the oldest with ledger assign, or close days that"
                                     + " will never be paid with ledger write-off. Later payments are then matched"
-                                    + " automatically.");
+                                    + " automatically. While a restore is open, follow ledger reconcile instead.");
         }
         if (!overdue.isEmpty()) {
             return overdueHealth(current, overdue);

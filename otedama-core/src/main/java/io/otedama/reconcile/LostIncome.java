@@ -8,6 +8,7 @@ import io.otedama.accounting.RecoveredRewards;
 import io.otedama.accounting.RestoreGap;
 import io.otedama.accounting.SheetApproval.Receipt;
 import io.otedama.accounting.SheetApproval.Reward;
+import io.otedama.chain.Hash256;
 import io.otedama.funds.AuditedCoin;
 import io.otedama.funds.FundsAudit;
 import io.otedama.payment.WalletAccess;
@@ -26,17 +27,28 @@ import java.util.stream.Stream;
  * The income from before a restore's boundary that no account has been credited with: block rewards and upstream payments,
  * whether they are in {@code pool:unassigned} or only in the wallet. Amounts are in base units.
  *
+ * @param fromBackup how much of it the backup had left unassigned
  * @param earlierRewards the rewards that earlier sheets have divided, and whose blocks the ledger still lacks
  * @param earlierReceipts the sum of the upstream payments that they have divided
  */
-record LostIncome(List<Reward> rewards, List<Receipt> receipts, List<Reward> earlierRewards, long earlierReceipts) {
+record LostIncome(
+        List<Reward> rewards,
+        List<Receipt> receipts,
+        long fromBackup,
+        List<Reward> earlierRewards,
+        long earlierReceipts) {
     /** Reads the income of a coin without a wallet, or whose wallet cannot be read now. */
     static LostIncome inLedger(RestoredCoin coin) {
-        return coin.ledger().ask(accounting -> of(accounting, List.of(), List.of()));
+        return coin.ledger().ask(accounting -> of(accounting, List.of(), List.of(), false));
     }
 
-    /** Reads the wallet too. Income that is not final yet is listed, and the sheet waits for it. */
-    static LostIncome read(RestoredCoin coin, FundsAudit funds, WalletAccess access, Findings findings) {
+    /**
+     * Reads the wallet too. Income that is not final yet is listed, and the sheet waits for it.
+     *
+     * @param hasLostSends whether the wallet may have paid out what the backup had left unassigned
+     */
+    static LostIncome read(
+            RestoredCoin coin, FundsAudit funds, WalletAccess access, boolean hasLostSends, Findings findings) {
         AuditedCoin audited = funds.coin();
         List<WalletReceipt> rewards = fromGap(coin, funds.findUnbookedRewards(access));
         long immature = rewards.stream()
@@ -65,7 +77,7 @@ record LostIncome(List<Reward> rewards, List<Receipt> receipts, List<Reward> ear
         if (unconfirmed > 0) {
             findings.waitFor(unconfirmed + " payment(s) from upstream pools need more confirmations.");
         }
-        return coin.ledger().ask(accounting -> of(accounting, rewards, receipts));
+        return coin.ledger().ask(accounting -> of(accounting, rewards, receipts, hasLostSends));
     }
 
     private static List<WalletReceipt> fromGap(RestoredCoin coin, List<WalletReceipt> income) {
@@ -104,7 +116,10 @@ record LostIncome(List<Reward> rewards, List<Receipt> receipts, List<Reward> ear
 
     /** Adds the income in {@code pool:unassigned} to that which only the wallet has. Runs on the ledger's thread. */
     private static LostIncome of(
-            Accounting accounting, List<WalletReceipt> unbookedRewards, List<WalletReceipt> unbookedReceipts) {
+            Accounting accounting,
+            List<WalletReceipt> unbookedRewards,
+            List<WalletReceipt> unbookedReceipts,
+            boolean includesBackup) {
         RestoreGap gap = gap(accounting);
         List<Reward> rewards = new ArrayList<>();
         List<Reward> earlier = new ArrayList<>();
@@ -113,24 +128,30 @@ record LostIncome(List<Reward> rewards, List<Receipt> receipts, List<Reward> ear
             Reward reward = new Reward(recovered.block(), recovered.height(), recovered.amount());
             if (gap.sharedRewards().contains(reward.block())) {
                 earlier.add(reward);
-            } else if (recovered.isUnassigned() && reward.height() <= gap.height()) {
+            } else if (recovered.isUnassigned() && (!gap.isApproved() || reward.height() <= gap.height())) {
                 rewards.add(reward);
             }
         }
+        Set<Hash256> ofBackup = gap.unassignedInBackup();
+        rewards.removeIf(reward -> !includesBackup && ofBackup.contains(reward.block()));
         rewards.sort(Comparator.comparingInt(Reward::height));
 
         Earnings earnings = accounting.earnings();
         Stream<WalletReceipt> unassigned = earnings.receipts().stream()
                 .filter(receipt -> receipt.sharedAt() == 0 && !earnings.isMovedOut(receipt))
                 .map(Earnings.Receipt::paid)
-                .filter(gap::includes);
+                .filter(paid -> gap.includes(paid) && (includesBackup || !ofBackup.contains(paid.txid())));
         List<Receipt> receipts = Stream.concat(unassigned, unbookedReceipts.stream())
                 .sorted(Comparator.comparingInt(WalletReceipt::height)
                         .thenComparing(WalletReceipt::txid)
                         .thenComparing(WalletReceipt::address))
                 .map(paid -> new Receipt(paid, earnings.accountOf(paid).endOfWorkBefore(paid)))
                 .toList();
-        return new LostIncome(rewards, receipts, earlier, gap.sharedReceipts());
+        long fromBackup = lines(rewards, receipts).stream()
+                .filter(line -> ofBackup.contains(Hash256.ofDisplay(line.reference())))
+                .mapToLong(Income::amount)
+                .sum();
+        return new LostIncome(rewards, receipts, fromBackup, earlier, gap.sharedReceipts());
     }
 
     long total() {
@@ -138,6 +159,10 @@ record LostIncome(List<Reward> rewards, List<Receipt> receipts, List<Reward> ear
     }
 
     List<Income> lines() {
+        return lines(rewards, receipts);
+    }
+
+    private static List<Income> lines(List<Reward> rewards, List<Receipt> receipts) {
         Stream<Income> ofRewards = rewards.stream()
                 .map(reward -> new Income(reward.block().toString(), false, reward.height(), reward.amount()));
         Stream<Income> ofReceipts = receipts.stream()

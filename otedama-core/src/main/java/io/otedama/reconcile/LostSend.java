@@ -16,6 +16,7 @@ import io.otedama.spi.WalletSend;
 import io.otedama.spi.WalletTransaction;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -53,6 +54,7 @@ record LostSend(
             }
             sends.add(of(coin, access, send, found));
         }
+        checkRivals(sends, findings);
         checkOpenPayments(coin, access.wallet(), sends, findings);
         return sends;
     }
@@ -92,6 +94,20 @@ record LostSend(
 
     private static boolean hasReference(Accounting accounting, Hash256 txid) {
         return accounting.correctionReferences().find(txid.toString()) != null;
+    }
+
+    /** A wallet lists every version of a payment whose fee was bumped, until one of them confirms. */
+    private static void checkRivals(List<LostSend> sends, Findings findings) {
+        Map<TxOutPoint, Hash256> spentBy = new HashMap<>();
+        for (LostSend lost : sends) {
+            List<TxOutPoint> inputs = lost.transaction.inputs();
+            inputs.stream()
+                    .filter(spentBy::containsKey)
+                    .findFirst()
+                    .ifPresent(input -> findings.waitFor("The transactions " + spentBy.get(input) + " and "
+                            + lost.txid() + " spend the same input. One of them must confirm first."));
+            inputs.forEach(input -> spentBy.put(input, lost.txid()));
+        }
     }
 
     /** A payment of the backup that was given up since must return its amounts first, or its miners are debited twice. */

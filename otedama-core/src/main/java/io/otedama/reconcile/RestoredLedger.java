@@ -32,6 +32,7 @@ final class RestoredLedger {
     final long revision;
     final int approvals;
     final boolean isReopened;
+    final boolean hasLateWork;
     final boolean paysPerShare;
     final boolean areTransfersSuspended;
     final Customers customers;
@@ -57,6 +58,9 @@ final class RestoredLedger {
     /** See {@link RestoreGap#proposed}. */
     final Map<String, Long> proposed;
 
+    /** See {@link RestoreGap#edited}. */
+    final Map<String, Long> edited;
+
     /** The sum of the payable balances of the pool's own accounts, including later income. */
     final long poolBalance;
 
@@ -76,6 +80,7 @@ final class RestoredLedger {
         revision = gap.revision();
         approvals = gap.approvals();
         isReopened = gap.isReopened();
+        hasLateWork = gap.hasLateWork();
         paysPerShare = accounting.terms().filter(PayoutTerms::bearsRisk).isPresent();
         areTransfersSuspended = accounting.transfers().isSuspended(accounting.restoreStatus());
         customers = accounting.customers();
@@ -97,6 +102,7 @@ final class RestoredLedger {
         transferred.forEach((name, amount) -> restored.merge(name, amount, Math::addExact));
         positions = byName(gap.positions(), accounting);
         proposed = byName(gap.proposed(), accounting);
+        edited = byName(gap.edited(), accounting);
 
         poolBalance = IntStream.range(AccountTable.POOL, AccountTable.CHAIN)
                 .mapToLong(account -> accounting.ledger().balance(account, Bucket.PAYABLE))
@@ -138,7 +144,7 @@ final class RestoredLedger {
 
     /** Returns what an account had from before the boundary, less what the earlier sheets found it paid. */
     long position(String account) {
-        return (approvals == 0 ? restored : positions).getOrDefault(account, 0L);
+        return positions.getOrDefault(account, 0L) + (approvals == 0 ? restored.getOrDefault(account, 0L) : 0);
     }
 
     /** Returns whether an address has earnings of its own, and is not only where a named account is paid. */

@@ -6,6 +6,7 @@ import io.otedama.Reconciliation.Row;
 import io.otedama.Reconciliation.WalletBalance;
 import io.otedama.accounting.MinerScripts;
 import io.otedama.accounting.SheetApproval;
+import java.util.Collections;
 import java.util.List;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
@@ -76,6 +77,13 @@ final class Sheet {
                         + " least " + coin.format(rows.leastPart(row.account())) + ".");
             }
         }
+        if (ledger.hasLateWork && !ledger.edited.isEmpty() && !edits.parts.containsKey(PoolAccounts.FEE)) {
+            findings.problem("On an earlier sheet you changed the parts of " + ledger.edited.size()
+                    + " account(s), such"
+                    + " as " + Collections.min(ledger.edited.keySet()) + ". Work from the lost period has arrived"
+                    + " since, so the proposal takes those changes back. Fill the parts of the accounts that keep"
+                    + " theirs, and in any case that of " + PoolAccounts.FEE + ".");
+        }
         long rounding = ROUNDING_PER_REWARD * period.income.rewards().size();
         if (income > 0 && rows.unattributed > rounding && !edits.parts.containsKey(PoolAccounts.FEE)) {
             findings.problem("The backup does not show who earned " + coin.format(rows.unattributed) + " of the lost"
@@ -105,6 +113,11 @@ final class Sheet {
         } else if (period.income.total() > 0) {
             findings.note("The lost shares are unknown, so a part beyond what an account was paid is an estimate from"
                     + " the backup's last shares.");
+        }
+        if (period.income.fromBackup() > 0) {
+            findings.note(coin.format(period.income.fromBackup()) + " of the income was in pool:unassigned before the"
+                    + " backup. It is divided too, because the lost payments may have paid it out. If they have not,"
+                    + " change the parts.");
         }
         findings.note("The pool cannot see the corrections that you made since the backup, or payments from another"
                 + " wallet. Add them to the sheet, because nothing is offset after the approval.");

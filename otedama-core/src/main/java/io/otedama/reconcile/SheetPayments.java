@@ -7,7 +7,11 @@ import io.otedama.accounting.SheetBooking;
 import io.otedama.accounting.SheetBooking.Debit;
 import io.otedama.chain.Hash256;
 import io.otedama.error.ConfigurationException;
+import io.otedama.spi.PaymentIntentRecord;
+import io.otedama.spi.RecordView;
 import io.otedama.spi.Wallet;
+import io.otedama.spi.WalletSend;
+import io.otedama.spi.WalletTransaction;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -22,6 +26,9 @@ import org.jspecify.annotations.Nullable;
  * that they make. Amounts are in base units. Not modified after its construction.
  */
 final class SheetPayments {
+    /** Leaves room for the wrapper of a merge-mined coin's record. */
+    private static final int MAX_PAYMENT_BYTES = RecordView.MAX_BYTES - 1_024;
+
     private final RestoredLedger ledger;
     private final SheetEdits edits;
     private final PaidAddresses addresses;
@@ -119,9 +126,11 @@ final class SheetPayments {
             return line(
                     send, Kind.IGNORE, "", "it pays no miner and is older than the backup, which may have booked it");
         }
+        // Under a per-share scheme, the pool's profit is in the reserve.
+        String account = ledger.paysPerShare ? PoolAccounts.RESERVE : PoolAccounts.FEE;
         return send.outputs().isEmpty()
-                ? line(send, Kind.TRANSFER, PoolAccounts.FEE, "it pays only the pool's own wallet")
-                : line(send, Kind.WITHDRAWAL, PoolAccounts.FEE, "it pays no known miner");
+                ? line(send, Kind.TRANSFER, account, "it pays only the pool's own wallet")
+                : line(send, Kind.WITHDRAWAL, account, "it pays no known miner");
     }
 
     private static Transaction line(LostSend send, @Nullable Kind kind, String account, String reason) {
@@ -151,6 +160,10 @@ final class SheetPayments {
     }
 
     private void bookWithdrawal(LostSend send, String account, long amount) {
+        if (send.send().height() == WalletSend.WAITS) { // Unlike a payment, it cannot be cancelled once it is booked.
+            findings.waitFor("Transaction " + send.txid() + " must confirm first. To go on without it, set its kind to"
+                    + " ignore, and book it later with `ledger withdraw`.");
+        }
         if (amount > 0) {
             bookings.add(new SheetBooking.Withdrawal(send.txid(), account, amount));
             paid.merge(account, amount, Math::addExact);
@@ -196,6 +209,13 @@ final class SheetPayments {
     }
 
     private void add(SheetBooking.Payment payment) {
+        WalletTransaction transaction = payment.transaction();
+        long payees = payment.debits().stream().map(Debit::payee).distinct().count();
+        if (PaymentIntentRecord.bytes(transaction.inputs().size(), (int) payees, transaction.raw().length)
+                > MAX_PAYMENT_BYTES) {
+            findings.problem("The payment " + payment.txid() + " with its " + payees + " payees is too large for the"
+                    + " journal. List each real transaction under its own id.");
+        }
         bookings.add(payment);
         long poolsFee = payment.transaction().fee();
         for (Debit debit : payment.debits()) {

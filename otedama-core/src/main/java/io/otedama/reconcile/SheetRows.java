@@ -15,7 +15,8 @@ import java.util.function.ToLongFunction;
 /**
  * The accounts of a sheet. The {@link Proposal} always divides all that the restore has lost, and a row gets the difference
  * from the earlier sheets' proposals. A later sheet can therefore take back an estimate once the real work has arrived, but
- * only from money that is from before the boundary. Amounts are in base units. Not modified after its construction.
+ * only from money that is from before the boundary. Real work also replaces the operator's earlier parts, which
+ * other sheets leave alone. Amounts are in base units. Not modified after its construction.
  */
 final class SheetRows {
     private final RestoredLedger ledger;
@@ -39,7 +40,7 @@ final class SheetRows {
         corrections.put(PoolAccounts.FEE, -Proposal.sum(edits.corrections));
 
         SortedSet<String> miners = new TreeSet<>();
-        List.of(ledger.restored, ledger.positions, ledger.proposed, paid, corrections, expected.parts())
+        List.of(ledger.restored, ledger.positions, ledger.proposed, ledger.edited, paid, corrections, expected.parts())
                 .forEach(amounts -> miners.addAll(amounts.keySet()));
         miners.removeIf(SheetRows::isPoolAccount);
         Map<String, Long> excess = new HashMap<>();
@@ -74,7 +75,12 @@ final class SheetRows {
     }
 
     private long changeOf(String account, Proposal proposal) {
-        return get(proposal.parts(), account) - get(ledger.proposed, account);
+        return get(proposal.parts(), account) - replacedPart(account);
+    }
+
+    /** Returns what the earlier sheets gave an account of the amounts that this proposal replaces. */
+    private long replacedPart(String account) {
+        return get(ledger.proposed, account) + (ledger.hasLateWork ? get(ledger.edited, account) : 0);
     }
 
     /** Returns the lowest part that overdraws neither a miner's row, nor its own balance before its transfers return. */
@@ -91,7 +97,8 @@ final class SheetRows {
         long part = edits.parts.getOrDefault(account, proposal);
         long earlierExcess = Math.max(0, -get(ledger.positions, account));
         long debited = get(paid, account);
-        boolean isAffected = debited != 0 || correction != 0 || proposal != 0 || part != 0;
+        boolean isAffected =
+                debited != 0 || correction != 0 || proposal != 0 || part != 0 || get(ledger.edited, account) != 0;
         if (isAffected || account.equals(PoolAccounts.FEE) || (restored != 0 && ledger.approvals == 0)) {
             rows.add(new Row(
                     account,
@@ -102,8 +109,17 @@ final class SheetRows {
                     part,
                     restored - debited + correction + part,
                     earlierExcess));
-            long proposedSoFar = account.equals(PoolAccounts.FEE) ? 0 : get(ledger.proposed, account) + proposal;
-            lines.add(new Line(account, part, correction, isMiner ? position(account) : 0, proposedSoFar));
+            long editedSoFar = part - proposal + (ledger.hasLateWork ? 0 : get(ledger.edited, account));
+            lines.add(
+                    account.equals(PoolAccounts.FEE)
+                            ? new Line(account, part, correction, 0, 0, 0)
+                            : new Line(
+                                    account,
+                                    part,
+                                    correction,
+                                    isMiner ? position(account) : 0,
+                                    replacedPart(account) + proposal,
+                                    editedSoFar));
         }
     }
 
