@@ -28,6 +28,7 @@ import io.otedama.simulation.feature.Trials;
 import io.otedama.simulation.feature.Upstreams;
 import io.otedama.simulation.feature.WrongClock;
 import io.otedama.simulation.regions.Regions;
+import io.otedama.simulation.restore.RestoreProcedure;
 import io.otedama.simulation.world.Choices;
 import io.otedama.simulation.world.CrashImage;
 import io.otedama.simulation.world.Feature;
@@ -101,6 +102,7 @@ final class Simulation {
                 new WrongClock(),
                 new LostInputs(),
                 new Backups(),
+                new RestoreProcedure(),
                 new ContinuousBackups(),
                 new Monitoring(),
                 new Trials(),

@@ -21,7 +21,10 @@ class WholePoolIT {
     /** Every optional feature is off, unless a scenario names it again. */
     private static final String PLAIN =
             "days=1,family=false,mainnet=false,cluster=false,merged=false,upstreams=false,http=false,approvals=false,ownStorage=false,"
-                    + "regions=false,accounts=false,feeMarket=false,smallCapacity=false,backups=false,continuousBackup=false,payer=wallet,payoutHours=1,threshold=1000000,operatorSteps=2,fee=100,";
+                    + "perfectRecords=false,regions=false,accounts=false,feeMarket=false,smallCapacity=false,backups=false,continuousBackup=false,payer=wallet,payoutHours=1,threshold=1000000,operatorSteps=2,fee=100,";
+
+    /** The operator finishes a restore with {@code payout book} and {@code ledger close-restore}. */
+    private static final String RELEASED = "releasedRestore=true,";
 
     private static Result simulate(long seed, String choices, String history) {
         Result result = Shrinker.runOrFail(Scenario.of(seed, PLAIN + choices).withHistory(Event.parse(history)));
@@ -44,7 +47,7 @@ class WholePoolIT {
     void mergedMiningPoolPaysOnceDespiteKillsAndRestore() {
         Result result = simulate(
                 1,
-                "scheme=pplns,merged=true,backups=true,backupHours=12,balancePolling=true,entry=both",
+                RELEASED + "scheme=pplns,merged=true,backups=true,backupHours=12,balancePolling=true,entry=both",
                 "14:kill-while-paying,22:power-loss,30:reorganisation,42:refund,62:restore,80:change-scheme");
 
         assertThat(result.notes()).anyMatch(note -> note.contains("the pool is killed at"));
@@ -73,7 +76,9 @@ class WholePoolIT {
                 "scheme=dgm,direct=false,merged=true,backups=true,backupHours=12",
                 "14:reorganisation,22:power-loss,30:reorganisation,42:change-fee,62:restore,80:kill");
 
-        assertThat(result.notes()).anyMatch(note -> note.contains("closes the restore"));
+        assertThat(result.notes())
+                .filteredOn(note -> note.contains("approves sheet 1"))
+                .hasSize(2);
     }
 
     @Test
@@ -133,11 +138,12 @@ class WholePoolIT {
 
     @Test
     void staleTargetIsRestoredAsOldCopy() {
-        Result result = simulate(1, "scheme=pplns,continuousBackup=true", "14:stale-target,90:stale-target");
+        Result result = simulate(
+                1, "scheme=pplns,continuousBackup=true,perfectRecords=true", "14:stale-target,90:stale-target");
 
-        assertThat(result.notes()).anyMatch(note -> note.contains("shares a recovered reward"));
+        assertThat(result.notes()).anyMatch(note -> note.contains("from its own records"));
         assertThat(result.notes())
-                .filteredOn(note -> note.contains("closes the restore"))
+                .filteredOn(note -> note.contains("approves sheet 1"))
                 .hasSize(2);
     }
 
@@ -219,8 +225,9 @@ class WholePoolIT {
         Result result = simulate(
                 5,
                 "family=true,scheme=pplns,approvals=true,miners=5,backups=true,backupHours=12",
-                "30:kill-while-paying,62:restore");
+                "30:kill-while-paying,62:lost-server");
 
+        assertThat(result.notes()).anyMatch(note -> note.contains("enters the payees"));
         assertThat(result.notes()).anyMatch(note -> note.contains("a bound approval is paid"));
     }
 
@@ -257,7 +264,8 @@ class WholePoolIT {
     void coinbasePayoutsSinceBackupAreNotRepeated() {
         Result result = simulate(
                 5,
-                "scheme=solo,direct=true,fee=500,payer=operator,miners=2,smallCoinbasePercent=0,backups=true,backupHours=12",
+                RELEASED
+                        + "scheme=solo,direct=true,fee=500,payer=operator,miners=2,smallCoinbasePercent=0,backups=true,backupHours=12",
                 "35:refund,40:refund,68:restore");
 
         assertThat(result.notes()).anyMatch(note -> note.contains("repeated a refund"));
@@ -268,6 +276,18 @@ class WholePoolIT {
         Result result = simulate(
                 4, "scheme=pplns,direct=false,payer=operator,miners=2,backups=true,backupHours=12", "80:restore");
 
+        assertThat(result.notes()).anyMatch(note -> note.matches(".*reads sheet 1.*ManualPayment.*"));
+    }
+
+    @Test
+    @Tag(Tags.LONG)
+    void releasedProcedureRepeatsManualPaymentsAndRefunds() {
+        Result result = simulate(
+                4,
+                RELEASED + "scheme=pplns,direct=false,payer=operator,miners=2,backups=true,backupHours=12",
+                "60:refund,80:restore");
+
+        assertThat(result.notes()).anyMatch(note -> note.contains("repeated a refund"));
         assertThat(result.notes()).anyMatch(note -> note.contains("repeats the booking"));
         assertThat(result.notes()).anyMatch(note -> note.contains("closes the restore"));
     }
@@ -287,7 +307,8 @@ class WholePoolIT {
     void anUpstreamPaymentThatARestoreDividesAgainRaisesNoFalseAlarmAndUnderpaysNobody() {
         Result result = simulate(
                 3,
-                "days=2,operatorSteps=6,scheme=prop,upstreams=true,sources=one_upstream,miners=4,accounts=true,names=true,miner-1=address,miner-2=settled,miner-3=name,miner-4=settled,backups=true,backupHours=24",
+                RELEASED
+                        + "days=2,operatorSteps=6,scheme=prop,upstreams=true,sources=one_upstream,miners=4,accounts=true,names=true,miner-1=address,miner-2=settled,miner-3=name,miner-4=settled,backups=true,backupHours=24",
                 "170:restore");
 
         assertThat(result.notes()).anyMatch(note -> note.contains("CREDITS_REDUCED"));
@@ -301,7 +322,8 @@ class WholePoolIT {
                 "scheme=tides,direct=true,miners=2,accounts=true,names=true,miner-1=address,miner-2=name,backups=true,backupHours=12",
                 "100:restore");
 
-        assertThat(result.notes()).anyMatch(note -> note.contains("shares a recovered reward: LIST"));
+        assertThat(result.notes())
+                .anyMatch(note -> note.matches(".*reads sheet 1.*account=miner-2,[^]]* part=[1-9].*"));
     }
 
     @Test
@@ -319,6 +341,17 @@ class WholePoolIT {
                 "scheme=pps,miners=2,accounts=true,names=true,miner-1=settled,backups=true,backupHours=24",
                 "130:restore");
 
+        assertThat(result.notes()).anyMatch(note -> note.contains("raises the part of miner-1"));
+    }
+
+    @Test
+    @Tag(Tags.LONG)
+    void releasedProcedureCreditsSettledSharesThatWereLost() {
+        Result result = simulate(
+                1,
+                RELEASED + "scheme=pps,miners=2,accounts=true,names=true,miner-1=settled,backups=true,backupHours=24",
+                "130:restore");
+
         assertThat(result.notes()).anyMatch(note -> note.contains("for the lost shares of miner-1"));
     }
 
@@ -327,7 +360,8 @@ class WholePoolIT {
     void aSettlementOfRegionalBlocksThatWereDividedAgainCanBeRepeated() {
         Result result = simulate(
                 1,
-                "scheme=tides,fee=0,miners=3,accounts=true,names=true,miner-1=settled,miner-2=settled,miner-3=settled,"
+                RELEASED
+                        + "scheme=tides,fee=0,miners=3,accounts=true,names=true,miner-1=settled,miner-2=settled,miner-3=settled,"
                         + "regions=true,regionalServers=1,backups=true,backupHours=24",
                 "130:restore");
 
@@ -350,7 +384,7 @@ class WholePoolIT {
     void coinFamilyPoolPaysDespiteOverloadAndServerLoss() {
         Result result = simulate(
                 1,
-                "family=true,scheme=pplns,backups=true,backupHours=12,minersPayFees=true",
+                RELEASED + "family=true,scheme=pplns,backups=true,backupHours=12,minersPayFees=true",
                 "5:verifier-overload,30:kill-while-paying,62:lost-server,85:deep-reorganisation");
 
         assertThat(result.notes()).anyMatch(note -> note.contains("by hand"));
@@ -360,7 +394,8 @@ class WholePoolIT {
     void customersOfAnFppsPoolArePaidOnceAndAtTheRightAddressesDespiteARestore() {
         Result result = simulate(
                 1,
-                "scheme=fpps,maxFees=20,feeMarket=true,merged=true,backups=true,backupHours=12,accounts=true,names=true,"
+                RELEASED
+                        + "scheme=fpps,maxFees=20,feeMarket=true,merged=true,backups=true,backupHours=12,accounts=true,names=true,"
                         + "miners=5,miner-1=split,miner-2=shared,miner-3=settled,miner-4=address,miner-5=name,dustMiner=false,hardwareFloor=false,declaredMinimum=false,"
                         + "ownFees=true,ownThresholds=false,schedules=false,lastSignUpHour=0,addressDelayHours=2,stepsBehindRestore=4,routineAccountChanges=false,minersPayFees=false",
                 "14:kill-while-paying,20:hold-account,30:stolen-key,38:change-own-fee,40:change-addresses,44:rebate,66:restore,85:change-own-fee");
@@ -385,7 +420,7 @@ class WholePoolIT {
 
         assertThat(result.notes()).anyMatch(note -> note.contains("MAIN_POOL_NO_CONTACT"));
         assertThat(result.notes()).anyMatch(note -> note.contains("are booked again"));
-        assertThat(result.notes()).anyMatch(note -> note.contains("payout book"));
+        assertThat(result.notes()).anyMatch(note -> note.matches(".*reads sheet 1.* and [1-9]\\d* transactions.*"));
         assertThat(result.notes()).anyMatch(note -> note.contains("the operator accepts the loss"));
     }
 
@@ -417,7 +452,7 @@ class WholePoolIT {
                         + "backups=true,backupHours=12,lateRestores=true",
                 "42:deep-reorganisation,107:restore");
         assertThat(result.notes()).anyMatch(note -> note.contains("PAYMENT_INPUT_SPENT"));
-        assertThat(result.notes()).anyMatch(note -> note.contains("the operator runs payout book"));
+        assertThat(result.notes()).anyMatch(note -> note.matches(".*cancels payment \\d+ for the sheet"));
     }
 
     /** Raft's elections take real time. */

@@ -7,6 +7,7 @@ import io.otedama.simulation.world.Choices;
 import io.otedama.simulation.world.Coin;
 import io.otedama.simulation.world.Feature;
 import io.otedama.simulation.world.Miner;
+import io.otedama.simulation.world.Restores;
 import io.otedama.simulation.world.World;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -41,6 +42,7 @@ public final class CustomerAccounts implements Feature {
         world.coins().forEach(coin -> mirrors.put(coin, new LedgerMirror(world, coin)));
 
         new AccountChanges(application, delayHours * World.STEPS_PER_HOUR).install(world);
+        world.restores().onSheet(Restores.Stage.PREPARATION, draft -> application.catchUp());
         new Settlements(application, mirrors).install(world);
         if (choices.isChosen("names")) {
             new Rebates(application).install(world);

@@ -1,6 +1,7 @@
 package io.otedama.simulation.customers;
 
 import io.otedama.LedgerFeed;
+import io.otedama.internal.Apportionment;
 import io.otedama.ledger.LedgerEntry;
 import io.otedama.ledger.LedgerPosition;
 import io.otedama.simulation.world.Coin;
@@ -29,8 +30,12 @@ public final class PaymentRecords {
     /** The transfers in payments that were not final, and whose fee bumps have transaction ids that no entry has. */
     private final List<Transfer> unconfirmed = new ArrayList<>();
 
-    /** Money that moved from a named account to an address. */
-    private record Transfer(String name, String address, long amount) {}
+    /** Money that moved from a named account to an address. An address's own earnings have the address as their name. */
+    private record Transfer(String name, String address, long amount) {
+        boolean isOwn() {
+            return name.equals(address);
+        }
+    }
 
     /** The transfers that a ledger's payments carried, by transaction id, and those of the payments that are not final. */
     private record Carried(Map<String, List<Transfer>> byTransaction, List<Transfer> unconfirmed) {}
@@ -43,6 +48,11 @@ public final class PaymentRecords {
             // A booking after an earlier restore has only the part that the restored balances covered
             carried.byTransaction.forEach(byTransaction::putIfAbsent);
             unconfirmed.addAll(carried.unconfirmed);
+        });
+        world.restores().onApproval(draft -> {
+            if (draft.coin().equals(coin)) {
+                unconfirmed.clear();
+            }
         });
     }
 
@@ -70,14 +80,23 @@ public final class PaymentRecords {
                             .ifPresent(other -> removeReturned(unpaid, entry, other));
                 case PAYMENT_CREATED -> {
                     List<Transfer> carried = open.computeIfAbsent(entry.number(), payment -> new ArrayList<>());
-                    carried.addAll(take(unpaid, entry.account(), -entry.payable()));
+                    List<Transfer> taken = take(unpaid, entry.account(), -entry.payable());
+                    long own = -entry.payable()
+                            - taken.stream().mapToLong(Transfer::amount).sum();
+                    carried.addAll(taken);
+                    if (own > 0) {
+                        carried.add(new Transfer(entry.account(), entry.account(), own));
+                    }
                     found.put(entry.reference(), carried);
                 }
                 case PAYMENT_CONFIRMED ->
                     Optional.ofNullable(open.remove(entry.number()))
                             .ifPresent(carried -> found.put(entry.reference(), carried));
                 case PAYMENT_CANCELLED ->
-                    Optional.ofNullable(open.remove(entry.number())).ifPresent(unpaid::addAll);
+                    Optional.ofNullable(open.remove(entry.number())).stream()
+                            .flatMap(List::stream)
+                            .filter(transfer -> !transfer.isOwn())
+                            .forEach(unpaid::add);
                 default -> {}
             }
         }
@@ -116,11 +135,34 @@ public final class PaymentRecords {
     }
 
     /**
+     * Divides what some transactions paid to an address among the accounts whose money they carried. The amount is less than
+     * that money if miners bear the fee, or somebody has replaced a payment with a smaller one.
+     */
+    public Map<String, Long> divide(List<String> txids, String address, long received) {
+        // An unconfirmed payment may also be among the known ones
+        Set<Transfer> carried = Collections.newSetFromMap(new IdentityHashMap<>());
+        txids.forEach(txid -> carried.addAll(byTransaction.getOrDefault(txid, unconfirmed)));
+        Map<String, Long> weights = carried.stream()
+                .filter(transfer -> transfer.address.equals(address))
+                .collect(Collectors.toMap(Transfer::name, Transfer::amount, Long::sum, TreeMap::new));
+        if (weights.isEmpty()) {
+            throw new AssertionError("the records do not show what " + txids + " paid to " + address);
+        }
+        long[] parts = Apportionment.divide(
+                received, weights.values().stream().mapToLong(Long::longValue).toArray());
+        Map<String, Long> amounts = new TreeMap<>();
+        weights.keySet().forEach(name -> amounts.put(name, parts[amounts.size()]));
+        amounts.values().removeIf(amount -> amount == 0);
+        return amounts;
+    }
+
+    /**
      * Returns whose money a transaction paid to an address beyond its restored balance, in base units by name. The backup
      * has the oldest transfers, if any, so that excess consists of the newest ones and of the address's own earnings.
      */
     public Map<String, Long> attribute(String txid, String address, long excess) {
         List<Transfer> newestFirst = new ArrayList<>(byTransaction.getOrDefault(txid, unconfirmed));
+        newestFirst.removeIf(Transfer::isOwn);
         Collections.reverse(newestFirst);
         if (byTransaction.containsKey(txid)) {
             newestFirst.addAll(uncharged(address));
@@ -148,7 +190,7 @@ public final class PaymentRecords {
 
     private static void add(Map<String, Long> byName, List<Transfer> transfers, String address, int sign) {
         transfers.stream()
-                .filter(transfer -> transfer.address.equals(address))
+                .filter(transfer -> transfer.address.equals(address) && !transfer.isOwn())
                 .forEach(transfer -> byName.merge(transfer.name, sign * transfer.amount, Long::sum));
     }
 }

@@ -3,6 +3,8 @@ package io.otedama.simulation.customers;
 import io.otedama.Correction;
 import io.otedama.simulation.oracle.Bounds;
 import io.otedama.simulation.world.Feature;
+import io.otedama.simulation.world.OwnEntries;
+import io.otedama.simulation.world.SheetDraft;
 import io.otedama.simulation.world.World;
 import java.util.ArrayList;
 import java.util.List;
@@ -10,7 +12,8 @@ import java.util.SplittableRandom;
 
 /**
  * Rebates from the pool's income to named accounts. Each has a reference, so the application repeats them freely. A new
- * one is additional; after a restore it is repeated without that mark, because the wallet may have paid it.
+ * one is additional. After a restore it is a correction on the sheet, or in the released procedure it is repeated without that
+ * mark, because the wallet may have paid it.
  */
 final class Rebates implements Feature {
     private static final int REBATES_PER_SUBSIDY = 500;
@@ -22,6 +25,7 @@ final class Rebates implements Feature {
     private final List<Correction> doubtful = new ArrayList<>();
 
     private World world;
+    private OwnEntries<Correction> entries;
     private int requests;
 
     Rebates(Application application) {
@@ -32,13 +36,26 @@ final class Rebates implements Feature {
     public void install(World newWorld) {
         world = newWorld;
         world.addFault("rebate", this::grant);
-        world.on(World.Hook.RESTORED, () -> {
-            granted.forEach(rebate -> world.oracle().gift(rebate.to(), new Bounds(-rebate.amount(), 0)));
-            doubtful.addAll(granted);
-            doubtful.replaceAll(Rebates::asRepeat);
-            granted.clear();
-        });
+        entries = world.restores().keepRecord(Rebates::enter);
+        if (!world.restores().usesSheet()) {
+            world.on(World.Hook.RESTORED, this::doubtAll);
+        }
         world.on(World.Hook.AFTER_MINING, () -> List.copyOf(doubtful).forEach(this::repeat));
+    }
+
+    /** {@code pool:fee} bears every correction of a sheet, so another source takes one of its own. */
+    private static void enter(SheetDraft draft, Correction rebate) {
+        draft.correct(rebate.to(), rebate.amount());
+        if (!rebate.from().equals("pool:fee")) {
+            draft.correct(rebate.from(), -rebate.amount());
+        }
+    }
+
+    private void doubtAll() {
+        granted.forEach(rebate -> world.oracle().gift(rebate.to(), new Bounds(-rebate.amount(), 0)));
+        doubtful.addAll(granted);
+        doubtful.replaceAll(Rebates::asRepeat);
+        granted.clear();
     }
 
     private void grant(SplittableRandom fault) {
@@ -49,7 +66,7 @@ final class Rebates implements Feature {
         }
         String name = named.get(fault.nextInt(named.size())).miner;
         long amount = world.coin().subsidy() / REBATES_PER_SUBSIDY;
-        String source = world.oracle().terms().paysPerShare() ? "pool:reserve" : "pool:fee";
+        String source = world.fundingAccount(world.coin());
         Correction rebate = new Correction(source, name, amount, "rebate", true).withReference("rebate-" + ++requests);
         if (write(rebate) || !world.host().isUp()) {
             world.note(name + " gets a rebate");
@@ -68,6 +85,7 @@ final class Rebates implements Feature {
             world.oracle().gift(rebate.to(), new Bounds(rebate.amount(), 0));
             doubtful.remove(rebate);
             granted.add(rebate);
+            entries.add(rebate);
         }
     }
 

@@ -1,11 +1,14 @@
 package io.otedama.simulation.customers;
 
+import io.otedama.Reconciliation;
 import io.otedama.chain.Hash256;
 import io.otedama.payment.Charge;
 import io.otedama.payment.PayoutRun;
 import io.otedama.simulation.feature.PaymentRemedies;
 import io.otedama.simulation.world.Coin;
 import io.otedama.simulation.world.Feature;
+import io.otedama.simulation.world.Restores;
+import io.otedama.simulation.world.SheetDraft;
 import io.otedama.simulation.world.World;
 import java.math.BigDecimal;
 import java.util.ArrayList;
@@ -40,14 +43,17 @@ final class RestoreRemedies implements Feature {
         world.coins().forEach(coin -> records.put(coin, new PaymentRecords(world, coin)));
         world.on(World.Hook.RESTORED, () -> {
             isSuspended = true;
-            world.excuses().allowAlways("CREDITS_OFFSET");
+            if (!world.restores().usesSheet()) {
+                world.excuses().allowAlways("CREDITS_OFFSET");
+            }
         });
         world.on(World.Hook.BEFORE_TIMERS, () -> {
             if (isSuspended) {
                 world.excuses().allow("TRANSFERS_SUSPENDED", 1);
             }
         });
-        world.operator().on(PaymentRemedies.BOOKING, issue -> {
+        world.restores().onSheet(Restores.Stage.ADDRESSES, this::attributeAddresses);
+        world.operator().onUnlessReconciling(PaymentRemedies.BOOKING, issue -> {
             if (PaymentRemedies.paysMiners(issue)) {
                 PaymentRemedies.ignoreThefts(world, world.coinOf(issue));
                 bookWithCharges(world.coinOf(issue));
@@ -59,7 +65,11 @@ final class RestoreRemedies implements Feature {
         world.excuses().allowAfter("PAYMENT_INPUT_(SPENT|REORGANISED)", "CREDITS_DOUBLED");
         world.operator().waitsOn("^Hold the accounts that the log names");
         // The hold comes with CREDITS_DOUBLED, which needs its own excuse
-        world.excuses().allowIf("PAYMENTS_HELD_BY_POOL", issue -> issue.detail().contains("credited twice"));
+        world.excuses()
+                .allowIf(
+                        "PAYMENTS_HELD_BY_POOL",
+                        issue -> issue.detail().contains("credited twice")
+                                && !issue.remedy().equals(Restores.REMEDY));
         world.operator().on("^Repeat the account changes that the backup lacks", issue -> {
             if (application.catchUp()) {
                 world.note("the operator resumes the payouts to named accounts");
@@ -67,6 +77,18 @@ final class RestoreRemedies implements Feature {
                 isSuspended = !world.host().isUp();
             }
         });
+    }
+
+    private void attributeAddresses(SheetDraft draft) {
+        List<String> payments = draft.shown().transactions().stream()
+                .filter(transaction -> transaction.kind() == Reconciliation.Kind.PAYMENT)
+                .map(Reconciliation.Transaction::txid)
+                .toList();
+        for (Reconciliation.PaidAddress paid : draft.shown().addresses()) {
+            records.get(draft.coin())
+                    .divide(payments, paid.address(), paid.received())
+                    .forEach((account, amount) -> draft.attribute(paid.address(), account, amount));
+        }
     }
 
     /** The pool asks about one transaction at a time. */

@@ -2,10 +2,13 @@ package io.otedama.simulation.customers;
 
 import io.otedama.Correction;
 import io.otedama.Deposit;
+import io.otedama.Reconciliation.Row;
 import io.otedama.Treasury;
 import io.otedama.simulation.world.Coin;
 import io.otedama.simulation.world.Feature;
 import io.otedama.simulation.world.Issue;
+import io.otedama.simulation.world.Restores;
+import io.otedama.simulation.world.SheetDraft;
 import io.otedama.simulation.world.World;
 import java.util.HashMap;
 import java.util.Map;
@@ -16,7 +19,7 @@ final class Settlements implements Feature {
     private final Map<Coin, LedgerMirror> mirrors;
     private final Map<Coin, Deposit> sentDeposits = new HashMap<>();
     private World world;
-    private boolean isRestored;
+    private boolean needsCredits;
 
     Settlements(Application application, Map<Coin, LedgerMirror> mirrors) {
         this.application = application;
@@ -26,7 +29,8 @@ final class Settlements implements Feature {
     @Override
     public void install(World newWorld) {
         world = newWorld;
-        world.on(World.Hook.RESTORED, () -> isRestored = true);
+        world.on(World.Hook.RESTORED, () -> needsCredits = !world.restores().usesSheet());
+        world.restores().onSheet(Restores.Stage.PARTS, this::coverSettled);
         world.on(World.Hook.AFTER_MINING, () -> {
             if (world.step() % World.STEPS_PER_HOUR == 0) {
                 world.coins().forEach(coin -> application.customers().forEach(customer -> creditLoss(customer, coin)));
@@ -35,13 +39,30 @@ final class Settlements implements Feature {
         });
     }
 
+    /** Gives each account at least the part that lets the application repeat its settlements. */
+    private void coverSettled(SheetDraft draft) {
+        Coin coin = draft.coin();
+        world.oracle().destinations(coin).settled().forEach((name, total) -> {
+            long booked = world.poolCoin(coin)
+                    .balance(name)
+                    .map(balance -> balance.paid())
+                    .orElse(0L);
+            Row row = draft.row(name);
+            long least = total - booked - (row.balance() - row.part());
+            if (total > booked && least > draft.part(name)) {
+                world.note("the operator raises the part of " + name + " to what the application has settled");
+                draft.setPart(name, least, world.fundingAccount(coin));
+            }
+        });
+    }
+
     /**
-     * A restore can lose shares that the application has settled, or divide a settled regional block differently. Later shares
+     * The released procedure has no parts. A restore can lose shares that the application has settled, or divide a settled regional block differently. Later shares
      * usually make up for that. If they have not when mining ends, the operator credits the rest, so that the settlement can be
      * repeated.
      */
     private void creditLoss(Customer customer, Coin coin) {
-        if (!isRestored
+        if (!needsCredits
                 || !world.fleet().isStopped()
                 || !world.host().isUp()
                 || !Issue.of(world.host().health()).isEmpty()) {
@@ -92,7 +113,10 @@ final class Settlements implements Feature {
 
     private void settle(Customer customer, Coin coin) {
         LedgerMirror.Balance balance = mirrors.get(coin).balance(customer.miner);
-        if (!application.settles(customer, coin) || customer.isHeld || balance.payable() <= 0) {
+        if (!application.settles(customer, coin)
+                || customer.isHeld
+                || balance.payable() <= 0
+                || world.restores().awaitsSheet(coin)) {
             return;
         }
         long total = balance.paid() + balance.payable();

@@ -1,6 +1,7 @@
 package io.otedama.simulation.family;
 
 import io.otedama.OfflineLedger;
+import io.otedama.Reconciliation;
 import io.otedama.RecoveredReward;
 import io.otedama.chain.Hash256;
 import io.otedama.payment.PayoutRun;
@@ -8,6 +9,8 @@ import io.otedama.simulation.customers.PaymentRecords;
 import io.otedama.simulation.feature.ManualPayer;
 import io.otedama.simulation.world.Feature;
 import io.otedama.simulation.world.Issue;
+import io.otedama.simulation.world.Restores;
+import io.otedama.simulation.world.SheetDraft;
 import io.otedama.simulation.world.World;
 import io.otedama.spi.PaymentOutput;
 import java.math.BigDecimal;
@@ -25,7 +28,7 @@ import java.util.regex.Pattern;
  * the miners what they have received, and records it manually.
  */
 final class LostPayees implements Feature {
-    private static final Pattern BOOKING = Pattern.compile("`payout paid ([0-9a-f]{64})`");
+    private static final Pattern BOOKING = Pattern.compile("(?:`payout paid|starting with) ([0-9a-f]{64})");
 
     private final FamilyCoin coin;
     private final Map<String, Long> unbookable = new HashMap<>();
@@ -46,6 +49,27 @@ final class LostPayees implements Feature {
             world.faults().getOrDefault("restore", withoutBackups -> {}).accept(fault);
         });
         world.operator().on("book their amounts with payout paid", this::bookByHand);
+        world.restores()
+                .onSheet(
+                        Restores.Stage.ENTRIES,
+                        draft -> draft.shown().transactions().stream()
+                                .filter(transaction -> transaction.kind() == null)
+                                .forEach(transaction -> enterPayees(draft, transaction.txid())));
+    }
+
+    private void enterPayees(SheetDraft draft, String txid) {
+        world.note("the operator enters the payees of " + txid);
+        Transaction payment =
+                coin.walletFile().find(Hash256.ofDisplay(txid)).orElseThrow().transaction();
+        Map<String, Long> amounts = new LinkedHashMap<>();
+        for (PaymentOutput payee : payment.payees()) {
+            records.divide(List.of(txid), Transaction.addressOf(payee.script()), payee.amount())
+                    .forEach((account, amount) -> amounts.merge(account, amount, Long::sum));
+        }
+        amounts.forEach((account, amount) -> draft.addPayment(txid, account, amount));
+        if (amounts.isEmpty()) {
+            draft.setKind(txid, Reconciliation.Kind.TRANSFER);
+        }
     }
 
     /** Health names one transaction at a time. */
@@ -60,7 +84,7 @@ final class LostPayees implements Feature {
             if (!booking.find()) {
                 return;
             }
-            book(booking.group(1), issue.get().detail().contains("--deducted-fee"));
+            book(booking.group(1), world.paymentTerms(coin).minersPayFees());
             issue = world.host().isUp()
                     ? Issue.of(world.host().health()).stream()
                             .filter(next -> next.key().equals(first.key()))

@@ -2,6 +2,7 @@ package io.otedama.simulation.family;
 
 import io.otedama.chain.Hash256;
 import io.otedama.simulation.world.Feature;
+import io.otedama.simulation.world.Restores;
 import io.otedama.simulation.world.World;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -9,6 +10,7 @@ import java.util.regex.Pattern;
 /** Payments whose fee cannot be bumped, and which congestion delays or a reorganisation has made invalid. */
 final class StuckPayments implements Feature {
     private static final Pattern FLUSH = Pattern.compile("flush_txpool ([0-9a-f]{64})");
+    private static final Pattern AWAITED = Pattern.compile("Transaction ([0-9a-f]{64}) must confirm first");
 
     /** The pool's health reflects its last payout check. */
     private static final int REPORTING_STEPS = 3;
@@ -41,11 +43,20 @@ final class StuckPayments implements Feature {
         world.operator()
                 .on(
                         "^Wait until it is confirmed, or remove it",
-                        issue -> FLUSH.matcher(issue.detail())
-                                .results()
-                                .map(command -> Hash256.ofDisplay(command.group(1)))
-                                .filter(txid -> coin.chain().omissions(txid) >= FamilyWallet.STUCK_BLOCKS)
-                                .forEach(txid -> flush(world, txid)));
+                        issue -> flushIfStuck(world, FLUSH.matcher(issue.detail())));
+        world.restores()
+                .onSheet(
+                        Restores.Stage.PREPARATION,
+                        draft -> flushIfStuck(
+                                world,
+                                AWAITED.matcher(String.join(" ", draft.shown().waitsFor()))));
+    }
+
+    private void flushIfStuck(World world, Matcher txids) {
+        txids.results()
+                .map(match -> Hash256.ofDisplay(match.group(1)))
+                .filter(txid -> coin.chain().omissions(txid) >= FamilyWallet.STUCK_BLOCKS)
+                .forEach(txid -> flush(world, txid));
     }
 
     private void flush(World world, Hash256 txid) {

@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.function.IntPredicate;
 
 /** Regular backups of the running pool, and the loss of its data directory. */
-@SuppressWarnings("deprecation") // The released way to close a restore stays under test.
 public final class Backups implements Feature {
     private World world;
     private String directory;
@@ -58,20 +57,14 @@ public final class Backups implements Feature {
     static void teachRemedies(World world) {
         // The oracle's bounds allow for what such a deduction takes
         world.operator().waitsOn("^Compare the deductions that the log lists");
-        world.operator().on("run ledger close-restore", issue -> {
-            if (world.poolCoin(world.coinOf(issue)).treasury().closeRestore()) {
-                world.note("the operator closes the restore of "
-                        + world.coinOf(issue).name());
-            }
-        });
     }
 
     /** Runs an action whenever an older copy could no longer be restored without a loss that the manual lists. */
     static void onUnrepeatableChange(World world, Runnable action) {
         world.on(World.Hook.BOOKED_BY_HAND, () -> {
-            // A coinbase could pay the balance before the booking is repeated, and a region could resend the work after
-            // it
-            if (world.choices().isChosen("direct") || world.choices().isChosen("regions")) {
+            // A coinbase could pay the balance before the booking is repeated, and only a sheet waits for regional work
+            if (world.choices().isChosen("direct")
+                    || (world.choices().isChosen("regions") && !world.restores().usesSheet())) {
                 action.run();
             }
         });

@@ -2,23 +2,20 @@ package io.otedama.simulation.feature;
 
 import io.otedama.Correction;
 import io.otedama.simulation.world.Feature;
+import io.otedama.simulation.world.OwnEntries;
 import io.otedama.simulation.world.World;
-import java.util.ArrayDeque;
-import java.util.ArrayList;
-import java.util.Deque;
-import java.util.List;
 
 /** Refunds from the pool's fees to addresses that have never mined, which the operator repeats after a restore. */
 public final class Corrections implements Feature {
     private static final int REFUNDS_PER_SUBSIDY = 1_000;
     private static final int ROUTINE_STEPS = 4 * World.STEPS_PER_HOUR;
 
-    private final List<Correction> sinceBackup = new ArrayList<>();
-    private final Deque<Correction> lost = new ArrayDeque<>();
     private int refunds;
 
     @Override
     public void install(World world) {
+        OwnEntries<Correction> entries =
+                world.restores().keepRecord((draft, refund) -> draft.correct(refund.to(), refund.amount()));
         world.addFault("refund", fault -> {
             String customer = "customer-" + ++refunds;
             long amount = world.coin().subsidy() / REFUNDS_PER_SUBSIDY;
@@ -26,21 +23,18 @@ public final class Corrections implements Feature {
             if (write(world, refund)) {
                 world.payees().add(customer);
                 world.oracle().gift(customer, amount);
-                sinceBackup.add(refund);
+                entries.add(refund);
             }
         });
         if (world.choices().chance("routineRefunds", 40)) {
             world.aimFault("refund", step -> step % ROUTINE_STEPS == 0);
         }
-        world.on(World.Hook.BACKED_UP, sinceBackup::clear);
-        world.on(World.Hook.RESTORED, () -> {
-            lost.addAll(sinceBackup);
-            sinceBackup.clear();
-        });
         world.on(World.Hook.AFTER_MINING, () -> {
-            if (!lost.isEmpty() && write(world, lost.peek())) {
+            if (!world.restores().usesSheet()
+                    && !entries.lost().isEmpty()
+                    && write(world, entries.lost().peek())) {
                 world.note("the operator has repeated a refund");
-                sinceBackup.add(lost.remove());
+                entries.add(entries.lost().remove());
             }
         });
     }

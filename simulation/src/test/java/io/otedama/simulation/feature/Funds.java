@@ -40,7 +40,7 @@ public final class Funds implements Feature {
     public void install(World newWorld) {
         world = newWorld;
         world.operator().on("send the missing amount to the wallet", this::coverShortfall);
-        world.operator().on("ledger share", this::shareRewards);
+        world.operator().onUnlessReconciling("ledger share", this::shareRewards);
         world.operator().waitsOn("^Wait until they mature");
 
         // The wallet has paid for blocks that it never received.
@@ -54,7 +54,7 @@ public final class Funds implements Feature {
 
         world.excuses().allowIf("FUNDS_SHORTFALL", this::isExplained);
         world.excuses().allowIf("FUNDS_OUTFLOW_UNBOOKED", this::isExplained);
-        world.operator().on("Then book the amount with ledger withdraw", this::bookOutflow);
+        world.operator().onUnlessReconciling("Then book the amount with ledger withdraw", this::bookOutflow);
         world.operator().waitsOn("make sure that the wallet is loaded");
         if (world.coin() instanceof RegtestCoin coin) {
             world.addFault("emptied-wallet", fault -> emptyWallet(coin));

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.otedama.OfflineLedger;
 import io.otedama.simulation.world.Issue;
+import io.otedama.simulation.world.OwnEntries;
 import io.otedama.simulation.world.World;
 import java.io.UncheckedIOException;
 import java.math.BigDecimal;
@@ -23,11 +24,8 @@ public final class ManualPayer {
     private static final List<String> HOLDS = List.of("blocks: BLOCKS_LOST", "payments: PAYMENTS_HELD_BY_POOL");
 
     private final World world;
+    private final OwnEntries<Sent> payments;
 
-    /** The operator's own records of what the newest backup lacks. */
-    private final List<Sent> sinceBackup = new ArrayList<>();
-
-    private final List<Sent> toRepeat = new ArrayList<>();
     /** Each step has a block, which the pool sees if it can reach its node. */
     private int stepsToMaturity;
 
@@ -37,21 +35,21 @@ public final class ManualPayer {
 
     ManualPayer(World world) {
         this.world = world;
-        world.on(World.Hook.BACKED_UP, sinceBackup::clear);
-        world.on(World.Hook.RESTORED, () -> {
-            toRepeat.addAll(sinceBackup);
-            sinceBackup.clear();
-            stepsToMaturity = world.coin().maturity() + SPARE_STEPS;
-        });
+        this.payments =
+                world.restores().keepRecord((draft, sent) -> draft.addPayment(sent.txid, sent.address, sent.amount));
+        world.on(World.Hook.RESTORED, () -> stepsToMaturity = world.coin().maturity() + SPARE_STEPS);
     }
 
-    /** Once the backup's blocks have matured, books each lost payment again, as far as the restored balance covers it. */
+    /** Without a sheet, books each lost payment again once the backup's blocks have matured, as far as the balance covers it. */
     void repeatLostBookings() {
-        if (toRepeat.isEmpty() || !world.isReachable(world.coin()) || --stepsToMaturity > 0) {
+        if (world.restores().usesSheet()
+                || payments.lost().isEmpty()
+                || !world.isReachable(world.coin())
+                || --stepsToMaturity > 0) {
             return;
         }
-        while (!toRepeat.isEmpty() && world.host().isUp()) {
-            Sent lost = toRepeat.remove(0);
+        while (!payments.lost().isEmpty() && world.host().isUp()) {
+            Sent lost = payments.lost().remove();
             long owed = world.poolCoin(world.coin())
                     .balance(lost.address)
                     .map(OfflineLedger.Balance::payable)
@@ -66,7 +64,7 @@ public final class ManualPayer {
     private void book(Sent sent, long amount) {
         String coins = BigDecimal.valueOf(amount, world.coin().decimals()).toPlainString();
         book(world, sent.txid, List.of(sent.address + "=" + coins));
-        sinceBackup.add(sent);
+        payments.add(sent);
     }
 
     /** Only its running leader can write to a cluster's journal, and a restored plan lists balances that were paid. */
@@ -74,7 +72,7 @@ public final class ManualPayer {
         if (world.host().isUp()) {
             isHeld = Issue.of(world.host().health()).stream().map(Issue::key).anyMatch(HOLDS::contains);
         }
-        return !isHeld && toRepeat.isEmpty() && (world.host().isUp() || !isCluster());
+        return !isHeld && payments.lost().isEmpty() && (world.host().isUp() || !isCluster());
     }
 
     private boolean isCluster() {

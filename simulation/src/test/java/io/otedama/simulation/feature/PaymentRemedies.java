@@ -35,7 +35,7 @@ public final class PaymentRemedies implements Feature {
             world.excuses().allowAbout("PAYMENTS_UNBOOKED", coin::thefts);
         }
         Operator operator = world.operator();
-        operator.on(BOOKING, issue -> {
+        operator.onUnlessReconciling(BOOKING, issue -> {
             if (paysMiners(issue)) {
                 ignoreThefts(world, world.coinOf(issue));
                 world.note("the operator runs payout book");
@@ -43,7 +43,7 @@ public final class PaymentRemedies implements Feature {
             }
         });
         operator.on("ledger reverse", this::reverseLostBlocks);
-        operator.on(
+        operator.onUnlessReconciling(
                 "run payout cancel",
                 issue -> matches(PAYMENT, issue).forEach(match -> {
                     world.note("the operator cancels " + match.group());

@@ -17,7 +17,7 @@ import java.util.regex.Pattern;
 import org.slf4j.LoggerFactory;
 
 /**
- * After a restore, the pool may take part of an upstream payment's cost from the miners whom it had not paid. The operator
+ * After a restore by the released procedure, the pool may take part of an upstream payment's cost from the miners whom it had not paid. The operator
  * makes up for that out of its own pocket, knowing only what the log says.
  */
 public final class ReducedCredits implements Feature {
@@ -37,7 +37,7 @@ public final class ReducedCredits implements Feature {
     @Override
     public void install(World newWorld) {
         world = newWorld;
-        if (!world.choices().isChosen("upstreams")) {
+        if (!world.choices().isChosen("upstreams") || world.restores().usesSheet()) {
             return;
         }
         followLog();

@@ -96,8 +96,8 @@ final class Upstream implements WorkSource {
             long fees = ((RegtestCoin) world.coin()).highestTemplateFees();
             world.note("an upstream pays " + amount + " for work worth " + expected + ", with fees of up to " + fees
                     + " per block");
-            world.coin().send(paysTo, amount);
-            earnings.paid(day, amount, (double) fees / world.coin().subsidy());
+            String txid = world.coin().send(paysTo, amount);
+            earnings.paid(txid, day, amount, (double) fees / world.coin().subsidy());
         } else if (expected > 0) {
             world.after(OVERDUE_STEPS, () -> world.note("the skipped payment for " + day + " is overdue"));
         }

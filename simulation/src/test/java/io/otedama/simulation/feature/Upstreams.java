@@ -140,8 +140,9 @@ public final class Upstreams implements Feature {
             world.note("the operator raises the difficulty at the upstreams");
             upstreams.forEach(upstream -> upstream.server().setShareWork(highestMinimum()));
         });
-        world.operator().on("Share the oldest (payment )?with ledger assign", issue -> assignOldestReceipt());
-        world.operator().on("^Check the payout address and threshold", issue -> writeOffOverdueDays());
+        world.operator()
+                .onUnlessReconciling("Share the oldest (payment )?with ledger assign", issue -> assignOldestReceipt());
+        world.operator().onUnlessReconciling("^Check the payout address and threshold", issue -> writeOffOverdueDays());
         world.operator()
                 .waitsOn(
                         "^Check the (upstream|account at the upstream|network path|nodes)",

@@ -16,7 +16,7 @@ final class CoinEarnings {
 
     private final ObservedChain chain;
     private final Destinations destinations;
-
+    private final ApprovedSheets sheets;
     private final boolean isMerged;
     private final UnaryOperator<Terms> termsOnCoin;
     private final Predicate<String> hasAddress;
@@ -50,6 +50,9 @@ final class CoinEarnings {
         /** Whether the operator has credited its reward again after a restore. */
         private boolean isRecovered;
 
+        /** Whether a restore has lost it, and the parts of an approved sheet have replaced its credits. */
+        private boolean isReplaced;
+
         /** Null until the block has matured. */
         private Map<String, Bounds> finalParts;
 
@@ -67,7 +70,7 @@ final class CoinEarnings {
     CoinEarnings(ObservedChain chain, Destinations destinations, boolean isMerged, Predicate<String> hasAddress) {
         this.chain = chain;
         this.destinations = destinations;
-
+        this.sheets = new ApprovedSheets(chain);
         this.isMerged = isMerged;
         this.termsOnCoin = isMerged ? Terms::forMergedCoin : UnaryOperator.identity();
         this.hasAddress = hasAddress;
@@ -85,6 +88,38 @@ final class CoinEarnings {
 
     Destinations destinations() {
         return destinations;
+    }
+
+    ApprovedSheets sheets() {
+        return sheets;
+    }
+
+    Terms onCoin(Terms terms) {
+        return termsOnCoin.apply(terms);
+    }
+
+    void onApproved(Sheet sheet) {
+        blocks.forEach(block -> block.isReplaced = block.isForgotten);
+        sheets.add(sheet);
+    }
+
+    /** Returns what a miner had earned from a sheet's rewards, and from the sheets that it replaces. */
+    long lostEarnings(Sheet sheet, String miner) {
+        return sheets.lostParts(miner)
+                + sheet.blocks().stream()
+                        .filter(id -> blocks.stream().anyMatch(block -> block.id.equals(id) && !block.isReplaced))
+                        .mapToLong(id -> recover(id).getOrDefault(miner, 0L))
+                        .sum();
+    }
+
+    /** Returns the parts of a reward that a block would have had if nobody had added a share before it. */
+    Map<String, Bounds> estimate(long reward, Share finder) {
+        Map<String, Bounds> parts = boundsOf(finder.poolBlockWork.stream()
+                .map(blockWork -> split(blockWork).divide(reward, finder, finder.previous))
+                .toList());
+        parts.replaceAll((miner, part) ->
+                new Bounds(finder.fees.withOwnFee(miner, part.least()), finder.fees.withOwnFee(miner, part.most())));
+        return parts;
     }
 
     /** The pool weighs a block a moment after it has submitted it, so new fees may still apply to the newest one. */
@@ -129,10 +164,11 @@ final class CoinEarnings {
     }
 
     void observeLoss() {
+        sheets.observeLoss();
         Loss loss = null;
         for (int i = blocks.size() - 1; i >= 0; i--) {
             Block block = blocks.get(i);
-            if (block.hasMatured && !block.isLost && chain.confirmations(block.id) == 0) {
+            if (block.hasMatured && !block.isLost && !block.isReplaced && chain.confirmations(block.id) == 0) {
                 if (loss == null) {
                     loss = new Loss(chain, destinations);
                     losses.add(loss);
@@ -191,7 +227,7 @@ final class CoinEarnings {
                 .forEach(output ->
                         byBlock.put(output.block, new Bounds(output.amount - ROUNDING, output.amount + ROUNDING)));
         return Stream.concat(byBlock.values().stream(), losses.stream().map(loss -> loss.earned(miner)))
-                .reduce(Bounds.ZERO, Bounds::plus);
+                .reduce(sheets.earned(miner), Bounds::plus);
     }
 
     /** See {@link Oracle#costOfDividingAgain}. */
@@ -217,6 +253,9 @@ final class CoinEarnings {
         if (block.isLost) {
             return new Bounds(0, ROUNDING);
         }
+        if (block.isReplaced && !isPaidByCoinbase(block, miner)) {
+            return Bounds.ZERO;
+        }
         if (block.hasMatured) {
             Bounds part = block.finalParts.getOrDefault(miner, Bounds.ZERO);
             return new Bounds(
@@ -227,6 +266,10 @@ final class CoinEarnings {
             return Bounds.ZERO;
         }
         return new Bounds(0, parts(block).getOrDefault(miner, Bounds.ZERO).most() + ROUNDING);
+    }
+
+    private boolean isPaidByCoinbase(Block block, String miner) {
+        return termsOnCoin.apply(block.finder.terms).direct() && chain.coinbasePays(block.id, miner);
     }
 
     private boolean endsRound(Share share) {
@@ -242,9 +285,13 @@ final class CoinEarnings {
         return parts;
     }
 
-    private List<Map<String, Long>> outcomes(Block block, long blockWork) {
-        RewardSplit split = new RewardSplit(
+    private RewardSplit split(long blockWork) {
+        return new RewardSplit(
                 blockWork, termsOnCoin, this::endsRound, blocksByFinder::containsKey, isMerged, hasAddress);
+    }
+
+    private List<Map<String, Long>> outcomes(Block block, long blockWork) {
+        RewardSplit split = split(blockWork);
         long reward = chain.reward(block.id);
         List<Map<String, Long>> outcomes = new ArrayList<>();
         Map<String, Long> whenFound = split.divide(reward, block.finder, block.finder);

@@ -2,9 +2,11 @@ package io.otedama.simulation.oracle;
 
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -31,6 +33,15 @@ public final class Oracle implements ShareLog {
     private final Map<String, Bounds> gifts = new HashMap<>();
     private Share newest;
     private Share newestAtTip;
+
+    /** The shares of the main pool's own miners, which nobody sends again after a restore. */
+    private final List<Share> ownShares = new ArrayList<>();
+
+    /** The bookings that a restore has lost, and whose credits the parts of an approved sheet have replaced. */
+    private final Set<Share> replacedShares = new HashSet<>();
+
+    /** The newest share in the backup that was restored last; null if it had none. */
+    private Share newestRestored;
 
     /** The work per block of each job that may be the main pool's newest. There are two only around a retarget. */
     private Set<Long> poolBlockWork = Set.of();
@@ -122,7 +133,7 @@ public final class Oracle implements ShareLog {
     @Override
     public void share(String miner, long work, JobValue job) {
         poolBlockWork = Set.of(job.blockWork());
-        book(miner, work, job, new ArrayList<>(1));
+        ownShares.add(book(miner, work, job, new ArrayList<>(1)));
         allowPoolBlockWork(Set.of(primary.blockWork()));
     }
 
@@ -179,14 +190,79 @@ public final class Oracle implements ShareLog {
             rollbacks.add(() -> upstream.forgetAfter(shares));
         }
         coins.values().forEach(coin -> rollbacks.add(coin.destinations().backup()));
+        coins.values().forEach(coin -> rollbacks.add(coin.sheets().backup()));
         regions.forEach(region -> rollbacks.add(region.mainBackup()));
         return () -> {
             newest = newestInBackup;
             newestAtTip = newestInBackup;
+            newestRestored = newestInBackup;
             allowPoolBlockWork(blockWorkInBackup);
             allFees.add(new Fees(fees().pool(), ownFeesInBackup));
             rollbacks.forEach(Runnable::run);
         };
+    }
+
+    /**
+     * Describes a rule of the manual that a sheet's proposal breaks. A later sheet has only the difference from the earlier
+     * ones, and is not checked.
+     *
+     * @param deductedFees the most that miners have borne of transaction fees
+     */
+    public Optional<String> findBreach(ObservedChain chain, Sheet sheet, Set<String> miners, long deductedFees) {
+        if (!sheet.isFirst()) {
+            return Optional.empty();
+        }
+        CoinEarnings coin = coins.get(chain);
+        Map<String, Bounds> earned = new HashMap<>();
+        miners.forEach(miner -> earned.put(miner, earned(chain, miner)));
+        return new ProposalRules(sheet, coin.onCoin(terms()), fees(), earned, estimate(coin, sheet), deductedFees)
+                .findBreach();
+    }
+
+    /** Only an unchanged scheme with a window weighs the backup's shares regardless of what became of its blocks. */
+    private Optional<Map<String, Bounds>> estimate(CoinEarnings coin, Sheet sheet) {
+        Terms terms = coin.onCoin(terms());
+        if (newestRestored == null
+                || !upstreams.isEmpty()
+                || !terms.hasWindow()
+                || terms.direct()
+                || !allTerms.stream().map(coin::onCoin).allMatch(terms::countsLike)) {
+            return Optional.empty();
+        }
+        Set<Long> blockWork = new HashSet<>(newestRestored.poolBlockWork);
+        blockWork.add(primary.blockWork());
+        Share finder = new Share("", 0, newestRestored.job, blockWork, terms(), fees(), newestRestored);
+        return Optional.of(coin.estimate(sheet.income(), finder));
+    }
+
+    /** Returns a miner's part of a first sheet, as an operator with perfect records would fill it in. */
+    public long lostEarnings(ObservedChain chain, Sheet sheet, String miner) {
+        long lost = coins.get(chain).lostEarnings(sheet, miner);
+        if (chain.equals(primary)) {
+            Set<Share> kept = keptShares().collect(Collectors.toSet());
+            lost += ownShares.stream()
+                    .filter(share -> !kept.contains(share) && !replacedShares.contains(share))
+                    .mapToLong(share -> price(share, miner, 0))
+                    .sum();
+            for (UpstreamEarnings upstream : upstreams) {
+                lost += upstream.partOf(sheet.receipts().keySet(), miner);
+            }
+        }
+        return lost;
+    }
+
+    /** Notes that a sheet's parts have replaced all that miners had earned in one coin from what restores have lost. */
+    public void onApproved(ObservedChain chain, Sheet sheet) {
+        coins.get(chain).onApproved(sheet);
+        if (chain.equals(primary)) {
+            allShares.forEach(replacedShares::addAll);
+            keptShares().forEach(replacedShares::remove);
+            upstreams.forEach(upstream -> upstream.onApproved(sheet.receipts().keySet()));
+        }
+    }
+
+    private Stream<Share> keptShares() {
+        return newest == null ? Stream.empty() : newest.history();
     }
 
     /**
@@ -249,9 +325,9 @@ public final class Oracle implements ShareLog {
         if (allTerms.stream().noneMatch(Terms::paysPerShare)) {
             return Bounds.ZERO;
         }
-        Stream<Share> kept = newest == null ? Stream.empty() : newest.history();
         return new Bounds(
-                kept.mapToLong(share -> price(share, miner, -ROUNDING_PER_SHARE))
+                keptShares()
+                        .mapToLong(share -> price(share, miner, -ROUNDING_PER_SHARE))
                         .sum(),
                 allShares.stream()
                         .mapToLong(bookings -> highestPrice(bookings, miner))
@@ -261,7 +337,9 @@ public final class Oracle implements ShareLog {
     private long highestPrice(List<Share> bookings, String miner) {
         long highest = 0;
         for (Share share : bookings) {
-            highest = Math.max(highest, price(share, miner, ROUNDING_PER_SHARE));
+            if (!replacedShares.contains(share)) {
+                highest = Math.max(highest, price(share, miner, ROUNDING_PER_SHARE));
+            }
         }
         return highest;
     }

@@ -6,6 +6,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 
@@ -43,7 +44,7 @@ public final class UpstreamEarnings {
     }
 
     /** @param firstFees the index of the fees that were in force when it was sent */
-    private record Payment(LocalDate day, long amount, int firstFees, double feesPerSubsidy) {
+    private record Payment(String txid, LocalDate day, long amount, int firstFees, double feesPerSubsidy) {
         /** Widens a miner's part, because only its own work or only the others' may have been valued with fees. */
         Bounds allowForFees(Bounds part) {
             long margin = (long) Math.ceil(part.most() * feesPerSubsidy);
@@ -68,8 +69,8 @@ public final class UpstreamEarnings {
      * @param feesPerSubsidy the most that transaction fees have added to a template of the pool's own node. The pool values
      *     work by the latest one, and the oracle cannot see which that was
      */
-    public void paid(LocalDate day, long amount, double feesPerSubsidy) {
-        payments.add(new Payment(day, amount, allFees.size() - 1, feesPerSubsidy));
+    public void paid(String txid, LocalDate day, long amount, double feesPerSubsidy) {
+        payments.add(new Payment(txid, day, amount, allFees.size() - 1, feesPerSubsidy));
     }
 
     /** Notes that a day's payment does not match its work. Later payments may then be matched to other days. */
@@ -77,6 +78,22 @@ public final class UpstreamEarnings {
         if (firstIrregularDay == null || day.isBefore(firstIrregularDay)) {
             firstIrregularDay = day;
         }
+    }
+
+    /** Notes that an approved sheet has divided these payments, so that its parts replace them. */
+    void onApproved(Set<String> txids) {
+        payments.removeIf(payment -> txids.contains(payment.txid));
+    }
+
+    /** Returns a miner's part of these payments by all of its work, including what restores have lost. */
+    long partOf(Set<String> txids, String miner) {
+        Fees fees = allFees.get(allFees.size() - 1);
+        return payments.stream()
+                .filter(payment -> txids.contains(payment.txid))
+                .map(payment ->
+                        RewardSplit.apportion(payment.amount, workByDay(0).getOrDefault(payment.day, Map.of())))
+                .mapToLong(parts -> fees.afterFee(miner, parts.getOrDefault(miner, 0L)))
+                .sum();
     }
 
     int shareCount() {

@@ -34,6 +34,9 @@ final class RegionFaults implements Feature {
     private String price = "";
     private World world;
 
+    /** Whether the operator accepts a server's loss before it has caught up, so that its work can follow the sheet. */
+    private boolean isImpatient;
+
     RegionFaults(Broker broker, List<RegionalServer> servers) {
         this.broker = broker;
         this.servers = servers;
@@ -42,6 +45,7 @@ final class RegionFaults implements Feature {
     @Override
     public void install(World newWorld) {
         world = newWorld;
+        isImpatient = world.restores().usesSheet() && world.choices().chance("impatient", 40);
         world.addFault("broker-outage", this::beginOutage);
         world.addFault("lost-topics", fault -> loseTopics());
         addServerFault("region-kill", (server, fault) -> server.kill(fault.nextBoolean() ? 1 : fault.nextInt(2, 24)));
@@ -162,11 +166,17 @@ final class RegionFaults implements Feature {
 
     private void reviewRestore(Issue issue) {
         List<String> listed = List.of(issue.detail().replaceFirst(".*: ", "").split(", "));
-        servers.stream()
-                .filter(server -> listed.contains(server.name())
-                        && server.hasContact()
-                        && world.host().isUp())
-                .forEach(server -> acceptLossOf(server.name()));
+        for (RegionalServer server : servers) {
+            if (listed.contains(server.name())
+                    && (server.hasContact() || isImpatient)
+                    && world.host().isUp()) {
+                if (!server.hasContact()) {
+                    world.note("the operator stops waiting for " + server.name());
+                    world.restores().expectSecondSheet();
+                }
+                acceptLossOf(server.name());
+            }
+        }
     }
 
     private void acceptLoss(Issue issue) {

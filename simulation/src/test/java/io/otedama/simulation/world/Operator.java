@@ -33,6 +33,15 @@ public final class Operator {
         procedures.add(new Procedure(Pattern.compile(remedy), action));
     }
 
+    /** Teaches a remedy that books what a reconciliation sheet would, and so is not followed while one is open. */
+    public void onUnlessReconciling(String remedy, Consumer<Issue> action) {
+        on(remedy, issue -> {
+            if (!world.restores().awaitsSheet(world.coinOf(issue))) {
+                action.accept(issue);
+            }
+        });
+    }
+
     /** Teaches remedies that say to wait, or to repair something that the simulation repairs when its fault ends. */
     public void waitsOn(String... remedies) {
         for (String remedy : remedies) {
@@ -55,7 +64,8 @@ public final class Operator {
         }
     }
 
-    private void follow(Issue issue) {
+    /** Carries out an issue's remedy now. */
+    public void follow(Issue issue) {
         List<Procedure> matching = procedures.stream()
                 .filter(procedure -> procedure.remedy.matcher(issue.remedy()).find())
                 .toList();

@@ -45,6 +45,7 @@ public final class World implements AutoCloseable {
     private final Path directory;
     private final Settings settings;
     private final Operator operator;
+    private final Restores restores;
     private final Fleet fleet = new Fleet(this);
     private final Excuses excuses = new Excuses(this);
     private final AccountTerms accountTerms = new AccountTerms(this);
@@ -126,6 +127,7 @@ public final class World implements AutoCloseable {
         this.directory = directory;
         this.settings = new Settings(choices.pick("entry", List.of(Settings.Entry.values())));
         this.operator = new Operator(this);
+        this.restores = new Restores(this);
         this.host = new SingleHost(this);
     }
 
@@ -147,6 +149,10 @@ public final class World implements AutoCloseable {
 
     public Operator operator() {
         return operator;
+    }
+
+    public Restores restores() {
+        return restores;
     }
 
     public Fleet fleet() {
@@ -279,6 +285,11 @@ public final class World implements AutoCloseable {
     /** Returns the account with which a miner logs in: its name if that is registered, and otherwise its address. */
     public String accountOf(Coin coin, String miner) {
         return oracle.destinations(coin).isNamed(miner) ? miner : coin.addressOf(miner);
+    }
+
+    /** Returns the pool's own account that keeps what is left of a coin's block rewards. */
+    public String fundingAccount(Coin coin) {
+        return coin.equals(coin()) && oracle.terms().paysPerShare() ? "pool:reserve" : "pool:fee";
     }
 
     /** Returns everybody whose income the oracle checks, for adding to. */
