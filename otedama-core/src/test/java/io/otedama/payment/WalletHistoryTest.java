@@ -5,12 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.otedama.chain.Hash256;
 import io.otedama.payment.PayoutStatus.State;
 import io.otedama.spi.ConfigRecord;
+import io.otedama.spi.FundsRecord;
 import io.otedama.spi.PaymentOutput;
 import io.otedama.spi.TxOutPoint;
 import io.otedama.spi.WorkerRecord;
 import io.otedama.testkit.FakeAddresses;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -151,6 +153,26 @@ class WalletHistoryTest {
         rig.sendExternally(9, 7_000);
         rig.wallet.mine(1);
         assertThat(rig.dueRound().state()).as("this one is younger").isEqualTo(State.HELD);
+    }
+
+    @Test
+    void aManualPaymentOfASharedRewardHoldsPayoutsAlthoughItsMinerLogsInLater() throws Exception {
+        rig.wallet.reportsHeights = true;
+        rig.bootWithNewestRules();
+        rig.credit(1, 50_000);
+        rig.job(1);
+        Hash256 block = Hash256.ofDisplay("ab".repeat(32));
+        long now = rig.clock.epochMillis();
+        rig.publish(FundsRecord.rewardRecovered(now, block, 0, 70_000));
+        rig.publish(FundsRecord.sharedByList(now, block, 0, Map.of(FakeAddresses.of(9), 70_000L), "test"));
+        rig.wallet.fund(140_000);
+        rig.sendExternally(9, 70_000);
+        rig.wallet.mine(1);
+        rig.job(2);
+        rig.login(9);
+
+        assertThat(rig.dueRound().state()).isEqualTo(State.HELD);
+        assertThat(rig.received(9)).isEqualTo(70_000);
     }
 
     @ParameterizedTest

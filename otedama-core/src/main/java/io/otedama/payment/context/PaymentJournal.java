@@ -7,6 +7,7 @@ import io.otedama.spi.AccountRecord;
 import io.otedama.spi.BlockRecord;
 import io.otedama.spi.ConfigRecord;
 import io.otedama.spi.CorrectionRecord;
+import io.otedama.spi.FundsRecord;
 import io.otedama.spi.JobRecord;
 import io.otedama.spi.JoinRecord;
 import io.otedama.spi.JournalCursor;
@@ -158,6 +159,7 @@ public final class PaymentJournal {
         Map<String, Integer> heights = new HashMap<>();
         WorkerRecord worker = new WorkerRecord();
         int miningHeight = 0;
+        int firstSheetHeight = Integer.MAX_VALUE;
         try (JournalCursor cursor = journal.readWithoutShares(journal.firstSequence())) {
             while (cursor.next()) {
                 RecordView record = cursor.record();
@@ -173,6 +175,12 @@ public final class PaymentJournal {
                             heights.merge(address, miningHeight, Math::min);
                         }
                     }
+                    case FUNDS -> {
+                        for (String account : FundsRecord.of(record).amounts().keySet()) {
+                            heights.merge(account, miningHeight, Math::min);
+                        }
+                    }
+                    case RECONCILIATION -> firstSheetHeight = Math.min(firstSheetHeight, miningHeight);
                     case JOIN -> heights.put(JoinRecord.of(record).to(), 0);
                     case BOOT,
                             SHARE,
@@ -198,14 +206,15 @@ public final class PaymentJournal {
                             SETTLEMENT,
                             REGION_BATCH,
                             REGION_NOTE,
-                            FUNDS,
                             DIFFICULTY_PIN,
                             BAN_DECISION,
-                            CREDENTIAL,
-                            RECONCILIATION -> {}
+                            CREDENTIAL -> {}
                 }
             }
         }
+        // A sheet can credit any account before its first login.
+        int ceiling = firstSheetHeight;
+        heights.replaceAll((name, height) -> Math.min(height, ceiling));
         return heights;
     }
 
