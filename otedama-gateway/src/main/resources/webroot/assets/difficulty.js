@@ -5,7 +5,7 @@ import { actionButton } from "./ask.js";
 import { h } from "./dom.js";
 import { textField } from "./fields.js";
 import { encode, safeName, sanitize } from "./format.js";
-import { workerLink } from "./workers.js";
+import { workerLink } from "./parts.js";
 
 export function pinsPanel(context) {
   return adminList(context, {

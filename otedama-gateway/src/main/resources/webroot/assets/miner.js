@@ -7,10 +7,10 @@ import { fill, h, redraw } from "./dom.js";
 import { count, encode, integer, minerHref, safeName, sanitize, shortHash, statusLabel, time, withFullStop } from "./format.js";
 import { coinList, coinPath, CREDITS, paymentListOptions } from "./lists.js";
 import { earningsPanel, hasLedger, headline } from "./miner-figures.js";
-import { copyButton, explorerLink, hero, loading, section, signInPrompt } from "./parts.js";
+import { copyButton, explorerLink, hero, loading, section, signInPrompt, workerLink } from "./parts.js";
 import { hasNoPayments } from "./payout.js";
 import { glossary } from "./words.js";
-import { workerLink, workerTable } from "./workers.js";
+import { workerTable } from "./workers.js";
 
 const REFRESH_MS = 15_000;
 /** More would push the hashrate off a phone's first screen. */

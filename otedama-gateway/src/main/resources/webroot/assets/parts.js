@@ -1,9 +1,11 @@
 // Building blocks that several pages use.
 import { get, loadOwnCredential, NO_STORE_MESSAGE, token } from "./api.js";
 import { fill, h, outLink, redraw, uniqueId } from "./dom.js";
-import { hashrate, minerHref, NONE, safeName, sanitize, shortHash } from "./format.js";
+import { encode, hashrate, minerHref, NONE, safeName, sanitize, shortHash } from "./format.js";
 
 const COPIED_MS = 1_500;
+/** The pool appends a worker's addresses for merged coins to its name. */
+const MERGED_ADDRESSES = /(\.[A-Z0-9]+=[\w:]+)+$/;
 
 /** The number of the latest request whose response `load` has shown, by element. */
 const shownRequests = new WeakMap();
@@ -112,6 +114,18 @@ export function copyableHash(text, label, coin, kind) {
 
 export function accountLink(text) {
   return text ? safeName(text, minerHref(text), shortHash(text)) : NONE;
+}
+
+/** The worker's name without the account: the part after the address. */
+export function shortWorkerName(fullName, owner) {
+  const withoutAddresses = fullName.replace(MERGED_ADDRESSES, "");
+  return withoutAddresses.startsWith(owner + ".") && withoutAddresses.length > owner.length + 1 ? withoutAddresses.slice(owner.length + 1) : shortHash(withoutAddresses);
+}
+
+export function workerLink(fullName, owner, withAccount = false) {
+  const workerName = shortWorkerName(fullName, owner);
+  const shortOwner = shortHash(owner);
+  return safeName(fullName, "#/worker/" + encode(fullName), withAccount && workerName !== shortOwner && fullName.startsWith(owner + ".") ? shortOwner + "." + workerName : workerName);
 }
 
 /**

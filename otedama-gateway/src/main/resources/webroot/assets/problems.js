@@ -3,9 +3,8 @@ import { adminElsewhere, get } from "./api.js";
 import { banButton } from "./bans.js";
 import { h, redraw } from "./dom.js";
 import { count, integer, sanitize, safeName, time, withFullStop } from "./format.js";
-import { accountLink, loading, section } from "./parts.js";
+import { accountLink, loading, section, workerLink } from "./parts.js";
 import { alarmLabel, HEALTH_PATH, isRecentAlarm, operatorIssue, readAlarms, stateLabel } from "./troubles.js";
-import { workerLink } from "./workers.js";
 
 const REFRESH_MS = 10_000;
 const SUBJECTS_SHOWN = 5;

@@ -2,26 +2,12 @@
 import { hasKeyOrToken } from "./api.js";
 import { chartPanel } from "./chart.js";
 import { debounce, fill, h, redraw } from "./dom.js";
-import { badge, encode, hashrate, integer, NONE, percent, relative, safeName, sanitize, shortHash, si, statusLabel, time } from "./format.js";
-import { accountLink, fact, hero, load, loading, loadOnDemand, section, withOwnCredential } from "./parts.js";
+import { badge, encode, hashrate, integer, NONE, percent, relative, safeName, sanitize, si, statusLabel, time } from "./format.js";
+import { accountLink, fact, hero, load, loading, loadOnDemand, section, shortWorkerName, withOwnCredential, workerLink } from "./parts.js";
 import { PagedTable } from "./table.js";
 
 const SEARCH_DEBOUNCE_MS = 250;
 const REFRESH_MS = 15_000;
-/** The pool appends a worker's addresses for merged coins to its name. */
-const MERGED_ADDRESSES = /(\.[A-Z0-9]+=[\w:]+)+$/;
-
-/** The worker's name without the account: the part after the address. */
-function shortName(fullName, owner) {
-  const withoutAddresses = fullName.replace(MERGED_ADDRESSES, "");
-  return withoutAddresses.startsWith(owner + ".") && withoutAddresses.length > owner.length + 1 ? withoutAddresses.slice(owner.length + 1) : shortHash(withoutAddresses);
-}
-
-export function workerLink(fullName, owner, withAccount = false) {
-  const workerName = shortName(fullName, owner);
-  const shortOwner = shortHash(owner);
-  return safeName(fullName, "#/worker/" + encode(fullName), withAccount && workerName !== shortOwner && fullName.startsWith(owner + ".") ? shortOwner + "." + workerName : workerName);
-}
 
 function rejectedPercent(worker) {
   const totalShares = worker.acceptedShares + worker.rejectedShares;
@@ -88,7 +74,7 @@ export function workerPage(context, fullName) {
       fill(body, alert, banner.node);
       fill(history, chart.node, section("Details", details));
     }
-    redraw(owner, worker.account, () => [h("strong", null, safeName(shortName(fullName, worker.account))), " of ", accountLink(worker.account)]);
+    redraw(owner, worker.account, () => [h("strong", null, safeName(shortWorkerName(fullName, worker.account))), " of ", accountLink(worker.account)]);
     const problem = worker.reason ?? (worker.hashrateDrop && dropText(worker.hashrateDrop));
     redraw(alert, problem, () => problem && h("p", { class: "trouble" }, sanitize(problem)));
     banner.show(worker.hashrate, [

@@ -16,6 +16,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -118,6 +119,20 @@ class WebrootTest {
                 .forEach(module -> addWithImports(module, reachable));
         assertThat(reachable).containsExactlyInAnyOrderElementsOf(FILES.keySet());
         assertThat(FILES.size() + OTHER_FILES).isLessThanOrEqualTo(StaticPages.MAX_FILES);
+    }
+
+    @Test
+    void modulesHaveNoImportCycle() {
+        Set<String> remaining = new TreeSet<>(FILES.keySet());
+        Predicate<String> importsNoneOfThem = file -> Stream.of(STATIC_IMPORT, DYNAMIC_IMPORT)
+                .flatMap(pattern -> imports(pattern, file))
+                .noneMatch(remaining::contains);
+        List<String> leaves;
+        do {
+            leaves = remaining.stream().filter(importsNoneOfThem).toList();
+            leaves.forEach(remaining::remove);
+        } while (!leaves.isEmpty());
+        assertThat(remaining).as("modules that are in a cycle, or import one").isEmpty();
     }
 
     @Test
