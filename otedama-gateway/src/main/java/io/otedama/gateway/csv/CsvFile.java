@@ -65,7 +65,12 @@ public final class CsvFile {
      * @param maxRows besides the heading
      */
     public static CsvFile read(Path file, int maxRows) {
-        return read(file.toString(), content(file), maxRows, "Combine some of them", MemoryBudget.SPARE_BYTES);
+        return read(file, MAX_BYTES, maxRows, "Combine some of them");
+    }
+
+    /** Like {@link #read(Path, int)}, for a file that may be larger than an upload. */
+    static CsvFile read(Path file, int maxBytes, int maxRows, String sizeRemedy) {
+        return read(file.toString(), content(file, maxBytes), maxRows, sizeRemedy, MemoryBudget.SPARE_BYTES);
     }
 
     /**
@@ -132,8 +137,12 @@ public final class CsvFile {
 
     /** Returns the bytes of a file of at most {@link #MAX_BYTES}. */
     public static byte[] content(Path file) {
+        return content(file, MAX_BYTES);
+    }
+
+    private static byte[] content(Path file, int maxBytes) {
         try {
-            return BoundedFile.read(file, MAX_BYTES);
+            return BoundedFile.read(file, maxBytes);
         } catch (BoundedFile.TooLargeException e) {
             throw problem(file.toString(), e.problem(), "Check that this is the right file");
         } catch (IOException e) {
