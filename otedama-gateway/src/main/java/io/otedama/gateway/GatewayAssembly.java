@@ -40,6 +40,7 @@ import io.otedama.gateway.route.PayoutPreviewRoutes;
 import io.otedama.gateway.route.PayoutRoutes;
 import io.otedama.gateway.route.PoolRoutes;
 import io.otedama.gateway.route.PublicPoolRoutes;
+import io.otedama.gateway.route.ReconcileRoutes;
 import io.otedama.gateway.route.RegionRoutes;
 import io.otedama.gateway.view.CoinList;
 import io.otedama.gateway.view.EventRing;
@@ -178,6 +179,7 @@ final class GatewayAssembly implements AutoCloseable {
                         new PayoutPreviewRoutes(pool, parts.clock()).routes(),
                         new LedgerRoutes(pool, parts.clock()).routes(),
                         new FundsRoutes(pool).routes(),
+                        new ReconcileRoutes(pool).routes(),
                         new ActivityRoutes(activity).routes(),
                         ledgerFeed.routes(),
                         new RegionRoutes(pool).routes(),

@@ -230,6 +230,11 @@ class OpenApiTest {
         addCase("POST", share, share, "{\"method\":\"scheme\",\"amounts\":{\"a\":1},\"reason\":\"both\"}", 400);
         addCase("POST", admin + "ledger/confirm-new", admin + "ledger/confirm-new", "{}", 200);
         addCase("POST", admin + "ledger/close-restore", admin + "ledger/close-restore", "{}", 200);
+        String reconcile = admin + "ledger/reconcile";
+        get(reconcile);
+        addCase("POST", reconcile, reconcile, "{\"dryRun\":true}", 200);
+        addCase("POST", reconcile, reconcile, "{}", 400);
+        addCase("POST", reconcile, reconcile, "{\"approve\":\"none\"}", 409);
         String assign = admin + "ledger/assign";
         addCase("POST", assign, assign, EarningsJournal.assignment(EarningsJournal.DAY, false), 409);
         String writeOff = admin + "ledger/write-off";

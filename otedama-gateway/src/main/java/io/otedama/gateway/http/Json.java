@@ -11,6 +11,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.PropertyNamingStrategies;
 import com.fasterxml.jackson.databind.annotation.JsonNaming;
 import io.otedama.OpenRestore;
+import io.otedama.Reconciliation;
 import io.otedama.Trouble;
 import io.otedama.gateway.auth.ApiKey;
 import io.otedama.internal.Calls;
@@ -39,6 +40,8 @@ public final class Json {
             .addMixIn(BackupPool.class, Moments.class)
             .addMixIn(Trouble.class, Moments.class)
             .addMixIn(OpenRestore.class, Moments.class)
+            .addMixIn(Reconciliation.class, Moments.class)
+            .addMixIn(Reconciliation.Transaction.class, Moments.class)
             .addMixIn(ApiKey.class, OptionalNameMixIn.class);
 
     /**

@@ -1,0 +1,101 @@
+package io.otedama.gateway;
+
+import static org.awaitility.Awaitility.await;
+
+import io.otedama.Reconciliation.Edits;
+import io.otedama.Treasury;
+import io.otedama.account.Account;
+import io.otedama.account.Payout;
+import io.otedama.chain.Address;
+import io.otedama.chain.Hash256;
+import io.otedama.chain.Network;
+import io.otedama.gateway.view.PoolSource;
+import io.otedama.spi.CorrectionRecord;
+import io.otedama.spi.FundsRecord;
+import io.otedama.spi.InMemoryJournal;
+import io.otedama.spi.PaymentNoteRecord;
+import io.otedama.spi.PaymentOutput;
+import io.otedama.spi.JournalCursor;
+import io.otedama.internal.LittleEndian;
+import io.otedama.testkit.FakeAddresses;
+import java.util.List;
+import java.util.stream.IntStream;
+
+/**
+ * A pool on a restored ledger that owes Alice 1 BTC, the customers carol and dave 0.5 BTC each, and further miners 0.001 BTC
+ * each. It lacks a reward of 2 BTC, a payment of 1.5 BTC to Alice, and one of 0.6 BTC to the address that the customers share.
+ */
+final class RestoredRig implements AutoCloseable {
+    static final String SHARED_ADDRESS = RigPool.BOB;
+
+    final RigPool pool;
+    final GatewayRig gateway;
+    final Hash256 paymentToAlice;
+
+    RestoredRig(int furtherMiners) {
+        InMemoryJournal journal = new InMemoryJournal();
+        journal.retain(1);
+        RigPool original = RigPool.withWallet(builder -> builder.journal(journal));
+        for (String customer : List.of("carol", "dave")) {
+            original.pool
+                    .accounts()
+                    .put(Account.named(customer).withPayout("BTC", Payout.to(SHARED_ADDRESS)))
+                    .join();
+        }
+        original.pool.close();
+
+        InMemoryJournal restored = copyOf(journal);
+        credit(restored, RigPool.ALICE, 100_000_000);
+        credit(restored, "carol", 50_000_000);
+        credit(restored, "dave", 50_000_000);
+        credit(restored, "pool:fee", 100_000_000);
+        IntStream.range(0, furtherMiners).forEach(i -> credit(restored, miner(i), 100_000));
+        restored.append(PaymentNoteRecord.restored(System.currentTimeMillis()));
+        restored.append(FundsRecord.rewardRecovered(1, Hash256.ofDisplay("2e".repeat(32)), 0, 200_000_000));
+        restored.flush();
+
+        pool = RigPool.withWallet(builder -> builder.journal(restored));
+        pool.wallet.now = System::currentTimeMillis;
+        paymentToAlice = send(RigPool.ALICE, 150_000_000);
+        send(SHARED_ADDRESS, 60_000_000);
+        await().until(() -> treasury().reconciliation(Edits.NONE).orElseThrow().waitsFor(), List::isEmpty);
+        gateway = new GatewayRig(pool, builder -> builder.pool(PoolSource.of(pool.pool)));
+    }
+
+    static String miner(int index) {
+        return FakeAddresses.of(100 + index);
+    }
+
+    private static InMemoryJournal copyOf(InMemoryJournal journal) {
+        InMemoryJournal copy = new InMemoryJournal();
+        copy.retain(1);
+        try (JournalCursor cursor = journal.readFrom(1)) {
+            while (cursor.next()) {
+                copy.append(cursor.record());
+            }
+        }
+        return copy;
+    }
+
+    private static void credit(InMemoryJournal journal, String account, long amount) {
+        journal.append(new CorrectionRecord()
+                .encode(LittleEndian.bytes(1_024), System.currentTimeMillis(), amount, "chain", account, "earned"));
+    }
+
+    Hash256 send(String address, long amount) {
+        return pool.wallet.payLessFee(
+                new PaymentOutput(
+                        Address.parse(address, Network.BITCOIN_REGTEST).script(), amount),
+                0);
+    }
+
+    Treasury treasury() {
+        return pool.pool.coins().get(0).treasury();
+    }
+
+    @Override
+    public void close() {
+        gateway.close();
+        pool.pool.close();
+    }
+}
