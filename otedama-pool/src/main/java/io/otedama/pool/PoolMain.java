@@ -26,6 +26,7 @@ import io.otedama.pool.data.LedgerCorrectCommand;
 import io.otedama.pool.data.LedgerDepositCommand;
 import io.otedama.pool.data.LedgerEarningsCommand;
 import io.otedama.pool.data.LedgerExplainCommand;
+import io.otedama.pool.data.LedgerReconcileCommand;
 import io.otedama.pool.data.LedgerReverseCommand;
 import io.otedama.pool.data.LedgerRewardsCommand;
 import io.otedama.pool.data.LedgerShareCommand;
@@ -329,7 +330,7 @@ public final class PoolMain extends CommandGroup {
     @Command(
             name = "ledger",
             description =
-                    "Shows and verifies balances, statements and finances; records corrections, deposits, withdrawals and reversals.",
+                    "Shows and verifies balances, statements and finances; records corrections, deposits, withdrawals and reversals; reconciles a restored ledger.",
             subcommands = {
                 LedgerVerifyCommand.class,
                 LedgerShowCommand.class,
@@ -342,6 +343,7 @@ public final class PoolMain extends CommandGroup {
                 LedgerRewardsCommand.class,
                 LedgerShareCommand.class,
                 LedgerConfirmNewCommand.class,
+                LedgerReconcileCommand.class,
                 LedgerCloseRestoreCommand.class,
                 LedgerEarningsCommand.class,
                 LedgerAssignCommand.class,

@@ -55,11 +55,17 @@ public abstract class ActionCommand<R> extends StoppedPoolCommand {
 
     @Override
     protected int run() {
+        return isInUse() ? runOnPool(false) : super.run();
+    }
+
+    /** Like {@link #preview}, but by the running pool if there is one. */
+    protected final int previewOnPool() {
+        return isInUse() ? runOnPool(true) : preview();
+    }
+
+    private int runOnPool(boolean isPreview) {
         Path journal = DataDirectory.existingJournal(data());
-        if (!isInUse()) {
-            return super.run();
-        }
-        if (!askPool(false)) {
+        if (!askPool(isPreview)) {
             throw new JournalException("journal " + journal + " is in use: " + runningPoolRemedy());
         }
         return ExitCode.OK;

@@ -6,8 +6,8 @@ import picocli.CommandLine.Option;
 final class AdditionalOption {
     @Option(
             names = "--additional",
-            description = "Credits the full amount. Without it, the amount is reduced by what payments recorded with"
-                    + " 'payout book' have already paid beyond the balances, as after a restore.")
+            description = "Deprecated, and not needed after 'ledger reconcile'. Credits the full amount after a restore by"
+                    + " 'payout book'. Without it, the amount is reduced by what those payments paid beyond the balances.")
     private boolean isSet;
 
     boolean isSet() {

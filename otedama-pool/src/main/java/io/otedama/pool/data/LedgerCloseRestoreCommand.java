@@ -9,11 +9,12 @@ import java.time.Instant;
 import java.util.Objects;
 import picocli.CommandLine.Command;
 
-/** The {@code ledger close-restore} command: declares the restore of an old copy finished. */
+/** The deprecated {@code ledger close-restore} command: finishes a restore that {@code payout book} has begun. */
 @Command(
         name = "close-restore",
-        description =
-                "Declares the restore of an old copy finished, which ends its health issue. The pool must be running.",
+        hidden = true,
+        description = "Deprecated: use 'ledger reconcile'. Finishes a restore that was begun with 'payout book', which"
+                + " ends its health issue. The pool must be running.",
         footer = {
             "",
             "Health and the Operator page show the remaining steps. Exit code 1 while the wallet has transactions"

@@ -18,11 +18,9 @@ final class OldCopySteps {
 
     private static final List<String> STEPS = List.of(
             "If it has named accounts, repeat the changes that the backup lacks. Their payouts are suspended, because the backup may list an address that was since replaced.",
-            "Run 'payout ignore TXID' for each of your own withdrawals since the backup, and for each transfer to the pool's own wallet, even an older one. Then run 'payout book all'. The pool holds payouts until every wallet transaction that its ledger lacks is booked or ignored.",
-            "Share the rewards that 'ledger rewards' lists with 'ledger share'.",
-            "Repeat the ledger entries and manual payments that you made since the backup.",
-            "If it has named accounts, run 'account resume'.",
-            "Run 'ledger close-restore'. Health is degraded until then.");
+            "Run 'ledger reconcile'. It shows what each account had, was paid and is proposed, or what it still waits for. Add the corrections and manual payments that you made since the backup to that sheet.",
+            "Approve the sheet with the command that it prints. Until then health is degraded, and payouts are held if the wallet has a payment that the ledger lacks.",
+            "If it has named accounts, run 'account resume'.");
 
     private OldCopySteps() {}
 

@@ -8,6 +8,7 @@ import io.otedama.internal.HostPorts;
 import io.otedama.pool.check.PoolCheck;
 import io.otedama.pool.console.ExitCode;
 import io.otedama.pool.console.PoolCommand;
+import io.otedama.pool.console.ShellCommand;
 import io.otedama.pool.console.ReadingCommand;
 import io.otedama.pool.init.Dialogue.Question;
 import io.otedama.pool.input.ListenAddress;
@@ -419,21 +420,7 @@ public final class InitCommand extends PoolCommand implements ReadingCommand {
 
     /** Returns the command line that runs a command on the new file, in the form in which this process was started. */
     private String command(String name) {
-        return program() + " " + name
-                + (file.equals(PoolOptions.DEFAULT_FILE) ? "" : " --config " + shellQuote(file.toString()));
-    }
-
-    private static String program() {
-        String startScript = System.getProperty("otedama.command");
-        if (startScript != null) {
-            return shellQuote(startScript);
-        }
-        String classPath = System.getProperty("java.class.path", "");
-        boolean isJar = classPath.endsWith(".jar") && !classPath.contains(File.pathSeparator);
-        return isJar ? "java -jar " + shellQuote(classPath) : "otedama";
-    }
-
-    private static String shellQuote(String path) {
-        return path.contains(" ") ? '"' + path + '"' : path;
+        return ShellCommand.program() + " " + name
+                + (file.equals(PoolOptions.DEFAULT_FILE) ? "" : " --config " + ShellCommand.quote(file.toString()));
     }
 }

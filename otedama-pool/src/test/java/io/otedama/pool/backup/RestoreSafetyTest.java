@@ -103,7 +103,7 @@ class RestoreSafetyTest {
 
         assertRun(restore("--verify"), ExitCode.FAILURE, age, "backup.to");
         CommandRun restore = restore();
-        assertRun(restore, ExitCode.OK, age, "close-restore");
+        assertRun(restore, ExitCode.OK, age, "ledger reconcile");
         assertThat(restore.out()).singleElement().asString().endsWith("stale=true");
     }
 

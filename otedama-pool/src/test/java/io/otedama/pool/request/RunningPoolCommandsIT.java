@@ -228,6 +228,45 @@ class RunningPoolCommandsIT {
     }
 
     @Test
+    void aSheetIsExportedEditedAndApprovedWithTheCommandThatItPrints() throws Exception {
+        loseAPayment();
+        assertThat(commands.run("ledger", "reconcile").err()).contains("only a running pool");
+        Path csv = directory.resolve("sheet.csv");
+        String file = csv.toString();
+        try (CommandThread pool = startPoolWithWallet()) {
+            await().untilAsserted(() -> assertThat(commands.run("ledger", "reconcile", "--csv", file).out())
+                    .as(pool.err())
+                    .anyMatch(line -> line.matches(" +" + ALICE + " +1.50000000 +1.50000000 .*"))
+                    .anyMatch(line -> line.contains("--approve")));
+            String[] unedited = approval(commands.run("ledger", "reconcile"));
+            assertThat(approval(commands.run("ledger", "reconcile", "--edits", file)))
+                    .endsWith(unedited[unedited.length - 1]);
+
+            Files.writeString(csv, Files.readString(csv).replace(",1.50000000,1.50000000,,", ",1.50000000,1.50000000,0.25,"));
+            CommandRun overwriting = commands.run("ledger", "reconcile", "--csv", file);
+            assertThat(overwriting.exitCode()).isEqualTo(ExitCode.CONFIGURATION);
+            assertThat(overwriting.err()).contains("--csv", "also give it to --edits");
+            String[] edited = approval(commands.run("ledger", "reconcile", "--edits", file, "--csv", file));
+            CommandRun withoutEdits = commands.run("ledger", "reconcile", "--approve", edited[edited.length - 1]);
+            assertThat(withoutEdits.exitCode()).as(withoutEdits.err()).isEqualTo(ExitCode.FAILURE);
+
+            List<String> result = CommandRun.of(edited).out();
+            assertThat(result).singleElement().asString().matches("reconcile: sheet=\\S+ record=\\d+");
+            assertThat(CommandRun.of(edited).out()).as("a repetition").isEqualTo(result);
+            assertThat(commands.run("ledger", "reconcile").out()).containsExactly("reconcile: sheet=none");
+        }
+        assertThat(payable(ALICE)).isEqualTo(25_000_000);
+        assertThat(commands.run("ledger", "verify").exitCode()).isZero();
+    }
+
+    /** Returns the arguments of the command that a sheet ends with. */
+    private static String[] approval(CommandRun sheet) {
+        assertThat(sheet.exitCode()).as(sheet.err()).isZero();
+        String line = sheet.out().get(sheet.out().size() - 1);
+        return line.substring(line.indexOf("ledger reconcile")).split(" ");
+    }
+
+    @Test
     void restoreNamesTheEndOfTheBackupAndTheSteps() throws Exception {
         node.chain().mineBlocks(4);
         startPool("").close();
@@ -237,7 +276,8 @@ class RunningPoolCommandsIT {
         assertThat(new DataCommands(directory.resolve("restored"))
                         .run("restore", backups)
                         .err())
-                .contains("the backup ends at 20", "mining block 5", "payout book all", "ledger close-restore");
+                .contains("the backup ends at 20", "mining block 5", "ledger reconcile")
+                .doesNotContain("payout book", "close-restore");
     }
 
     @Test

@@ -170,14 +170,17 @@ public final class PayoutCommands extends CommandGroup {
 
     /**
      * The {@code payout book} command: records payments that the wallet has sent but that are missing from the
-     * journal, for example after an older backup was restored.
+     * journal.
      */
     @Command(
             name = "book",
             description = "Records a wallet transaction that is missing from the journal as a payment.",
             footer = {
                 "",
-                "If the wallet has sent payments that a restored backup does not contain, the pool puts all"
+                "After a restore, use 'ledger reconcile' instead: this command is deprecated for restores, and once it has"
+                        + " booked a payment, that restore has no sheet.",
+                "",
+                "If the wallet has sent payments that the journal does not contain, the pool puts all"
                         + " new payments on hold. 'book all' records the missing payments and deducts them from the"
                         + " miners' balances. To book them one by one, start with the oldest. The command fails while"
                         + " blocks older than the payment are still immature in the ledger: let the pool run, then try"
@@ -194,7 +197,7 @@ public final class PayoutCommands extends CommandGroup {
                 names = "--charge",
                 paramLabel = "ADDRESS=NAME[:AMOUNT]",
                 description =
-                        "The named account whose money an address received beyond its own balance, in coins. Repeat it for each address and account. Use the name pool:fee if the address earned the money itself. For all remaining addresses: others=pool:fee if no account lists them, listed=payTo to charge the accounts that do, and mining=payTo if those addresses have earnings of their own. Default: the only account that lists the address; after a restore, only if the amount matches its balance.")
+                        "The named account whose money an address received beyond its own balance, in coins. Repeat it for each address and account. Use the name pool:fee if the address earned the money itself. For all remaining addresses: others=pool:fee if no account lists them, listed=payTo to charge the accounts that do, and mining=payTo if those addresses have earnings of their own. Default: the only account that lists the address; after a restore, only if the amount matches its balance. Deprecated for restores: use 'ledger reconcile'.")
         private List<String> charges = new ArrayList<>();
 
         @Override

@@ -46,7 +46,7 @@ public final class PayoutPlanCommand extends LedgerDataCommand {
         if (ledger.hasOpenRestore()) {
             output().printMessage(
                             "the ledger is an old copy, so this plan may list balances that you have already paid."
-                                    + " Repeat the bookings that it lacks, and run ledger close-restore, before you pay from it");
+                                    + " Finish the restore with 'ledger reconcile' before you pay from it");
         }
         Network chain = coin().network(ledger).orElse(null);
         PaymentPolicy policy = chain == null ? options.policy() : options.policy(location(), coin(), chain);
