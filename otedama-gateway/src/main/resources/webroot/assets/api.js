@@ -119,15 +119,15 @@ export function query(path, parameters) {
   return text ? path + (path.includes("?") ? "&" : "?") + text : path;
 }
 
-export function get(path, signal) {
-  return getAs(token(), path, signal);
+export function get(path, signal, timeoutMs) {
+  return getAs(token(), path, signal, timeoutMs);
 }
 
 /** Retries after a rate limit, which many tabs from one address can hit together. */
-export async function getAs(credential, path, signal) {
+export async function getAs(credential, path, signal, timeoutMs) {
   for (let attempt = 1; ; attempt += 1) {
     try {
-      return await request(path, { credential, signal });
+      return await request(path, { credential, signal, timeoutMs });
     } catch (problem) {
       if (problem.status !== 429 || attempt === MAX_ATTEMPTS) {
         throw problem;

@@ -1,4 +1,4 @@
-// The operator's finances of one coin, and manual ledger entries: withdrawals, corrections and the reversal of lost blocks.
+// The operator's finances of one coin, and manual ledger entries: deposits, withdrawals, corrections and the reversal of lost blocks.
 import { amount, isPositive, toBaseUnits } from "./amounts.js";
 import { actionButton } from "./ask.js";
 import { h } from "./dom.js";
@@ -10,7 +10,7 @@ import { figures, section } from "./parts.js";
 
 export function financesPanel({ balances, coin, lostBlocks }, refresh) {
   return section(sanitize(balances.ticker) + " finances", financeTiles(balances, coin),
-    coin && h("p", { class: "toolbar" }, withdrawButton(balances, coin, refresh), correctButton(coin, refresh)),
+    coin && h("p", { class: "toolbar" }, depositButton(coin, refresh), withdrawButton(balances, coin, refresh), correctButton(coin, refresh)),
     lostBlocks.error ? h("p", { class: "trouble decision" }, "Failed to check for lost blocks: " + sanitize(lostBlocks.error)) : null,
     lostBlocks.items.map((block) => h("div", { class: "toolbar trouble" }, "Block " + integer(block.height) + " left the chain after it had matured.", reverseButton(block, coin, refresh))));
 }
@@ -32,6 +32,24 @@ export function financeTiles(balances, coin, keys) {
 
 function balanceChange({ account, before, after }, coin) {
   return ["Balance of " + sanitize(account), "from " + amount(before, coin) + " to " + amount(after, coin)];
+}
+
+function depositButton(coin, refresh) {
+  return actionButton("Record a deposit", "deposit", () => {
+    const reference = newReference();
+    return {
+      title: "Record a deposit of " + sanitize(coin.ticker),
+      text: "Records in the ledger that you added your own coins to the wallet. Send them first. A correction can then credit them to miners.",
+      fields: [selectField({ name: "to", label: "To", choices: [["pool:fee", "Fees"], ["pool:reserve", "Reserve"]] }), amountField({ name: "amount", label: "Amount", coin }), reasonField()],
+      ...withDryRun(coinPath("admin/ledger/deposit", coin), {
+        refresh,
+        body: (values) => ({ ...values, reference }),
+        describe: (report) => (report.repeated
+          ? h("p", null, "This dialog has already recorded a deposit of " + amount(report.amount, coin) + ". Nothing more is recorded.")
+          : factList([["Deposit", amount(report.amount, coin)], balanceChange(report, coin)])),
+      }),
+    };
+  });
 }
 
 function withdrawButton(balances, coin, refresh) {
@@ -58,7 +76,7 @@ function withdrawButton(balances, coin, refresh) {
 
 /** For credits that a restored backup may lack, although the wallet has paid them. */
 export function additionalField() {
-  return checkField({ name: "additional", label: "Owed in addition to earlier payments", hint: "Matters only after a restore. Otherwise, what the wallet has already paid beyond a balance is deducted." });
+  return checkField({ name: "additional", label: "Owed in addition to earlier payments", hint: "Matters only after a restore by the deprecated procedure, which deducts what the wallet had paid beyond a balance." });
 }
 
 /** Explains the `alreadyPaid` of a correction or an assignment. */

@@ -20,10 +20,15 @@ export function manualPaymentButton(coin, hasWallet, refresh) {
     action: "Record the payment",
     fields: [
       textField({ name: "txid", label: "Transaction ID" }),
-      linesField({ name: "amounts", label: "Payments", hint: "One per line: the account and the " + ticker + " that it received, such as alice=1.5 or alice,1.5.", parse: (text) => parsePayments(text, coin) }),
+      accountAmountsField({ name: "amounts", label: "Payments", coin, hint: "One per line: the account and the " + ticker + " that it received, such as alice=1.5 or alice,1.5." }),
       amountField({ name: "deductedFee", label: "Transaction fee", coin, optional: true, hint: "Only if the miners bear it." })],
     ...withDryRun(coinPath("admin/payout/paid", coin), { describe, refresh }),
   }));
+}
+
+/** A pasted list of accounts with amounts in coins. Reads as base units by account. */
+export function accountAmountsField({ coin, ...options }) {
+  return linesField({ ...options, parse: (text) => parsePayments(text, coin) });
 }
 
 /** Returns the base units by account. Any line that is not a payment rejects the whole list, because a skipped miner would be paid again. */

@@ -5,7 +5,7 @@ import { financesPanel, financeTiles } from "./finances.js";
 import { coinPath } from "./lists.js";
 import { load, loading } from "./parts.js";
 import { payoutsPanel } from "./payout-run.js";
-import { restorePanel } from "./restore.js";
+import { restorePanels } from "./restore.js";
 import { upstreamEarningsPanel } from "./upstream-earnings.js";
 
 const REFRESH_MS = 15_000;
@@ -30,11 +30,17 @@ export function financesPage(context) {
     earnings.refresh();
     panels.refresh();
   };
-  const fetchLostBlocks = async (balances, coin) => ({ lostBlocks: await fetchByStatus(context, query(coinPath("blocks", coin), { status: "LOST" }), ["LOST"]) });
-  const panels = coinPanels(context, fetchLostBlocks, (state) => [restorePanel(state, refresh), financesPanel(state, refresh)]);
+  const restores = restorePanels(context, refresh);
+  const fetchMore = async (balances, coin) => {
+    if (coin) {
+      restores.update(balances, coin);
+    }
+    return { lostBlocks: await fetchByStatus(context, query(coinPath("blocks", coin), { status: "LOST" }), ["LOST"]) };
+  };
+  const panels = coinPanels(context, fetchMore, (state) => financesPanel(state, refresh));
   const earnings = upstreamEarningsPanel(context, refresh);
   keepCurrent(context, refresh);
-  return [panels.node, earnings.node];
+  return [restores.node, panels.node, earnings.node];
 }
 
 function keepCurrent(context, refresh) {

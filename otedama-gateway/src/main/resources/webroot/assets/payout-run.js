@@ -39,7 +39,7 @@ export function payoutsPanel({ balances, coin, hasScheme, payout, unconfirmed },
   const manualPayment = coin && isPositive(balances.payable) && manualPaymentButton(coin, Boolean(payout), refresh);
   return section(ticker + " payouts", payout
     ? [runStatus(payout, balances.nextPayout, coin), h("p", { class: "toolbar" }, runButtons(payout, balances.nextPayout, coin, commandButton, refresh), manualPayment),
-      unconfirmedPayments(unconfirmed, coin, commandButton), unknownTransactions(payout, coin, commandButton)]
+      unconfirmedPayments(unconfirmed, coin, commandButton), unknownTransactions(payout, balances.restore, coin, commandButton)]
     : [withoutWallet(balances, coin, hasScheme), manualPayment && h("p", { class: "toolbar" }, manualPayment)]);
 }
 
@@ -102,10 +102,11 @@ function unconfirmedPayments({ items, error }, coin, commandButton) {
     items.length > 0 && [h("h3", null, "Unconfirmed payments"), table.node]];
 }
 
-function unknownTransactions({ status }, coin, commandButton) {
+function unknownTransactions({ status }, restore, coin, commandButton) {
   const txidField = () => textField({ name: "txid", label: "Transaction ID", optional: true, hint: "Leave it empty for all of them." });
-  return h("details", { class: "unknown", open: status.state === "HELD" }, h("summary", null, "Wallet transactions missing from the ledger"),
-    h("p", { class: "quiet" }, "If the wallet has sent coins that the ledger does not know about, for example after a restore, payouts are held until you decide what they were."),
+  return h("details", { class: "unknown", open: status.state === "HELD" && !restore }, h("summary", null, "Wallet transactions missing from the ledger"),
+    h("p", { class: "quiet" }, "If the wallet has sent coins that the ledger does not know about, payouts are held until you decide what they were. After a restore, use the reconciliation sheet under ",
+      h("a", { href: "#/operator/finances" }, "Finances"), " instead."),
     h("p", { class: "toolbar" },
       commandButton("Record as payments", "book", () => ({ text: "Deducts what these transactions paid from the miners' balances.", fields: [txidField(), chargesField(coin)],
         describePreview: describeBalances, pin: pinTransactions })),

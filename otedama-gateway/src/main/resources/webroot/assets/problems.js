@@ -4,6 +4,7 @@ import { banButton } from "./bans.js";
 import { h, redraw } from "./dom.js";
 import { count, integer, sanitize, safeName, time, withFullStop } from "./format.js";
 import { accountLink, loading, section, workerLink } from "./parts.js";
+import { remedyButtons } from "./remedies.js";
 import { alarmLabel, HEALTH_PATH, isRecentAlarm, operatorIssue, readAlarms, stateLabel } from "./troubles.js";
 
 const REFRESH_MS = 10_000;
@@ -41,7 +42,7 @@ export function problemsPanel(context) {
     if (request === latestRequest) {
       const verdict = verdictOf(health, alarms, context.pool());
       redraw(verdictLine, verdict, () => [h("p", { class: "verdict", "data-tone": verdict.tone }, verdict.text), verdict.notes.map((note) => h("p", { class: "quiet" }, note))]);
-      redraw(issueList, health.troubles, () => health.troubles?.map(operatorIssue));
+      redraw(issueList, health.troubles, () => health.troubles?.map((issue) => operatorIssue(issue, remedyButtons(context, issue.remedy, refresh))));
       if (!alarms.hasFailed) {
         redraw(alarmList, [alarms.items, verdict], () => alarmCards(alarms.items));
       }

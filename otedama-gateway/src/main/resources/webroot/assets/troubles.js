@@ -52,7 +52,7 @@ export function watchHealth(node, onState) {
     const issues = token() ? (health.troubles ?? []).map((issue) => ({ ...issue, detail: details.get(key(issue)) })).filter((issue) => issue.detail) : [];
     const notices = issues.length > 0 ? [] : health.notices ?? [];
     onState(stateLabel(health));
-    redraw(issueList, [issues, notices], () => [issues.map(operatorIssue), notices.map(minerNotice)]);
+    redraw(issueList, [issues, notices], () => [issues.map((issue) => operatorIssue(issue)), notices.map(minerNotice)]);
   };
   const refresh = async () => {
     refreshAlarms();
@@ -98,8 +98,8 @@ function alarmNotice(alarms) {
   return h("p", { class: "trouble" }, h("strong", null, count(alarms.length, "security alarm") + " in the last 24 hours: "), kinds.join(", ") + ". ", h("a", { href: "#/operator" }, "Review them"));
 }
 
-export function operatorIssue(issue) {
+export function operatorIssue(issue, buttons) {
   return h("div", { class: "trouble", "data-status": sanitize(issue.status) },
     h("p", null, h("strong", null, issue.status === "DOWN" ? "Down: " : "Warning: ", withFullStop(sanitize(issue.cause))), " ", sanitize(issue.remedy)),
-    h("p", { class: "trouble-more" }, withFullStop(sanitize(issue.detail)), " ", startTime(issue)));
+    h("p", { class: "trouble-more" }, withFullStop(sanitize(issue.detail)), " ", startTime(issue)), buttons);
 }

@@ -118,7 +118,7 @@ class OperatorConsoleIT extends BrowserSession {
     }
 
     @Test
-    void openRestoreIsShownToMinersAndClosedWithAButton() {
+    void aRestoreByTheDeprecatedProcedureIsShownToMinersAndClosedWithAButton() {
         InMemoryJournal journal = new InMemoryJournal();
         journal.retain(1);
         journal.append(FundsRecord.lostPayment(

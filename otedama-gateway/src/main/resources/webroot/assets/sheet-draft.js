@@ -1,0 +1,103 @@
+// One coin's reconciliation sheet together with the operator's edits. The pool keeps no edits, so every request carries all of them.
+import { get, post } from "./api.js";
+import { coinPath } from "./lists.js";
+
+const TIMEOUT_MS = 60_000;
+const NO_EDITS = { restore: "", accounts: [], transactions: [], addresses: [], payments: [] };
+
+/** By ticker. They outlast a visit to another page of the console. */
+const keptEdits = new Map();
+
+export class SheetDraft {
+  /** Null if there is nothing to reconcile, or it could not be computed. */
+  sheet = null;
+  /** Why the last recomputation failed; otherwise null. */
+  error = null;
+  #ticker;
+  #path;
+  #onChange;
+  #onApproval;
+  #lastRequest = Promise.resolve();
+
+  constructor(coin, onChange, onApproval) {
+    this.#ticker = coin.ticker;
+    this.#path = coinPath("admin/ledger/reconcile", coin);
+    this.#onChange = onChange;
+    this.#onApproval = onApproval;
+  }
+
+  /** The edits that `sheet` includes, in the API's form. */
+  get edits() {
+    return keptEdits.get(this.#ticker) ?? NO_EDITS;
+  }
+
+  get hasEdits() {
+    return keptEdits.has(this.#ticker);
+  }
+
+  /** Never fails; see `error`. */
+  recompute() {
+    return this.#inTurn(() => this.#reload());
+  }
+
+  discard() {
+    return this.#inTurn(() => {
+      keptEdits.delete(this.#ticker);
+      return this.#reload();
+    });
+  }
+
+  /** Replaces the edits in one list that `isReplaced` selects. If the pool rejects the result, this fails and nothing changes. */
+  edit(list, isReplaced, replacements) {
+    const { restore } = this.sheet;
+    return this.#inTurn(async () => {
+      const lines = [...this.edits[list].filter((line) => !isReplaced(line)), ...replacements];
+      // A plain error, because a dialog would warn that a lost request may have changed the ledger.
+      await this.#load({ ...this.edits, restore, [list]: lines }).catch((problem) => Promise.reject(new Error(problem.message)));
+    });
+  }
+
+  /** Returns a function that approves the sheet as it is now, whatever is recomputed in the meantime. */
+  approval() {
+    const request = { approve: this.sheet.id, edits: this.edits };
+    return async () => {
+      try {
+        const report = await post(this.#path, request, TIMEOUT_MS);
+        keptEdits.delete(this.#ticker);
+        return report;
+      } finally {
+        this.recompute().then(this.#onApproval);
+      }
+    };
+  }
+
+  /** One request at a time, so that a late response cannot undo an edit. */
+  #inTurn(request) {
+    const result = this.#lastRequest.then(request);
+    this.#lastRequest = result.catch(() => {});
+    return result;
+  }
+
+  async #reload() {
+    try {
+      await this.#load(this.edits);
+    } catch (problem) {
+      this.sheet = null;
+      this.error = problem.message;
+      this.#onChange();
+    }
+  }
+
+  async #load(edits) {
+    const hasEdits = Object.values(edits).some((lines) => Array.isArray(lines) && lines.length > 0);
+    const { sheet } = await (hasEdits ? post(this.#path, { edits, dryRun: true }, TIMEOUT_MS) : get(this.#path, undefined, TIMEOUT_MS));
+    if (hasEdits && sheet) {
+      keptEdits.set(this.#ticker, edits);
+    } else {
+      keptEdits.delete(this.#ticker);
+    }
+    this.sheet = sheet;
+    this.error = null;
+    this.#onChange();
+  }
+}

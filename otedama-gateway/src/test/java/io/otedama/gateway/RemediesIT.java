@@ -1,0 +1,147 @@
+package io.otedama.gateway;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.otedama.Finances;
+import io.otedama.Trouble;
+import io.otedama.chain.Hash256;
+import io.otedama.gateway.view.PoolSource;
+import io.otedama.operator.CoinLedger;
+import io.otedama.operator.OperatorAction;
+import io.otedama.spi.FundsRecord;
+import io.otedama.spi.RecordView;
+import io.otedama.spi.RegionNoteRecord;
+import io.otedama.spi.RegionNoteRecord.Span;
+import io.otedama.testkit.InMemoryQueryStore;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/** An operator applies the remedies of health issues from the Operator page. */
+class RemediesIT extends BrowserSession {
+    private RigPool pool;
+    private AutoCloseable servers;
+
+    @AfterEach
+    void stop() throws Exception {
+        servers.close();
+    }
+
+    private GatewayRig serve() {
+        pool = new RigPool(false, builder -> builder.store(new InMemoryQueryStore()));
+        GatewayRig rig = new GatewayRig(pool, builder -> builder.pool(PoolSource.of(pool.pool)));
+        servers = () -> {
+            rig.close();
+            pool.pool.close();
+        };
+        return rig;
+    }
+
+    /** Journals what the pool's own checks would. */
+    private record Finding(RecordView record) implements OperatorAction<Long> {
+        @Override
+        public Long preview(CoinLedger ledger) {
+            return 0L;
+        }
+
+        @Override
+        public Long apply(CoinLedger ledger) {
+            return ledger.gate().write(record);
+        }
+    }
+
+    private void journal(RecordView record) {
+        pool.pool.coins().get(0).treasury().operatorLedger().apply(new Finding(record));
+    }
+
+    private List<String> issues() {
+        return pool.pool.health().troubles().stream().map(Trouble::code).toList();
+    }
+
+    private Finances finances() {
+        return pool.pool.coins().get(0).treasury().finances().join();
+    }
+
+    @Test
+    void aDepositIsBookedOnceAlthoughItsResponseIsLost() {
+        GatewayRig rig = serve();
+        page.signIn(rig.uri("/").toString(), rig.adminKey, "finances");
+
+        DashboardDialog deposit = DashboardDialog.open(page, "deposit")
+                .type(Map.of("amount", "0,25", "reason", "own coins"))
+                .submit();
+        assertThat(deposit.summary()).contains("pool:fee", "from 0 BTC to 0.25 BTC");
+        page.loseNextResponse();
+        assertThat(deposit.submitForError()).contains("safe to send it again");
+        assertThat(deposit.submit().summary()).contains("already recorded a deposit of 0.25 BTC");
+        assertThat(finances().fees()).isEqualTo(25_000_000);
+    }
+
+    @Test
+    void oneRewardIsSharedByAListAndTheOtherWrittenOff() {
+        GatewayRig rig = serve();
+        journal(FundsRecord.rewardRecovered(1, Hash256.ofDisplay("2e".repeat(32)), 7, 100_000_000));
+        journal(FundsRecord.rewardRecovered(1, Hash256.ofDisplay("3e".repeat(32)), 8, 200_000_000));
+        page.phone(false);
+        page.signIn(rig.uri("/").toString(), rig.adminKey, "finances");
+        page.awaitText("main", "3 BTC from 2 blocks");
+        page.screenshot("console-rewards-phone");
+
+        DashboardDialog list = DashboardDialog.open(page, "share")
+                .click("[name=block] [value='1']")
+                .type(Map.of("amounts", RigPool.ALICE + "=0.75", "reason", "by the log"));
+        assertThat(list.submitForError()).startsWith("List: does not apply");
+        page.screenshot("console-share-phone");
+        assertThat(list.click("[name=method] [value='1']").submit().summary())
+                .contains("1 BTC from 1 block", RigPool.ALICE, "0.75000000 BTC");
+        assertThat(page.accessibilityViolations()).isEmpty();
+        list.finish();
+        page.awaitText("main", "2 BTC from 1 block");
+
+        DashboardDialog.open(page, "share")
+                .click("[name=method] [value='2']")
+                .type(Map.of("reason", "no records"))
+                .finish();
+        page.awaitText("main", text -> !text.contains("Unassigned BTC rewards"));
+        assertThat(finances().payable()).isEqualTo(75_000_000);
+        assertThat(finances().fees()).isEqualTo(225_000_000);
+    }
+
+    @Test
+    void aNewLedgerIsConfirmedBesideItsHealthIssue() {
+        GatewayRig rig = serve();
+        journal(FundsRecord.earlierLedger(1, "payment " + "2e".repeat(32)));
+        await().until(() -> issues().contains("LEDGER_NEW_BESIDE_USED_WALLET"));
+        page.signIn(rig.uri("/").toString(), rig.adminKey);
+        page.awaitText(".problems", "Confirm the new ledger");
+        assertThat(page.accessibilityViolations()).isEmpty();
+        page.screenshot("console-remedy");
+
+        DashboardDialog confirmation = DashboardDialog.open(page, "confirm-new");
+        assertThat(confirmation.summary()).contains("will not be paid", "waiting for your confirmation");
+        assertThat(issues()).contains("LEDGER_NEW_BESIDE_USED_WALLET");
+        confirmation.finish();
+
+        await().until(() -> !issues().contains("LEDGER_NEW_BESIDE_USED_WALLET"));
+    }
+
+    @Test
+    void aRegionalLossIsAcceptedBesideItsHealthIssue() {
+        RegionsRig regions = new RegionsRig();
+        servers = regions;
+        pool = regions.main.pool;
+        Span lost = new Span(0, 0, 1_700_000_000_000L, 1_700_003_600_000L);
+        journal(RegionNoteRecord.of(1, RegionNoteRecord.Kind.REPRICED, "eu1", lost));
+        await().until(() -> issues().contains("REGION_REPRICED"));
+        page.signIn(regions.main.uri("/").toString(), regions.main.adminKey);
+
+        DashboardDialog loss = DashboardDialog.open(page, "accept-loss").type(Map.of("server", "eu2"));
+        assertThat(loss.submitForError()).contains("no regional server 'eu2'");
+        assertThat(loss.type(Map.of("server", "eu1")).submit().summary()).contains("eu1", "2023");
+        loss.finish();
+
+        await().until(() -> !issues().contains("REGION_REPRICED"));
+    }
+}
