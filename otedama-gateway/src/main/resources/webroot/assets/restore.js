@@ -25,7 +25,7 @@ export function restorePanels(context, refresh) {
         panels.set(coin.ticker, new RestorePanel(context, coin, refresh));
         node.append(panels.get(coin.ticker).node);
       }
-      panels.get(coin.ticker).update(balances.restore).catch((problem) => context.signal.aborted || context.showError(problem));
+      panels.get(coin.ticker).update(balances).catch((problem) => context.signal.aborted || context.showError(problem));
     },
   };
 }
@@ -39,7 +39,7 @@ class RestorePanel {
   #others = h("div", { class: "column" });
   #restore = null;
   #rewards = { rewards: [] };
-  #wasOpen;
+  #lastSigns;
 
   constructor(context, coin, refresh) {
     this.#context = context;
@@ -50,12 +50,12 @@ class RestorePanel {
     this.node = h("div", { class: "column" }, this.#sheet.node, this.#others);
   }
 
-  /** A sheet reads the wallet's history and may list every account, so it is not polled. */
-  async update(restore) {
+  /** A sheet reads the wallet's history and may list every account, so it is not polled. One opens with a restore or a hold on payouts. */
+  async update({ restore, nextPayout }) {
     this.#restore = restore;
-    const isOpen = Boolean(restore);
-    if (isOpen !== this.#wasOpen) {
-      this.#wasOpen = isOpen;
+    const signs = [Boolean(restore), nextPayout.state === "HELD"].join();
+    if (signs !== this.#lastSigns) {
+      this.#lastSigns = signs;
       await this.#draft.recompute();
     }
     this.#rewards = await get(coinPath("admin/ledger/rewards", this.#coin), this.#context.signal);

@@ -25,7 +25,9 @@ class ReconcileRoutesTest {
     private JsonNode call(String method, @Nullable String body, int status) {
         HttpResponse<String> response = rig.gateway.admin(method, PATH, body == null ? null : body.replace('\'', '"'));
         assertThat(response.statusCode()).as(response.body()).isEqualTo(status);
-        assertThat(DOCUMENT.errors(method + " " + PATH, response)).as(response.body()).isEmpty();
+        assertThat(DOCUMENT.errors(method + " " + PATH, response))
+                .as(response.body())
+                .isEmpty();
         return GatewayRig.json(response);
     }
 
@@ -53,7 +55,7 @@ class ReconcileRoutesTest {
         assertThat(sheet.path("rows"))
                 .filteredOn(row -> !row.path("account").asText().startsWith("pool:"))
                 .extracting(row -> row.path("paid").asLong())
-                .containsExactly(150_000_000L, 40_000_500L, 20_000_000L);
+                .containsExactly(40_000_500L, 20_000_000L, 150_000_000L);
         String approve = "'approve': '" + sheet.path("id").asText() + "'";
         call("POST", "{" + approve + "}", 409);
         assertThat(rig.treasury().openRestore().join()).isPresent();

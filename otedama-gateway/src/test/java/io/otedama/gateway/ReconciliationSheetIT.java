@@ -51,7 +51,7 @@ class ReconciliationSheetIT extends BrowserSession {
         assertThat(carol.submitForError()).startsWith("Correction in BTC: ");
         carol.type(Map.of("correction", "-0,01", "part", "0.5")).finish();
         page.awaitText(".sheet", "Edit these cells");
-        editAccount("pool:fee").type(Map.of("part", "1")).finish();
+        editAccount("pool:fee").type(Map.of("part", "-0.5")).finish();
         page.awaitText(".sheet", "ready for approval");
 
         DashboardDialog payment = DashboardDialog.open(page, "add-payment")
@@ -97,7 +97,9 @@ class ReconciliationSheetIT extends BrowserSession {
         rig.send(RigPool.ALICE, 1_000_000);
         assertThat(approval.submitForError()).contains("nothing was booked");
         page.awaitText(".sheet", "Wallet transactions (3)");
-        assertThat(approval.submitForError()).as("the dialog keeps the sheet that it showed").contains("nothing was booked");
+        assertThat(approval.submitForError())
+                .as("the dialog keeps the sheet that it showed")
+                .contains("nothing was booked");
         approval.back();
 
         DashboardDialog.open(page, "reconcile").finish();

@@ -10,32 +10,41 @@ import io.otedama.chain.Address;
 import io.otedama.chain.Hash256;
 import io.otedama.chain.Network;
 import io.otedama.gateway.view.PoolSource;
+import io.otedama.internal.LittleEndian;
+import io.otedama.payment.PaymentPolicy;
 import io.otedama.spi.CorrectionRecord;
 import io.otedama.spi.FundsRecord;
 import io.otedama.spi.InMemoryJournal;
+import io.otedama.spi.JournalCursor;
 import io.otedama.spi.PaymentNoteRecord;
 import io.otedama.spi.PaymentOutput;
-import io.otedama.spi.JournalCursor;
-import io.otedama.internal.LittleEndian;
 import io.otedama.testkit.FakeAddresses;
+import io.otedama.testkit.FakeWallet;
+import io.otedama.testkit.InMemoryQueryStore;
+import io.otedama.testkit.VirtualClock;
+import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
 
 /**
  * A pool on a restored ledger that owes Alice 1 BTC, the customers carol and dave 0.5 BTC each, and further miners 0.001 BTC
- * each. It lacks a reward of 2 BTC, a payment of 1.5 BTC to Alice, and one of 0.6 BTC to the address that the customers share.
+ * each. It lacks a reward of 0.5 BTC, a payment of 1.5 BTC to Alice, and one of 0.6 BTC to the address that the customers share.
  */
 final class RestoredRig implements AutoCloseable {
     static final String SHARED_ADDRESS = RigPool.BOB;
 
+    private static final long BACKUP_MILLIS = 1_700_000_000_000L;
+
     final RigPool pool;
     final GatewayRig gateway;
     final Hash256 paymentToAlice;
+    private final FakeWallet wallet = new FakeWallet();
 
     RestoredRig(int furtherMiners) {
         InMemoryJournal journal = new InMemoryJournal();
         journal.retain(1);
-        RigPool original = RigPool.withWallet(builder -> builder.journal(journal));
+        RigPool original =
+                RigPool.withWallet(builder -> builder.journal(journal).clock(new VirtualClock(BACKUP_MILLIS / 1_000)));
         for (String customer : List.of("carol", "dave")) {
             original.pool
                     .accounts()
@@ -51,13 +60,20 @@ final class RestoredRig implements AutoCloseable {
         credit(restored, "pool:fee", 100_000_000);
         IntStream.range(0, furtherMiners).forEach(i -> credit(restored, miner(i), 100_000));
         restored.append(PaymentNoteRecord.restored(System.currentTimeMillis()));
-        restored.append(FundsRecord.rewardRecovered(1, Hash256.ofDisplay("2e".repeat(32)), 0, 200_000_000));
+        restored.append(FundsRecord.restoreOpened(System.currentTimeMillis(), BACKUP_MILLIS));
+        restored.append(FundsRecord.rewardRecovered(1, Hash256.ofDisplay("2e".repeat(32)), 0, 50_000_000));
         restored.flush();
 
-        pool = RigPool.withWallet(builder -> builder.journal(restored));
-        pool.wallet.now = System::currentTimeMillis;
+        wallet.now = () -> BACKUP_MILLIS + Duration.ofDays(1).toMillis();
+        wallet.fund(140_000_000 + furtherMiners * 100_000L);
         paymentToAlice = send(RigPool.ALICE, 150_000_000);
         send(SHARED_ADDRESS, 60_000_000);
+        PaymentPolicy policy = PaymentPolicy.defaults().withSchedule(PaymentPolicy.ON_REQUEST, Duration.ofSeconds(1));
+        pool = new RigPool(
+                false,
+                builder -> builder.journal(restored)
+                        .store(new InMemoryQueryStore())
+                        .payments(wallet, policy));
         await().until(() -> treasury().reconciliation(Edits.NONE).orElseThrow().waitsFor(), List::isEmpty);
         gateway = new GatewayRig(pool, builder -> builder.pool(PoolSource.of(pool.pool)));
     }
@@ -79,11 +95,11 @@ final class RestoredRig implements AutoCloseable {
 
     private static void credit(InMemoryJournal journal, String account, long amount) {
         journal.append(new CorrectionRecord()
-                .encode(LittleEndian.bytes(1_024), System.currentTimeMillis(), amount, "chain", account, "earned"));
+                .encode(LittleEndian.bytes(1_024), BACKUP_MILLIS, amount, "chain", account, "earned"));
     }
 
     Hash256 send(String address, long amount) {
-        return pool.wallet.payLessFee(
+        return wallet.payLessFee(
                 new PaymentOutput(
                         Address.parse(address, Network.BITCOIN_REGTEST).script(), amount),
                 0);

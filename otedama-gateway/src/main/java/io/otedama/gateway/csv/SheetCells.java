@@ -38,7 +38,8 @@ record SheetCells(CoinUnit unit, String ticker, boolean usesDecimalComma) {
 
     static String txid(String text) {
         if (!TXID.matcher(text).matches()) {
-            throw invalid(text, "is not a transaction id", "Format the cell as text, and enter its 64 hexadecimal digits");
+            throw invalid(
+                    text, "is not a transaction id", "Format the cell as text, and enter its 64 hexadecimal digits");
         }
         return text.toLowerCase(Locale.ROOT);
     }

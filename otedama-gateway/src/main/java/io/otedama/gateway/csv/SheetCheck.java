@@ -52,7 +52,10 @@ record SheetCheck(long key, List<Long> values) {
     }
 
     static @Nullable Kind kindOf(long number) {
-        return Stream.of(Kind.values()).filter(kind -> numberOf(kind) == number).findFirst().orElse(null);
+        return Stream.of(Kind.values())
+                .filter(kind -> numberOf(kind) == number)
+                .findFirst()
+                .orElse(null);
     }
 
     String text() {

@@ -18,9 +18,11 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -35,7 +37,8 @@ public final class SheetImport {
     private static final int MAX_BYTES = 64 * BoundedFile.MIB;
 
     private static final int MAX_LINES = 500_000;
-    private static final String HEADING_REMEDY = "Keep the headings that --csv wrote, and remove other columns. Remarks belong in the column note";
+    private static final String HEADING_REMEDY =
+            "Keep the headings that --csv wrote, and remove other columns. Remarks belong in the column note";
 
     private final CsvFile csv;
     private final Map<SheetColumn, Column> columns = new EnumMap<>(SheetColumn.class);
@@ -45,6 +48,10 @@ public final class SheetImport {
     private final List<TransactionEdit> transactions = new ArrayList<>();
     private final List<Attribution> addresses = new ArrayList<>();
     private final List<ManualPayment> payments = new ArrayList<>();
+
+    /** The accounts of the exported address lines that were left as they are, by address. */
+    private final Map<String, List<String>> unfilled = new HashMap<>();
+
     private String restore = "";
 
     private SheetImport(Path file, Network chain) {
@@ -94,7 +101,25 @@ public final class SheetImport {
                     "is not followed by the sheet line, which says what restore the file belongs to",
                     "Copy that line and the column restore from a new export");
         }
+        addRests();
         return new Edits(restore, accounts, transactions, addresses, payments);
+    }
+
+    /** If all lines of an address but one have an amount, that one takes the rest. */
+    private void addRests() {
+        Set<String> incomplete = new LinkedHashSet<>();
+        addresses.forEach(edit -> incomplete.add(edit.address()));
+        addresses.stream().filter(edit -> edit.amount() == null).forEach(edit -> incomplete.remove(edit.address()));
+        for (String address : incomplete) {
+            List<String> others = unfilled.getOrDefault(address, List.of());
+            if (others.size() == 1 && !linesOfEdits.containsKey(subject(SheetLine.ADDRESS, address, others.get(0)))) {
+                addresses.add(new Attribution(address, others.get(0), null));
+            }
+        }
+    }
+
+    private static List<Object> subject(SheetLine kind, String... keys) {
+        return List.of(kind, List.of(keys));
     }
 
     /** Reads one line, and reports all of its invalid cells together. */
@@ -150,7 +175,8 @@ public final class SheetImport {
 
         private boolean hasExportedKeys() {
             return SheetCheck.parse(text(SheetColumn.CHECK))
-                    .filter(check -> check.key() == SheetCheck.keyOf(kind.keys.stream().map(this::text)))
+                    .filter(check ->
+                            check.key() == SheetCheck.keyOf(kind.keys.stream().map(this::text)))
                     .isPresent();
         }
 
@@ -176,6 +202,9 @@ public final class SheetImport {
                     requireFirst(SheetColumn.ACCOUNT, address, account);
                     addresses.add(new Attribution(address, account, amount));
                 }
+            } else if (!text(SheetColumn.ACCOUNT).isEmpty()) {
+                unfilled.computeIfAbsent(text(SheetColumn.ADDRESS), address -> new ArrayList<>())
+                        .add(text(SheetColumn.ACCOUNT));
             }
         }
 
@@ -202,8 +231,8 @@ public final class SheetImport {
             return edit;
         }
 
-        private void requireFirst(SheetColumn column, String... subject) {
-            Long earlier = linesOfEdits.putIfAbsent(List.of(kind, List.of(subject)), row.line());
+        private void requireFirst(SheetColumn column, String... keys) {
+            Long earlier = linesOfEdits.putIfAbsent(subject(kind, keys), row.line());
             if (earlier != null) {
                 reject(column, quoted(column) + " repeats line " + earlier, "Combine the two lines");
             }
@@ -221,7 +250,10 @@ public final class SheetImport {
                     .filter(parsed -> parsed.values().size() == kind.readOnly.size())
                     .orElse(null);
             if (check == null) {
-                reject(SheetColumn.CHECK, "does not belong to this line", "Export the sheet again, and leave it as it is");
+                reject(
+                        SheetColumn.CHECK,
+                        "does not belong to this line",
+                        "Export the sheet again, and leave it as it is");
                 return;
             }
             // With an edit, other keys are a copied line that is now about something else.

@@ -67,7 +67,8 @@ class SheetCsvTest {
                 List.of(),
                 List.of(),
                 List.of(new Income("3a".repeat(32), false, 120, 250_001_230)),
-                List.of(new Transaction(TXID, 1_700_000_500_000L, 300_000_000, 141, Kind.PAYMENT, "", "It paid miners")),
+                List.of(new Transaction(
+                        TXID, 1_700_000_500_000L, 300_000_000, 141, Kind.PAYMENT, "", "It paid miners")),
                 List.of(new PaidAddress(SHARED, 100_000_000, List.of("alice", "bob"))),
                 rows,
                 null,
@@ -189,10 +190,19 @@ class SheetCsvTest {
     }
 
     @Test
+    void theOnlyAddressLineWithoutAnAmountTakesTheRest() throws IOException {
+        String csv = withCell(withoutNotes(export(ROWS, Edits.NONE)), 5, "amount", "0.4");
+
+        assertThat(read(csv).addresses())
+                .containsExactly(new Attribution(SHARED, "alice", 40_000_000L), new Attribution(SHARED, "bob", null));
+    }
+
+    @Test
     void aFileNeedsOnlyItsSheetLineAndItsEdits() throws IOException {
         String head = "line,restore,account,correction\nsheet," + RESTORE + "\n";
 
-        assertThat(read(head + "account,,alice,1\n").accounts()).containsExactly(new AccountEdit("alice", 100_000_000, null));
+        assertThat(read(head + "account,,alice,1\n").accounts())
+                .containsExactly(new AccountEdit("alice", 100_000_000, null));
         assertThatThrownBy(() -> read(head + "account,,alice,1\naccount,,alice,2\n"))
                 .hasMessageContaining("line 4, column account: 'alice' repeats line 3");
         assertThatThrownBy(() -> read("line,account,correction\naccount,alice,1\n"))

@@ -6,8 +6,9 @@ import picocli.CommandLine.Option;
 final class AdditionalOption {
     @Option(
             names = "--additional",
-            description = "Deprecated, and not needed after 'ledger reconcile'. Credits the full amount after a restore by"
-                    + " 'payout book'. Without it, the amount is reduced by what those payments paid beyond the balances.")
+            description =
+                    "Deprecated, and not needed after 'ledger reconcile'. Credits the full amount after a restore by"
+                            + " 'payout book'. Without it, the amount is reduced by what those payments paid beyond the balances.")
     private boolean isSet;
 
     boolean isSet() {

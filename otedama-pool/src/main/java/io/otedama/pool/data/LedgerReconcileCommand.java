@@ -22,8 +22,9 @@ import picocli.CommandLine.Spec;
 /** The {@code ledger reconcile} command: shows, exports and approves the sheet that reconciles a restored ledger. */
 @Command(
         name = "reconcile",
-        description = "Shows the sheet that reconciles a restored ledger with the wallet: what each account had, was paid,"
-                + " and is proposed. With --approve, books it. The pool must be running.",
+        description =
+                "Shows the sheet that reconciles a restored ledger with the wallet: what each account had, was paid,"
+                        + " and is proposed. With --approve, books it. The pool must be running.",
         footer = {
             "",
             "To change the sheet, write it with --csv, fill these cells in coins, and give the file to --edits:",
@@ -38,7 +39,10 @@ import picocli.CommandLine.Spec;
 public final class LedgerReconcileCommand extends ActionCommand<Report> {
     private static final Set<String> OPTIONS_TO_REPEAT = Set.of("--config", "--data", "--coin", "--edits");
 
-    @Option(names = "--csv", paramLabel = "FILE", description = "Also writes the whole sheet to this file, for a spreadsheet.")
+    @Option(
+            names = "--csv",
+            paramLabel = "FILE",
+            description = "Also writes the whole sheet to this file, for a spreadsheet.")
     private @Nullable Path csv;
 
     @Option(
@@ -50,8 +54,9 @@ public final class LedgerReconcileCommand extends ActionCommand<Report> {
     @Option(
             names = "--approve",
             paramLabel = "ID",
-            description = "Books exactly the sheet that was shown with this id, which closes the restore and ends its hold"
-                    + " on payouts.")
+            description =
+                    "Books exactly the sheet that was shown with this id, which closes the restore and ends its hold"
+                            + " on payouts.")
     private @Nullable String approve;
 
     @Spec
@@ -79,7 +84,8 @@ public final class LedgerReconcileCommand extends ActionCommand<Report> {
         if (csv != null) {
             SheetFile.requireReplaceable(csv, edits, chain);
         }
-        return new ReconcileAction(edits, Objects.requireNonNullElse(approve, "").strip());
+        return new ReconcileAction(
+                edits, Objects.requireNonNullElse(approve, "").strip());
     }
 
     @Override
@@ -93,10 +99,13 @@ public final class LedgerReconcileCommand extends ActionCommand<Report> {
         } else if (approve != null) {
             output().printResult("reconcile: sheet=" + approve.strip() + " record=" + report.record());
             output().printMessage(
-                    sheet == null ? "this sheet was already approved" : "the sheet is booked, and the restore is closed");
+                            sheet == null
+                                    ? "this sheet was already approved"
+                                    : "the sheet is booked, and the restore is closed");
         } else if (sheet == null) {
             output().printResult("reconcile: sheet=none");
-            output().printMessage("there is nothing to reconcile" + (csv == null ? "" : ", so " + csv + " was not written"));
+            output().printMessage(
+                            "there is nothing to reconcile" + (csv == null ? "" : ", so " + csv + " was not written"));
         } else {
             SheetText.lines(sheet, chain).forEach(output()::printResult);
             output().printResult("");
@@ -115,8 +124,9 @@ public final class LedgerReconcileCommand extends ActionCommand<Report> {
         } else if (!sheet.waitsFor().isEmpty()) {
             output().printResult("The sheet cannot be approved yet. Repeat this command later.");
         } else {
-            output().printResult("The sheet cannot be approved yet. Write it with --csv FILE, edit those cells, and repeat"
-                    + " this command with --edits FILE.");
+            output().printResult(
+                            "The sheet cannot be approved yet. Write it with --csv FILE, edit those cells, and repeat"
+                                    + " this command with --edits FILE.");
         }
     }
 

@@ -25,7 +25,10 @@ import picocli.CommandLine.Parameters;
         name = "share",
         description =
                 "Shares the rewards that `ledger rewards` lists as unassigned, by the payout scheme or by a list, or writes them off.",
-        footer = {"", "Give exactly one of --by-scheme, --write-off and a list. After a restore, use 'ledger reconcile' instead."})
+        footer = {
+            "",
+            "Give exactly one of --by-scheme, --write-off and a list. After a restore, use 'ledger reconcile' instead."
+        })
 public final class LedgerShareCommand extends BookingCommand<RewardSharing.Report> {
     @Option(
             names = "--block",

@@ -22,7 +22,20 @@ class SheetTextTest {
         rows.add(new Row("pool:fee", 0, 0, 0, 0, 0, 0, 0));
         List<String> none = List.of();
         Reconciliation sheet = new Reconciliation(
-                "id", "1", 1, 0, 1, none, none, none, List.of(), List.of(), List.of(), rows, new WalletBalance(9, -2), Edits.NONE);
+                "id",
+                "1",
+                1,
+                0,
+                1,
+                none,
+                none,
+                none,
+                List.of(),
+                List.of(),
+                List.of(),
+                rows,
+                new WalletBalance(9, -2),
+                Edits.NONE);
 
         List<String> lines = SheetText.lines(sheet, Network.BITCOIN_REGTEST);
 

@@ -234,7 +234,8 @@ class RunningPoolCommandsIT {
         Path csv = directory.resolve("sheet.csv");
         String file = csv.toString();
         try (CommandThread pool = startPoolWithWallet()) {
-            await().untilAsserted(() -> assertThat(commands.run("ledger", "reconcile", "--csv", file).out())
+            await().untilAsserted(() -> assertThat(
+                            commands.run("ledger", "reconcile", "--csv", file).out())
                     .as(pool.err())
                     .anyMatch(line -> line.matches(" +" + ALICE + " +1.50000000 +1.50000000 .*"))
                     .anyMatch(line -> line.contains("--approve")));
@@ -242,7 +243,8 @@ class RunningPoolCommandsIT {
             assertThat(approval(commands.run("ledger", "reconcile", "--edits", file)))
                     .endsWith(unedited[unedited.length - 1]);
 
-            Files.writeString(csv, Files.readString(csv).replace(",1.50000000,1.50000000,,", ",1.50000000,1.50000000,0.25,"));
+            Files.writeString(
+                    csv, Files.readString(csv).replace(",1.50000000,1.50000000,,", ",1.50000000,1.50000000,0.25,"));
             CommandRun overwriting = commands.run("ledger", "reconcile", "--csv", file);
             assertThat(overwriting.exitCode()).isEqualTo(ExitCode.CONFIGURATION);
             assertThat(overwriting.err()).contains("--csv", "also give it to --edits");

@@ -74,7 +74,8 @@ public final class SheetText {
 
     private void addTransactions() {
         List<String> entries = new ArrayList<>();
-        for (Transaction sent : largest(sheet.transactions(), each -> each.kind() == null ? Long.MAX_VALUE : each.amount())) {
+        for (Transaction sent :
+                largest(sheet.transactions(), each -> each.kind() == null ? Long.MAX_VALUE : each.amount())) {
             String kind = sent.kind() == null ? "undecided" : sent.kind().name().toLowerCase(Locale.ROOT);
             entries.add(time(sent.epochMillis()) + "  " + sent.txid());
             entries.add("  " + kind + (sent.account().isEmpty() ? "" : " (" + sent.account() + ")") + ": sent "
@@ -99,7 +100,10 @@ public final class SheetText {
         for (ManualPayment payment : largest(sheet.edits().payments(), ManualPayment::amount)) {
             table.row(payment.account(), unit.format(payment.amount()), payment.txid());
         }
-        addList("Payments that you added", table.lines(), sheet.edits().payments().size());
+        addList(
+                "Payments that you added",
+                table.lines(),
+                sheet.edits().payments().size());
     }
 
     private void addRows() {
@@ -136,8 +140,13 @@ public final class SheetText {
 
     private void addRow(TextTable table, String name, List<Row> rows, boolean hasExcess) {
         List<String> cells = new ArrayList<>(List.of(name));
-        AMOUNTS.forEach(amount -> cells.add(unit.format(rows.stream().mapToLong(amount).sum())));
-        cells.add(hasExcess ? unit.format(rows.stream().mapToLong(Row::earlierExcess).sum()) : "");
+        AMOUNTS.forEach(
+                amount -> cells.add(unit.format(rows.stream().mapToLong(amount).sum())));
+        cells.add(
+                hasExcess
+                        ? unit.format(
+                                rows.stream().mapToLong(Row::earlierExcess).sum())
+                        : "");
         table.row(cells.toArray());
     }
 
@@ -159,7 +168,10 @@ public final class SheetText {
         if (!sentences.isEmpty()) {
             addSection(
                     title,
-                    sentences.stream().limit(MAX_LISTED).map(text -> "- " + text).toList());
+                    sentences.stream()
+                            .limit(MAX_LISTED)
+                            .map(text -> "- " + text)
+                            .toList());
         }
         if (sentences.size() > MAX_LISTED) {
             lines.add("  And " + (sentences.size() - MAX_LISTED) + " more; --json lists them all.");
@@ -186,7 +198,8 @@ public final class SheetText {
         long[] sizes = items.stream().mapToLong(size).toArray();
         return IntStream.range(0, sizes.length)
                 .boxed()
-                .sorted(Comparator.comparingLong((Integer index) -> sizes[index]).reversed())
+                .sorted(Comparator.comparingLong((Integer index) -> sizes[index])
+                        .reversed())
                 .limit(MAX_LISTED)
                 .sorted()
                 .map(items::get)
