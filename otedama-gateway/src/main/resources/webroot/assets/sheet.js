@@ -131,20 +131,20 @@ function incomeColumns(coin) {
 function transactionColumns(coin, draft) {
   const kindOf = ({ kind, account }) => (kind ? KINDS[kind] + (account ? " (" + sanitize(account) + ")" : "") : h("span", { class: "badge", "data-tone": "warn" }, "Undecided"));
   return [
-    { label: "Transaction", spot: "a", cell: ({ txid }) => copyableHash(txid, "transaction ID", coin, "transaction") },
-    { label: "Time", spot: "e", cell: ({ at }) => dateTime(at) },
+    { label: "Transaction", spot: "h", cell: ({ txid }) => copyableHash(txid, "transaction ID", coin, "transaction") },
+    { label: "Time", spot: "c", cell: ({ at }) => dateTime(at) },
     { label: "Sent", spot: "b", number: true, cell: (transaction) => coins(transaction.amount, coin) },
-    { label: "Fee", spot: "d", hint: true, number: true, cell: ({ fee }) => coins(fee, coin) },
-    { label: "Kind", spot: "c", cell: kindOf },
+    { label: "Fee", spot: "e", hint: true, number: true, cell: ({ fee }) => coins(fee, coin) },
+    { label: "Kind", spot: "a", cell: kindOf },
     { label: "Reason", spot: "g", text: true, cell: ({ reason }) => h("span", null, sentence(reason.replace(/^./, (initial) => initial.toUpperCase()))) },
-    actions("f", (transaction) => transactionButton(draft, transaction))];
+    actions("d", (transaction) => transactionButton(draft, transaction))];
 }
 
 function addressColumns(coin, draft) {
   return [
     { label: "Address", spot: "a", text: true, cell: ({ address }) => safeName(address) },
     { label: "Received", spot: "c", hint: true, number: true, cell: ({ received }) => coins(received, coin) },
-    { label: "Possible accounts", spot: "g", hint: true, text: true, cell: ({ candidates }) => sanitize(candidates.join(", ")) || NONE },
+    { label: "Possible accounts", spot: "g", hint: "Possibly for:", text: true, cell: ({ candidates }) => sanitize(candidates.join(", ")) || NONE },
     actions("d", (address) => addressButton(draft, coin, address))];
 }
 

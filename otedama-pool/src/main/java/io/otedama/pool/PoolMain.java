@@ -56,6 +56,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -255,7 +256,11 @@ public final class PoolMain extends CommandGroup {
 
     /** Lists the subcommand names in the synopsis of each help page. */
     private static void listSubcommands(CommandLine line) {
-        String names = String.join(" | ", line.getSubcommands().keySet());
+        List<String> visible = line.getSubcommands().entrySet().stream()
+                .filter(sub -> !sub.getValue().getCommandSpec().usageMessage().hidden())
+                .map(Map.Entry::getKey)
+                .toList();
+        String names = String.join(" | ", visible);
         line.getCommandSpec().usageMessage().synopsisSubcommandLabel('(' + names + ')');
         line.getSubcommands().values().forEach(PoolMain::listSubcommands);
     }

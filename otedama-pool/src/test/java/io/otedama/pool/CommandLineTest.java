@@ -58,6 +58,15 @@ class CommandLineTest {
         assertThat(run.err()).isEmpty();
     }
 
+    @Test
+    void aDeprecatedCommandIsUnlistedButKeepsItsHelp() {
+        assertThat(String.join("\n", CommandRun.of("ledger", "--help").out()))
+                .contains("reconcile")
+                .doesNotContain("close-restore");
+        assertThat(CommandRun.of("ledger", "close-restore", "--help").out())
+                .anyMatch(line -> line.startsWith("Deprecated"));
+    }
+
     /** Picocli replaces a variable reference with its value, or with "null" if it is not set. */
     @Test
     void helpTextDoesNotExpandEnvironmentVariables() {

@@ -230,6 +230,7 @@ class RunningPoolCommandsIT {
     @Test
     void aSheetIsExportedEditedAndApprovedWithTheCommandThatItPrints() throws Exception {
         loseAPayment();
+        node.chain().mineBlocks(1);
         assertThat(commands.run("ledger", "reconcile").err()).contains("only a running pool");
         Path csv = directory.resolve("sheet.csv");
         String file = csv.toString();
@@ -257,7 +258,7 @@ class RunningPoolCommandsIT {
             assertThat(CommandRun.of(edited).out()).as("a repetition").isEqualTo(result);
             assertThat(commands.run("ledger", "reconcile").out()).containsExactly("reconcile: sheet=none");
         }
-        assertThat(payable(ALICE)).isEqualTo(25_000_000);
+        assertThat(commands.earned()).containsEntry(ALICE, 175_000_000L);
         assertThat(commands.run("ledger", "verify").exitCode()).isZero();
     }
 
