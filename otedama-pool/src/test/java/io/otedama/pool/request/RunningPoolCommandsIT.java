@@ -209,7 +209,7 @@ class RunningPoolCommandsIT {
         try (CommandThread pool = startPoolWithWallet()) {
             CommandRun early = commands.run("ledger", "close-restore");
             assertThat(early.exitCode()).as(pool.err()).isEqualTo(ExitCode.FAILURE);
-            assertThat(early.err()).contains("payout book all");
+            assertThat(early.err()).contains("transactions that the ledger lacks");
         }
         assertThat(commands.run("payout", "book", "all", "--wallet", node.url()).out())
                 .containsExactly("payout: booked=all");
