@@ -230,7 +230,6 @@ class RunningPoolCommandsIT {
     @Test
     void aSheetIsExportedEditedAndApprovedWithTheCommandThatItPrints() throws Exception {
         loseAPayment();
-        node.chain().mineBlocks(1);
         assertThat(commands.run("ledger", "reconcile").err()).contains("only a running pool");
         Path csv = directory.resolve("sheet.csv");
         String file = csv.toString();
