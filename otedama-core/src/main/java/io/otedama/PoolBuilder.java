@@ -42,6 +42,7 @@ import io.otedama.spi.SessionStore;
 import io.otedama.spi.ShareJournal;
 import io.otedama.spi.Wallet;
 import io.otedama.upstream.WorkSources;
+import io.otedama.watch.SyncWait;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Objects;
@@ -457,7 +458,14 @@ public final class PoolBuilder {
      * off if another host takes over when the start fails.
      */
     public PoolBuilder awaitNodeSync(boolean awaits) {
-        setup.awaitsNodeSync = awaits;
+        return awaitNodeSync(() -> awaits);
+    }
+
+    /** Like {@link #awaitNodeSync(boolean)}, but decided during the wait. */
+    @Internal
+    @SuppressWarnings("exports") // as region()
+    public PoolBuilder awaitNodeSync(SyncWait wait) {
+        setup.syncWait = Objects.requireNonNull(wait, "awaitNodeSync");
         return this;
     }
 

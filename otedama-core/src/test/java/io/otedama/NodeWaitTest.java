@@ -76,9 +76,9 @@ class NodeWaitTest {
                     return height.get();
                 });
 
-        assertThatThrownBy(() -> new NodeWait(syncing, Duration.ofNanos(1)).awaitFirstJob(jobs, false))
+        assertThatThrownBy(() -> new NodeWait(syncing, Duration.ofNanos(1)).awaitFirstJob(jobs, () -> false))
                 .hasMessageContaining("no block template");
-        new NodeWait(syncing, Duration.ofNanos(1)).awaitFirstJob(jobs, true);
+        new NodeWait(syncing, Duration.ofNanos(1)).awaitFirstJob(jobs, () -> true);
 
         assertThat(height).hasValue(5);
     }
@@ -103,14 +103,35 @@ class NodeWaitTest {
 
         assertThatThrownBy(() -> {
                     if (hasUpstreams) {
-                        wait.awaitFirstJob(new JobTable(), true, () -> "down");
+                        wait.awaitFirstJob(new JobTable(), () -> true, () -> "down");
                     } else {
-                        wait.awaitFirstJob(new JobTable(), true);
+                        wait.awaitFirstJob(new JobTable(), () -> true);
                     }
                 })
                 .hasMessageContaining("within");
 
         assertThat(minutes).hasValue(135);
+    }
+
+    /** Each poll takes a minute, and another host is ready after an hour. */
+    @Test
+    void theTimeoutRunsOnlyOnceItIsNoLongerSuspended() {
+        AtomicLong minutes = new AtomicLong();
+        CoinNode syncing = (CoinNode) Proxy.newProxyInstance(
+                CoinNode.class.getClassLoader(),
+                new Class<?>[] {CoinNode.class},
+                (p, method, args) -> method.getName().equals("syncProgress")
+                        ? minutes.incrementAndGet()
+                        : method.invoke(new FakeNode(FakeNode.HARD_BITS), args));
+        NodeWait wait = new NodeWait(
+                syncing,
+                Duration.ofMinutes(3),
+                () -> Duration.ofMinutes(minutes.get()).toNanos());
+
+        assertThatThrownBy(() -> wait.awaitFirstJob(new JobTable(), () -> minutes.get() <= 60))
+                .hasMessageContaining("no block template");
+
+        assertThat(minutes).hasValue(64);
     }
 
     private static Job anyJob() {
@@ -129,7 +150,7 @@ class NodeWaitTest {
 
     @Test
     void firstJobTimeoutBeginsAfterNodeHasStarted() {
-        assertThatThrownBy(() -> nodeWait.awaitFirstJob(new JobTable(), true))
+        assertThatThrownBy(() -> nodeWait.awaitFirstJob(new JobTable(), () -> true))
                 .hasMessageContaining("no block template");
         assertThat(networkCalls).hasValue(STARTING_RESPONSES + 1);
     }

@@ -427,10 +427,10 @@ final class EngineAssembly {
     private void awaitFirstJob() {
         SourceSwitch upstreams = sources;
         if (upstreams == null) {
-            nodeWait.awaitFirstJob(jobs, settings.awaitsNodeSync);
+            nodeWait.awaitFirstJob(jobs, settings.syncWait);
         } else {
             nodeWait.awaitFirstJob(
-                    jobs, settings.awaitsNodeSync, () -> upstreams.health().detail());
+                    jobs, settings.syncWait, () -> upstreams.health().detail());
         }
     }
 

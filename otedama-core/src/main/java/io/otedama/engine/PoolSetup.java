@@ -66,6 +66,7 @@ import io.otedama.spi.Wallet;
 import io.otedama.traits.FamilyTraits;
 import io.otedama.upstream.NoNode;
 import io.otedama.upstream.WorkSources;
+import io.otedama.watch.SyncWait;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -121,7 +122,7 @@ public final class PoolSetup implements Cloneable {
     /** Set in a regional server. */
     public @Nullable MainPoolLink mainPool;
 
-    public boolean awaitsNodeSync = true;
+    public SyncWait syncWait = () -> true;
 
     /** Set in a main pool. */
     public @Nullable MainConfig regions;

@@ -38,6 +38,7 @@ public final class NodeWait {
     private long deadlineNs; // accessed only by the thread that starts the pool
     private boolean waitLogged; // accessed only by the thread that starts the pool
     private boolean syncSeen; // accessed only by the thread that starts the pool
+    private long lastSyncNs; // accessed only by the thread that starts the pool
     private long nextSyncLogNs; // accessed only by the thread that starts the pool
     private volatile boolean abandoned;
 
@@ -82,11 +83,10 @@ public final class NodeWait {
     /**
      * Waits for the first job.
      *
-     * @param awaitsSync whether to keep waiting while the node downloads the chain
      * @throws NodeException if the node supplies no template in time; the message includes the node's health detail
      */
-    public void awaitFirstJob(JobTable jobs, boolean awaitsSync) {
-        if (!hasJobInTime(jobs, awaitsSync)) {
+    public void awaitFirstJob(JobTable jobs, SyncWait sync) {
+        if (!hasJobInTime(jobs, sync)) {
             throw new NodeException("no block template within " + timeout.toSeconds() + " s: "
                     + node.health().detail());
         }
@@ -98,19 +98,20 @@ public final class NodeWait {
      * @param sourceStates describes the state of every source
      * @throws PoolException if no source supplies a job in time
      */
-    public void awaitFirstJob(JobTable jobs, boolean awaitsSync, Supplier<String> sourceStates) {
-        if (!hasJobInTime(jobs, awaitsSync)) {
+    public void awaitFirstJob(JobTable jobs, SyncWait sync, Supplier<String> sourceStates) {
+        if (!hasJobInTime(jobs, sync)) {
             throw new PoolException("the pool could not start mining: no job within " + timeout.toSeconds() + " s: "
                     + sourceStates.get());
         }
     }
 
-    private boolean hasJobInTime(JobTable jobs, boolean awaitsSync) {
+    private boolean hasJobInTime(JobTable jobs, SyncWait sync) {
         deadlineNs = deadline();
         while (jobs.newest() == null) {
-            if (awaitsSync && node.syncProgress() > 0) {
-                onSyncing();
-            } else if (isPastDeadline() && !isStarting()) {
+            if (node.syncProgress() > 0) {
+                onSyncing(sync);
+            }
+            if (isPastDeadline() && !(hasSyncedRecently() && sync.suspendsTimeout()) && !isStarting()) {
                 return false;
             }
             pause(JOB_POLL_MS);
@@ -118,14 +119,22 @@ public final class NodeWait {
         return true;
     }
 
-    private void onSyncing() {
+    private boolean hasSyncedRecently() {
+        return syncSeen && nanoTime.getAsLong() - lastSyncNs <= SYNC_SILENCE_TIME.toNanos();
+    }
+
+    private void onSyncing(SyncWait sync) {
         long now = nanoTime.getAsLong();
-        deadlineNs = timeout.compareTo(SYNC_SILENCE_TIME) > 0 ? deadline() : now + SYNC_SILENCE_TIME.toNanos();
+        lastSyncNs = now;
+        if (sync.suspendsTimeout()) {
+            deadlineNs = deadline();
+        }
         if (!syncSeen) {
             syncSeen = true;
             nextSyncLogNs = now + FIRST_SYNC_LOG_DELAY.toNanos();
         } else if (now - nextSyncLogNs >= 0) {
             nextSyncLogNs = now + SYNC_LOG_INTERVAL.toNanos();
+            sync.onWaiting();
             LOG.info("Waiting for the node to synchronise: {}", node.health().detail());
         }
     }

@@ -92,7 +92,8 @@ public final class PoolLife {
      * Call before {@link #run}.
      *
      * @param health an issue of the whole process, or null, which is reported in every role
-     * @param onServing called each time that a pool or a follower has opened all its ports
+     * @param onServing called each time that a pool or a follower has opened all its ports, and when a pool begins to
+     *     wait for a sync, which takes longer than anybody waits for the result of a reload
      */
     void supervise(Supplier<@Nullable ComponentHealth> health, Runnable onServing) {
         this.processHealth = health;
@@ -211,8 +212,9 @@ public final class PoolLife {
         try (run;
                 PeerListReloader peerReloader = new PeerListReloader(
                         options.file(), () -> options.load().federation())) {
+            run.pool().addHealth(processHealth);
+            run.whenAwaitingSync(onServing);
             if (run.start()) {
-                run.pool().addHealth(processHealth);
                 onServing.run();
                 onStarted.run();
                 if (isNewLedger) {

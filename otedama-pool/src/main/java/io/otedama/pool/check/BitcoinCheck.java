@@ -55,9 +55,9 @@ final class BitcoinCheck implements CoinCheck {
     }
 
     @Override
-    public @Nullable Network checkAnyNode() {
+    public @Nullable Network checkAnyNode(boolean maySync) {
         List<NodeReport> reports = askNodes();
-        if (reports.stream().noneMatch(NodeReport::suppliesTemplates)) {
+        if (reports.stream().noneMatch(report -> report.suppliesTemplates() || (maySync && report.isSyncing()))) {
             NodeReport.addFailures(reports, problems, hints);
             reports.stream()
                     .map(report -> report.work().none())

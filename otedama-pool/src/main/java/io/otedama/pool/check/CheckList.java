@@ -66,7 +66,7 @@ final class CheckList {
         StartCheck start = new StartCheck(settings, problems, hints, this::print);
         start.checkHost(portsInUse, purpose == Purpose.EDIT);
         checkClusterKey(settings);
-        Network network = purpose == Purpose.COMMAND ? start.ofEveryNode() : start.ofAnyNode();
+        Network network = purpose == Purpose.COMMAND ? start.ofEveryNode() : start.ofAnyNode(maySync(settings));
         if (purpose != Purpose.EDIT) { // A plug-in does not expect to be open twice in one process.
             OpenPlugins.check(settings, network, problems, hints);
         }
@@ -88,6 +88,11 @@ final class CheckList {
         }
         backup.checkSettings();
         return new Result(settings, network, journal.check(network));
+    }
+
+    /** A start waits for a node that is syncing, so a reload may too, unless the running pool has miners to lose. */
+    private boolean maySync(PoolSettings settings) {
+        return purpose != Purpose.TAKEOVER && new ListenCheck(settings).isPoolClosedToMiners(purpose == Purpose.EDIT);
     }
 
     /** A replay puts a second copy of the ledger into the running pool's heap, so it is left out if it can find nothing. */

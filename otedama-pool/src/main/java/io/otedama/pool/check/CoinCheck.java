@@ -28,9 +28,13 @@ sealed interface CoinCheck permits BitcoinCheck, FamilyCheck {
     @Nullable
     Network checkEveryNode();
 
-    /** Like {@link #checkEveryNode}, but requires only one node that provides work, which is all that a start needs. */
+    /**
+     * Like {@link #checkEveryNode}, but requires only one node that provides work, which is all that a start needs.
+     *
+     * @param maySync whether a node that is still syncing will do
+     */
     @Nullable
-    Network checkAnyNode();
+    Network checkAnyNode(boolean maySync);
 
     /**
      * Checks that the wallet, if one is set, can pay and owns the pool's address.

@@ -68,8 +68,8 @@ final class FamilyCheck implements CoinCheck {
     }
 
     @Override
-    public @Nullable Network checkAnyNode() {
-        return requestTemplate("nodes", family, false).orElse(null);
+    public @Nullable Network checkAnyNode(boolean maySync) {
+        return requestTemplate("nodes", family, maySync).orElse(null);
     }
 
     /** {@code ChainRules.ofFamily} takes a constant subsidy, so the height does not matter. */
@@ -81,7 +81,7 @@ final class FamilyCheck implements CoinCheck {
     /**
      * Waits for a block template from one of the daemons, and returns their chain if they report it.
      *
-     * @param maySync whether a daemon that is still syncing passes. A start waits for it, but a reload must not
+     * @param maySync whether a daemon that is still syncing passes
      */
     private Optional<Network> requestTemplate(String key, FamilySettings daemons, boolean maySync) {
         try (CoinNode node = daemons.openNode(poolAddress)) {

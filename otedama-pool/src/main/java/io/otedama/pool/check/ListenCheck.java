@@ -4,6 +4,8 @@ import io.otedama.internal.HostPorts;
 import io.otedama.pool.input.ListenAddress;
 import io.otedama.pool.input.Problems;
 import io.otedama.pool.settings.DataDirectory;
+import io.otedama.pool.settings.FederationSettings;
+import io.otedama.pool.settings.HttpPort;
 import io.otedama.pool.settings.PoolSettings;
 import io.otedama.storage.journal.FileJournal;
 import java.io.IOException;
@@ -16,6 +18,8 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Checks that the pool can bind its ports, and warns about a host name that resolves only to loopback. */
@@ -36,22 +40,49 @@ final class ListenCheck {
         Map<String, InetSocketAddress> listenAddresses = settings.listenAddresses();
         Path data = settings.data();
         if (!isInPool && (data == null || !FilesCheck.isInUse(data))) {
-            Optional.ofNullable(settings.replica())
-                    .map(cluster -> cluster.asFounder().roster().get(0))
-                    .ifPresent(self ->
-                            listenAddresses.put("replica.members", new InetSocketAddress(self.host(), self.port())));
+            replicaAddress().ifPresent(address -> listenAddresses.put("replica.members", address));
             listenAddresses.forEach((key, address) -> tryPort(key, address, Set.of(), problems, portsInUse));
         } else if (settings.replica() == null) {
             // A cluster node is skipped: it binds its ports, and perhaps gets its address, only when it becomes the
             // leader.
-            Optional<ProcessHandle> pool = isInPool || data == null
-                    ? Optional.of(ProcessHandle.current())
-                    : FileJournal.user(DataDirectory.JOURNAL.in(data));
-            pool.flatMap(ListeningSockets::of)
+            runningPool(isInPool)
+                    .flatMap(ListeningSockets::of)
                     .map(ListeningSockets::ports)
                     .ifPresent(ownPorts -> listenAddresses.forEach(
                             (key, address) -> tryPort(key, address, ownPorts, problems, portsInUse)));
         }
+    }
+
+    /**
+     * Returns whether the running pool is known to accept no miners. A port that these settings do not explain may be its
+     * Stratum port.
+     */
+    boolean isPoolClosedToMiners(boolean isInPool) {
+        Set<Integer> otherPorts = Stream.of(
+                        Optional.ofNullable(settings.http()).map(HttpPort::listen),
+                        Optional.ofNullable(settings.federation()).map(FederationSettings::listen),
+                        replicaAddress())
+                .flatMap(Optional::stream)
+                .map(InetSocketAddress::getPort)
+                .collect(Collectors.toSet());
+        return runningPool(isInPool)
+                .flatMap(ListeningSockets::read)
+                .filter(sockets -> otherPorts.containsAll(sockets.ports()))
+                .isPresent();
+    }
+
+    private Optional<ProcessHandle> runningPool(boolean isInPool) {
+        Path data = settings.data();
+        if (isInPool || data == null) {
+            return Optional.of(ProcessHandle.current());
+        }
+        return FilesCheck.isInUse(data) ? FileJournal.user(DataDirectory.JOURNAL.in(data)) : Optional.empty();
+    }
+
+    private Optional<InetSocketAddress> replicaAddress() {
+        return Optional.ofNullable(settings.replica())
+                .map(cluster -> cluster.asFounder().roster().get(0))
+                .map(self -> new InetSocketAddress(self.host(), self.port()));
     }
 
     private static void tryPort(

@@ -30,19 +30,24 @@ public final class ListeningSockets {
 
     /** Returns empty if the process listens on no port, or if this user cannot find out. */
     public static Optional<ListeningSockets> of(ProcessHandle process) {
+        return read(process).filter(sockets -> !sockets.ownPorts.isEmpty());
+    }
+
+    /** Returns empty if this user cannot find out. */
+    static Optional<ListeningSockets> read(ProcessHandle process) {
         ListeningSockets sockets = new ListeningSockets();
         try (Stream<Path> descriptors = Files.list(Path.of("/proc", Long.toString(process.pid()), "fd"))) {
             Set<String> files = descriptors.map(ListeningSockets::linkTarget).collect(Collectors.toSet());
             for (Path table : TABLES) {
-                sockets.read(table, files);
+                sockets.add(table, files);
             }
-            return sockets.ownPorts.isEmpty() ? Optional.empty() : Optional.of(sockets);
+            return Optional.of(sockets);
         } catch (IOException | UncheckedIOException e) {
             return Optional.empty();
         }
     }
 
-    private void read(Path table, Set<String> ownFiles) throws IOException {
+    private void add(Path table, Set<String> ownFiles) throws IOException {
         try (Stream<String> rows = Files.exists(table) ? Files.lines(table) : Stream.empty()) {
             rows.filter(row -> row.contains(" " + LISTEN_STATE + " ")) // Most rows are miners' connections.
                     .map(row -> row.strip().split(" +"))

@@ -155,6 +155,10 @@ record NodeReport(
         return work.none() == null && failure == null;
     }
 
+    boolean isSyncing() {
+        return !synced && failure == null;
+    }
+
     /** Returns a line for scripts about each node that has reported its chain. */
     static List<String> lines(List<NodeReport> reports) {
         return reports.stream()

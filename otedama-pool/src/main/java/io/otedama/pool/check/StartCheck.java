@@ -121,10 +121,14 @@ public final class StartCheck {
         return checkChain(coin.checkEveryNode());
     }
 
-    /** Like {@link #ofEveryNode}, but one node that provides work is enough. */
+    /**
+     * Like {@link #ofEveryNode}, but one node that provides work is enough.
+     *
+     * @param maySync whether a node that is still syncing will do
+     */
     @Nullable
-    Network ofAnyNode() {
-        return checkChain(coin.checkAnyNode());
+    Network ofAnyNode(boolean maySync) {
+        return checkChain(coin.checkAnyNode(maySync));
     }
 
     /** Checks addresses, wallets and merged coins against the chain that the nodes have reported, if any. */

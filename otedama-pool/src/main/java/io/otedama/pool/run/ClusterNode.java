@@ -191,7 +191,9 @@ public final class ClusterNode implements AutoCloseable {
         requireNotFenced();
         finishFounding();
         output.printResult("replica: " + name + " leads");
-        PoolAssembly assembly = PoolAssembly.of(settings, leaderJournal, null);
+        CompletableFuture<String> ended = leaderJournal.ended();
+        PoolAssembly assembly =
+                PoolAssembly.of(settings, leaderJournal, null, () -> !ended.isDone() && !replica.hasReadyFollower());
         replica.cannotLead("");
         assembly.pool().addHealth(replica::health);
         leaderJournal.onNote(note -> BlockNotes.recover(assembly.pool(), note));

@@ -42,6 +42,7 @@ import java.nio.file.Path;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -70,7 +71,8 @@ public record PoolAssembly(
         OpenPlugins plugins,
         @Nullable ShareJournal journal,
         JournalBackup backup,
-        @Nullable MainPoolLink mainPool) {
+        @Nullable MainPoolLink mainPool,
+        StartupSync sync) {
 
     private static final Logger LOG = LoggerFactory.getLogger(PoolAssembly.class);
 
@@ -85,7 +87,7 @@ public record PoolAssembly(
             DataDirectory.requireNoFileInTheWay(settings.data());
             DataDirectory.requireStandalone(settings.data());
         }
-        return of(settings, null, null);
+        return of(settings, null, null, () -> true);
     }
 
     /** Returns a future that completes when this cluster node loses the leadership. */
@@ -104,13 +106,17 @@ public record PoolAssembly(
      * Assembles a pool, which owns the given journal and link even if this fails.
      *
      * @param givenJournal a cluster leader's or a regional server's journal; if null, the pool opens its own
+     * @param isOnlyChoice see {@link StartupSync}
      */
     static PoolAssembly of(
-            PoolSettings settings, @Nullable ShareJournal givenJournal, @Nullable MainPoolLink mainPool) {
+            PoolSettings settings,
+            @Nullable ShareJournal givenJournal,
+            @Nullable MainPoolLink mainPool,
+            BooleanSupplier isOnlyChoice) {
         try (OpenedComponents opened = new OpenedComponents()) {
             opened.addIfCloseable(givenJournal);
             opened.addIfCloseable(mainPool);
-            PoolAssembly assembly = assemble(settings, givenJournal, mainPool, opened);
+            PoolAssembly assembly = assemble(settings, givenJournal, mainPool, new StartupSync(isOnlyChoice), opened);
             opened.transferOwnership();
             return assembly;
         }
@@ -120,6 +126,7 @@ public record PoolAssembly(
             PoolSettings settings,
             @Nullable ShareJournal givenJournal,
             @Nullable MainPoolLink mainPool,
+            StartupSync sync,
             OpenedComponents opened) {
         SessionStores.requireAvailable(settings.sessionStore());
         if (settings.http() != null) {
@@ -150,14 +157,15 @@ public record PoolAssembly(
             builder.relay(opened.add(federation.federation()));
         }
         Optional.ofNullable(mainPool).ifPresent(builder::region);
-        builder.awaitNodeSync(!(journal instanceof ReplicatedJournal)); // Another cluster node may be ready.
+        builder.awaitNodeSync(sync);
         Pool pool = builder.build();
         plugins.attachTo(pool);
         if (journal instanceof CustomJournal customJournal) {
             customJournal.takeOwnership();
         }
         JournalBackup backup = backedUp == null ? JournalBackup.UNSET : backedUp.backup();
-        return new PoolAssembly(pool, server, settings, http, federation, errors, plugins, journal, backup, mainPool);
+        return new PoolAssembly(
+                pool, server, settings, http, federation, errors, plugins, journal, backup, mainPool, sync);
     }
 
     private static ShareJournal withBackup(ShareJournal journal, PoolSettings settings) {

@@ -114,6 +114,11 @@ public final class PoolRun implements AutoCloseable {
         }
     }
 
+    /** Runs the action within {@link #start} if that has to wait for a node that is syncing, and for nothing else. */
+    public void whenAwaitingSync(Runnable action) {
+        var unused = assembly.sync().begun().thenRun(action);
+    }
+
     /**
      * Schedules HTTP and the notifier to start after a delay. Miners that wait for a restart have priority, but a pool
      * that is itself waiting for its node should report its health in the meantime.

@@ -83,7 +83,7 @@ public final class RegionalServer {
                             "Not merge-mining {} until the main pool lists it in merged",
                             own.chain().name()));
             opened.transferOwnership();
-            return PoolAssembly.of(complete, journal, link);
+            return PoolAssembly.of(complete, journal, link, () -> true);
         }
     }
 

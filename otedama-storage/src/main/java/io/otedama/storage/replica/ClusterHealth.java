@@ -247,6 +247,13 @@ final class ClusterHealth {
         return name.name().toLowerCase(Locale.ROOT);
     }
 
+    /** Implements {@link Replica#hasReadyFollower} on the leader. */
+    boolean hasReadyFollower(Division group) {
+        return nodeStates(group, null).stream()
+                .filter(node -> node.role == Role.FOLLOWS && node.member.kind() == ReplicaConfig.Kind.MACHINE)
+                .anyMatch(node -> node.problem == null || node.problem.problem() != ClusterProblem.CANNOT_LEAD);
+    }
+
     /** Returns the state of all nodes as the leader sees them, sorted by name. */
     private List<NodeState> nodeStates(Division group, @Nullable Occurrence localProblem) {
         Map<String, Long> silentMsByNode = new HashMap<>();

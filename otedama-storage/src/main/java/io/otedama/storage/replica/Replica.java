@@ -192,6 +192,11 @@ public final class Replica implements AutoCloseable {
         server.clusterHealth().cannotLead(reason);
     }
 
+    /** Returns whether this node is the leader, and a follower that could be elected has not reported {@link #cannotLead}. */
+    public boolean hasReadyFollower() {
+        return server.hasReadyFollower();
+    }
+
     /**
      * Returns this node's role: {@link Role#LEADS} on the leader, {@link Role#FOLLOWS} if another node is the leader,
      * and {@link Role#WAITS} if none is.

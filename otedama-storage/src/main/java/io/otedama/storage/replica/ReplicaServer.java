@@ -432,6 +432,11 @@ final class ReplicaServer implements AutoCloseable {
         return stopReason.isDone() || !isAlive() ? Role.WAITS : ClusterHealth.role(division());
     }
 
+    /** Implements {@link Replica#hasReadyFollower}. */
+    boolean hasReadyFollower() {
+        return role() == Role.LEADS && health.hasReadyFollower(division());
+    }
+
     /**
      * Reports whether this node is up to date, and which node is the leader. On the leader, the result has a component
      * for each node.

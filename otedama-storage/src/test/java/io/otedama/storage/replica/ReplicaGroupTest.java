@@ -128,7 +128,12 @@ class ReplicaGroupTest {
                         tuple(members.get(1), Role.FOLLOWS),
                         tuple(members.get(2), Role.FOLLOWS));
         assertThatThrownBy(() -> Replica.join(second, b)).hasMessageContaining("already belongs to a cluster node");
+        assertThat(first.hasReadyFollower()).as("an observer and a witness").isFalse();
         promoteObserver();
+        await().until(first::hasReadyFollower);
+        other.cannotLead("its node is syncing");
+        await().until(() -> !first.hasReadyFollower());
+        other.cannotLead("");
         new Membership(config("b", 2)).remove("c");
         await().until(() -> witness.health().detail().contains("was removed"));
         assertThat(witness.ended().join()).isInstanceOf(MemberRemovedException.class);
