@@ -8,7 +8,12 @@ import io.otedama.internal.WholeFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -28,6 +33,7 @@ import org.slf4j.LoggerFactory;
 final class ReloadFiles implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(RunCommand.class);
     private static final long SELF = ProcessHandle.current().pid();
+    private static final Pattern SERVING = Pattern.compile("reload-serving-(\\d{1,18})\\.lock");
 
     private final Path data;
     private final Path ownHandover;
@@ -70,6 +76,29 @@ final class ReloadFiles implements AutoCloseable {
         } catch (IOException e) {
             return false; // The start reports a directory that cannot be read.
         }
+    }
+
+    /** Returns the live processes that are named here as serving, but do not lock the file, as in a copy of their directory. */
+    List<ProcessHandle> copiedPools() {
+        List<ProcessHandle> pools = new ArrayList<>();
+        try {
+            for (Path file : Directories.list(data, "reload-serving-*.lock")) {
+                Matcher name = SERVING.matcher(file.getFileName().toString());
+                if (name.matches() && !isHeld(file)) {
+                    Instant written = Files.getLastModifiedTime(file).toInstant();
+                    ProcessHandle.of(Long.parseLong(name.group(1)))
+                            // After a crash, a later process may have the same ID.
+                            .filter(pool -> pool.info()
+                                    .startInstant()
+                                    .filter(written::isAfter)
+                                    .isPresent())
+                            .ifPresent(pools::add);
+                }
+            }
+        } catch (IOException e) {
+            LOG.debug("Cannot list the pools of {}: {}", data, e.toString()); // A new pool has no directory yet.
+        }
+        return pools;
     }
 
     private static boolean isHeld(Path file) {

@@ -99,6 +99,7 @@ final class Replacement implements AutoCloseable {
      */
     boolean takeOver() throws InterruptedException {
         Path journal = DataDirectory.JOURNAL.in(data);
+        new SecondPoolCheck(data, options.written("data")).run();
         if (!lock.acquire(stop)) {
             return false;
         }

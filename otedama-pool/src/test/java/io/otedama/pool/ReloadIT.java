@@ -3,6 +3,8 @@ package io.otedama.pool;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.otedama.internal.Directories;
+import io.otedama.node.regtest.RegtestServer;
 import io.otedama.pool.console.ExitCode;
 import io.otedama.pool.settings.DataDirectory;
 import io.otedama.pool.testkit.ApiClient;
@@ -16,6 +18,7 @@ import java.net.ServerSocket;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
@@ -57,7 +60,8 @@ class ReloadIT extends HandoverTest {
         old.awaitErr("Payouts:");
         signal("STOP", old);
         PoolProcess next = start("--replace");
-        next.awaitErr("stopping process");
+        await().atMost(TIMEOUT)
+                .until(() -> Files.exists(directory.resolve("data/reload-handover-" + old.pid() + ".lock")));
         signal("STOP", next);
         signal("CONT", old);
         old.awaitErr("Waiting for the new pool");
@@ -168,12 +172,73 @@ class ReloadIT extends HandoverTest {
         });
     }
 
+    /** An upgrade of the package fails if its reload does. */
+    @Test
+    void serviceReloadsDuringASyncUnlessItsPoolHasWork() throws Throwable {
+        InitialDownload.begin(node);
+        writeSettings();
+        withService("Waiting for the node to synchronise", service -> {
+            assertReload(service, 0);
+
+            node.clearFaults();
+            service.awaitErr("Payouts:");
+            RegtestServer syncing = closeAfterTest(RegtestServer.start(node.chain()));
+            InitialDownload.begin(syncing);
+            Path file = Path.of(settings());
+            Files.writeString(file, Files.readString(file).replace(node.url(), syncing.url()));
+            assertReload(service, 1);
+            assertThat(response(connect())).contains("mining.notify");
+        });
+    }
+
+    @Test
+    void serviceStartsNoSecondPoolInAnotherDirectory() throws Throwable {
+        withService(service -> {
+            Path file = Path.of(settings());
+            String moved = Files.readString(file).replace("data'", "moved'").replace(":" + port, ":0");
+            Files.writeString(file, moved);
+            Files.writeString(program(), Files.readString(program()).replace(http, "--http=off"));
+
+            assertReload(service, 1);
+
+            awaitHealth("RELOAD_FAILED");
+            assertThat(service.err()).contains("the service's pool is running in");
+            assertThat(directory.resolve("moved")).doesNotExist();
+        });
+    }
+
+    @Test
+    void replacementRejectsACopyOfTheDirectoryUntilItsPoolHasStopped() throws Exception {
+        writeSettings();
+        PoolProcess old = start();
+        old.awaitErr("Payouts:");
+        Path copy = Files.createDirectory(directory.resolve("copy"));
+        for (Path lock : Directories.list(directory.resolve("data"), "*.lock")) {
+            Files.copy(lock, copy.resolve(lock.getFileName()), StandardCopyOption.COPY_ATTRIBUTES);
+        }
+        String[] options = {"--replace", "--data=" + copy, "--listen=127.0.0.1:0"};
+
+        PoolProcess second = start(options);
+
+        await().atMost(TIMEOUT)
+                .until(() ->
+                        second.err().contains("is a copy of") || !second.out().isEmpty());
+        assertThat(second.out()).isEmpty();
+        assertThat(second.awaitExit()).isEqualTo(ExitCode.CONFIGURATION);
+        old.kill();
+        assertThat(start(options).awaitPort()).isPositive();
+    }
+
     private Path program() {
         return directory.resolve("otedama");
     }
 
     private void withService(ThrowingConsumer<PoolProcess> test) throws Throwable {
         writeSettings();
+        withService("Payouts:", test);
+    }
+
+    private void withService(String startedMessage, ThrowingConsumer<PoolProcess> test) throws Throwable {
         Files.writeString(
                 program(),
                 "exec '%s' %s run --replace --config '%s' %s"
@@ -181,7 +246,7 @@ class ReloadIT extends HandoverTest {
         PoolProcess service = closeAfterTest(PoolProcess.startProgram(List.of(
                 "env", "--default-signal=HUP", "sh", SERVE, "sh", program().toString())));
         try {
-            service.awaitErr("Payouts:");
+            service.awaitErr(startedMessage);
             test.accept(service);
             service.terminate();
             assertThat(service.awaitExit()).as(service.err()).isZero();
