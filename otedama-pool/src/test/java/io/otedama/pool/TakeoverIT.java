@@ -82,7 +82,8 @@ class TakeoverIT {
     @Test
     void aRunningStandbyTakesOverAndTheOldLeaderStaysDown() throws Exception {
         Path target = directory.resolve("target");
-        startCluster(BackupHost.backupTo(target));
+        startCluster(BackupHost.backupTo(target) + "sv2: 127.0.0.1:0\n");
+        String authority = authorityOf(leader);
         assertRejected("replica take-over", "a is its leader");
         leader.stop();
         assertRejected("replica take-over --unfenced", "leave out --unfenced");
@@ -95,9 +96,14 @@ class TakeoverIT {
                 .endsWith("fenced=true");
 
         awaitHealth("\"troubles\":[]");
+        assertThat(authorityOf(standby)).isEqualTo(authority);
         assertRejected("replica take-over", "s is its leader");
         assertThat(standby.run("replica", "found")).doesNotContain(key.replaceFirst(".* ", ""));
         assertOldLeaderIsFenced();
+    }
+
+    private static String authorityOf(BackupHost host) throws InterruptedException {
+        return host.pool().awaitLine(line -> line.startsWith("sv2:")).replaceFirst(".* authority=", "");
     }
 
     private void assertOldLeaderIsFenced() throws Exception {

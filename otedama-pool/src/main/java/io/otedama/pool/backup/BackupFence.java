@@ -28,6 +28,8 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Takes a cluster's continuous backup over for one of its nodes, and so ends the payments of all others. Not thread-safe.
@@ -38,6 +40,8 @@ import org.jspecify.annotations.Nullable;
  * next start also searches the chain and the wallet for what the journal lacks.
  */
 public final class BackupFence implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(BackupFence.class);
+
     private final BackupStore store;
     private final Duration interval;
     private final FileJournal journal;
@@ -98,7 +102,7 @@ public final class BackupFence implements AutoCloseable {
     }
 
     /**
-     * Appends the records that only the backup has, and fences the other nodes. The journal must have no other writer, and can never
+     * Fetches the records and keys that only the backup has, and fences the other nodes. The journal must have no other writer, and can never
      * follow that cluster again. After a failure or a kill, this may be repeated.
      *
      * @return the last record before the one that notes the takeover
@@ -106,6 +110,7 @@ public final class BackupFence implements AutoCloseable {
      */
     public long raise() throws IOException {
         catchUp();
+        fetchKeys(); // Before the upload, which makes this node's keys those of the backup.
         long last = journal.durableSequence();
         try (LogWriter log = new LogWriter(store, journal, data)) {
             log.claim(true, new WriterWatch(store, interval, false));
@@ -129,6 +134,24 @@ public final class BackupFence implements AutoCloseable {
                 });
                 journal.flush();
             }
+        }
+    }
+
+    /** Damage does not stop the takeover, because a pool with other keys still mines and pays. */
+    private void fetchKeys() throws IOException {
+        try {
+            LogObject object = store.log(end());
+            while (object.keyFiles() == null && object.previous() != null) {
+                object = store.log(object.previous().name());
+            }
+            if (object.keyFiles() != null) {
+                object.keyFiles().copyPinnedTo(data);
+            }
+        } catch (DamagedObjectException e) {
+            LOG.warn(
+                    "Cannot fetch the pool's *.key files, so this node keeps its own. If it has no copies, miners and peers"
+                            + " that have pinned those keys need the new ones: {}",
+                    e.getMessage());
         }
     }
 

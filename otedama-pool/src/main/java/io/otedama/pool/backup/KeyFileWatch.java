@@ -132,7 +132,7 @@ final class KeyFileWatch {
         }
 
         private void onAbsent() throws IOException {
-            if (wasPresent && lost == null && name.endsWith(".key")) {
+            if (wasPresent && lost == null && KeyFiles.isPinned(name)) {
                 lost = lastGood;
                 Files.move(copy, lostCopy, StandardCopyOption.ATOMIC_MOVE);
             }

@@ -7,9 +7,13 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The keys and credentials in a data directory. They travel with the log, because a revoked credential must not come back
@@ -18,6 +22,8 @@ import java.util.TreeMap;
  * @param contents by file name; a file that does not exist has no entry
  */
 record KeyFiles(Map<String, ByteBuffer> contents) {
+    private static final Logger LOG = LoggerFactory.getLogger(KeyFiles.class);
+
     static final String TOKEN_KEY = "gateway-token-key.json";
     static final String REVOKED_TOKENS = "gateway-revoked.json";
     static final List<String> NAMES = List.of(
@@ -31,6 +37,31 @@ record KeyFiles(Map<String, ByteBuffer> contents) {
             if (content != null) {
                 WholeFile.writeSecret(data.resolve(name), bytesOf(content));
             }
+        }
+    }
+
+    /** Returns whether others pin this key, so that all nodes of a cluster need the same. Credentials are in its journal. */
+    static boolean isPinned(String name) {
+        return name.endsWith(".key");
+    }
+
+    /** Gives a cluster node the pinned keys. One of its own that differs is kept under another name. */
+    void copyPinnedTo(Path data) throws IOException {
+        for (String name : NAMES) {
+            ByteBuffer content = contents.get(name);
+            Path file = data.resolve(name);
+            if (content == null || !isPinned(name)) {
+                continue;
+            }
+            if (Files.exists(file)) {
+                if (Arrays.equals(Files.readAllBytes(file), bytesOf(content))) {
+                    continue;
+                }
+                Path kept = Files.move(file, data.resolve(name + ".replaced"), StandardCopyOption.REPLACE_EXISTING);
+                LOG.warn("This node's {} differs from the pool's, and is now in {}", name, kept);
+            }
+            WholeFile.writeSecret(file, bytesOf(content));
+            LOG.info("Fetched {} from the backup", name);
         }
     }
 

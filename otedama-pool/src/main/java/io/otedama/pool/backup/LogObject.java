@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param previous null in the log's first object, which has no records and only marks where the log begins
  * @param last the last record in this or an earlier object
  * @param records those after the previous object's last one, as a {@link RecordPack}; must not be modified
- * @param keyFiles null if they are unchanged
+ * @param keyFiles null only if they are unchanged
  * @param activity what was added to the activity log; null if nothing was
  */
 @SuppressWarnings("ArrayRecordComponent") // Objects are compared by their links.

@@ -39,6 +39,9 @@ final class LogWriter implements AutoCloseable {
 
     private static final long RIVAL_POLL_NS = 250_000_000;
 
+    /** Every so many objects repeat unchanged key files, so that a takeover finds them near the end of the log. */
+    private static final int KEY_FILES_INTERVAL = 16;
+
     private static final String NEW_BACKUP =
             "If it was emptied, set backup.to to a new folder or prefix in it, and restart";
 
@@ -261,7 +264,7 @@ final class LogWriter implements AutoCloseable {
                     previous,
                     last,
                     pack.drain(),
-                    keyFiles.equals(uploadedKeyFiles) ? null : keyFiles,
+                    keyFiles.equals(uploadedKeyFiles) && number % KEY_FILES_INTERVAL != 0 ? null : keyFiles,
                     activity);
             return new Upload(
                     store.seal(object.name().objectName(), object.encode()), object.link(), keyFiles, activity);

@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -83,6 +84,42 @@ class BackupFenceTest {
                             .copied()
                             .records())
                     .isEqualTo(last);
+        }
+    }
+
+    @Test
+    void fetchesThePinnedKeysFromTheEndOfALongLog() throws IOException {
+        for (String name : KeyFiles.NAMES) {
+            Files.writeString(leader.data.resolve(name), "the leader's");
+        }
+        for (int i = 0; i < 100; i++) {
+            leader.appendAndBackUp(1);
+        }
+        try (JournalWriter standby = replicaWith(Long.MAX_VALUE)) {
+            Files.writeString(standby.data.resolve("federation.key"), "the standby's");
+            Files.writeString(standby.data.resolve(KeyFiles.TOKEN_KEY), "the standby's");
+            AtomicInteger requests = new AtomicInteger();
+            standby.target.before = request -> requests.incrementAndGet();
+
+            raise(standby);
+
+            assertThat(requests).hasValueLessThan(50);
+            Path restored = directory.resolve("restored");
+            var unused = JournalWriter.restore(target, KEY, restored, false);
+            for (String name : List.of("region.key", "sv2-authority.key", "federation.key")) {
+                assertThat(standby.data.resolve(name)).hasContent("the leader's");
+                assertThat(restored.resolve(name)).hasContent("the leader's");
+            }
+            assertThat(standby.data.resolve("federation.key.replaced")).hasContent("the standby's");
+            assertThat(standby.data.resolve(KeyFiles.TOKEN_KEY)).hasContent("the standby's");
+        }
+    }
+
+    @Test
+    void aLostObjectWithTheKeysDoesNotStopTheTakeover() throws IOException {
+        leader.target.delete(leader.target.list("log/", 2).get(1));
+        try (JournalWriter standby = replicaWith(7)) {
+            assertThat(raise(standby)).isEqualTo(7);
         }
     }
 
