@@ -71,9 +71,24 @@ public final class ProxiedWorkers {
         }
     }
 
-    /** Returns the worker with this name, or the login's own if the name is new. Stores nothing. */
+    /** Returns the worker with this name, or the login's own if the pool has never credited the name. Stores nothing. */
     public Worker find(ByteBuffer name) {
-        return byName.getOrDefault(name, login).worker;
+        Entry known = byName.get(name);
+        if (known != null) {
+            return known.worker;
+        }
+        // After a reconnect, a farm's late shares would all count against the login, which has no accepted ones.
+        String fullName = name.hasRemaining() ? WorkerNames.behindProxy(login.worker.name(), bytesOf(name)) : null;
+        Worker returning = fullName == null
+                ? null
+                : table.findJournaled(fullName, login.worker.owner(), login.worker.isRegistered());
+        return returning == null ? login.worker : returning;
+    }
+
+    private static byte[] bytesOf(ByteBuffer name) {
+        byte[] bytes = new byte[name.remaining()];
+        name.get(name.position(), bytes);
+        return bytes;
     }
 
     /** Returns the worker to credit with the share that is queued next, and adds its name if that is new. */
@@ -87,8 +102,7 @@ public final class ProxiedWorkers {
         if (byName.size() >= MAX_NAMES) {
             return overLimit("it has " + MAX_NAMES + " names already. Divide the miners among several proxies");
         }
-        byte[] bytes = new byte[name.remaining()];
-        name.get(name.position(), bytes);
+        byte[] bytes = bytesOf(name);
         String fullName = WorkerNames.behindProxy(login.worker.name(), bytes);
         if (fullName == null) {
             return overLimit("a name is too long once it is encoded. Use ASCII names");
@@ -99,7 +113,8 @@ public final class ProxiedWorkers {
         }
         Worker worker = table.acquireProxied(fullName, login.worker, clock.epochMillis());
         if (worker == null) {
-            return overLimit("another account has the name, or the pool has too many names for its maxWorkers");
+            return overLimit(
+                    "another account has the name, or the pool or this account has too many names for maxWorkers");
         }
         Entry entry = new Entry(ByteBuffer.wrap(bytes), worker);
         byName.put(entry.name, entry);

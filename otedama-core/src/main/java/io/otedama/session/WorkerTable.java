@@ -15,6 +15,7 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,8 +30,14 @@ public final class WorkerTable {
     /** The minimum interval between scans of a full table in which no worker could be evicted. */
     static final long SCAN_INTERVAL_MS = 60_000;
 
+    /** Proxies add names to an account until it has this fraction of the table. */
+    private static final int ACCOUNT_DIVISOR = 8;
+
     private final int maxWorkers;
     private final Map<String, Worker> byName = new ConcurrentHashMap<>();
+
+    /** The number of entries in {@link #byName} by the account part of their names. */
+    private final Map<String, Integer> namesByAccount = new ConcurrentHashMap<>();
 
     /**
      * The persisted state of workers that are not in the table. It is kept after a login, because a worker that is
@@ -44,6 +51,7 @@ public final class WorkerTable {
     private final AtomicInteger nextId = new AtomicInteger(1);
     private final AtomicInteger proxiedUses = new AtomicInteger();
     private long lastFailedScanMillis = -SCAN_INTERVAL_MS;
+    private long lastAccountScanMillis = -SCAN_INTERVAL_MS;
     private volatile LoginObserver logins = LoginObserver.NONE;
     private volatile SessionEvents events = SessionEvents.NONE;
     private volatile AccountDirectory accounts = AccountDirectory.EMPTY;
@@ -101,6 +109,9 @@ public final class WorkerTable {
                 if ((existing == null && byName.size() >= capacity) || nextId.get() < 0) {
                     return null;
                 }
+                if (existing == null) {
+                    count(key, 1);
+                }
                 worker = new Worker(nextId.getAndIncrement(), key, owner, isRegistered, this);
                 worker.fixDifficulty(fixedDifficulties.get(worker.displayName()));
                 SavedState saved = savedStates.get(key);
@@ -135,7 +146,8 @@ public final class WorkerTable {
 
     /**
      * Acquires a worker behind a proxy, which is credited exactly as the proxy's login is. Such names are added only while
-     * the table is less than half full, so that they never lock out a login. Pair with {@link #releaseProxied}.
+     * the table is less than half full, so that they never lock out a login, and only up to a limit for each account,
+     * so that one farm does not lock out the others. Pair with {@link #releaseProxied}.
      *
      * @return null if there is no room, or if the name belongs to another account
      */
@@ -144,7 +156,7 @@ public final class WorkerTable {
         int capacity = maxWorkers / 2;
         Worker existing = byName.get(name);
         boolean isAvailable = existing == null
-                ? byName.size() < capacity || makeRoom(capacity, nowMillis)
+                ? hasRoomInAccount(name, nowMillis) && (byName.size() < capacity || makeRoom(capacity, nowMillis))
                 : existing.account().equals(login.account());
         if (!isAvailable) {
             return null;
@@ -164,6 +176,44 @@ public final class WorkerTable {
         worker.release();
     }
 
+    private boolean hasRoomInAccount(String name, long nowMillis) {
+        if (isAccountFull(name)) {
+            evictFromFullAccounts(nowMillis);
+        }
+        return !isAccountFull(name);
+    }
+
+    /** A login and all the names of its channel always fit. */
+    private boolean isAccountFull(String name) {
+        return namesByAccount.getOrDefault(MinerAuthenticator.accountOf(name), 0)
+                > Math.max(ProxiedWorkers.MAX_NAMES, maxWorkers / ACCOUNT_DIVISOR);
+    }
+
+    private synchronized void evictFromFullAccounts(long nowMillis) {
+        if (Math.abs(nowMillis - lastAccountScanMillis) >= SCAN_INTERVAL_MS) {
+            lastAccountScanMillis = nowMillis;
+            byName.values().stream()
+                    .filter(worker -> worker.isEvictable(nowMillis) && isAccountFull(worker.name()))
+                    .toList() // First, because an account is no longer full after one eviction.
+                    .forEach(worker -> removeIf(worker.name(), existing -> existing.isEvictable(nowMillis)));
+        }
+    }
+
+    private void removeIf(String name, Predicate<Worker> condition) {
+        byName.computeIfPresent(name, (key, existing) -> {
+            if (!condition.test(existing)) {
+                return existing;
+            }
+            count(key, -1);
+            return null;
+        });
+    }
+
+    private void count(String name, int change) {
+        namesByAccount.merge(
+                MinerAuthenticator.accountOf(name), change, (count, more) -> count + more == 0 ? null : count + more);
+    }
+
     /** Evicts a batch of workers, so that not every new login has to scan the table. */
     private synchronized boolean makeRoom(int capacity, long nowMillis) {
         int excess = byName.size() - capacity + 1;
@@ -171,8 +221,7 @@ public final class WorkerTable {
             byName.values().stream()
                     .filter(worker -> worker.isEvictable(nowMillis))
                     .limit(excess + capacity / 16)
-                    .forEach(worker -> byName.computeIfPresent(
-                            worker.name(), (name, existing) -> existing.isEvictable(nowMillis) ? null : existing));
+                    .forEach(worker -> removeIf(worker.name(), existing -> existing.isEvictable(nowMillis)));
             if (byName.size() >= capacity) {
                 lastFailedScanMillis = nowMillis;
             }
@@ -259,9 +308,7 @@ public final class WorkerTable {
 
     /** Removes a worker, unless it has been acquired again or journaled. */
     void removeUnused(Worker worker) {
-        byName.computeIfPresent(
-                worker.name(),
-                (key, existing) -> existing.uses.get() <= 0 && !existing.isJournaled() ? null : existing);
+        removeIf(worker.name(), existing -> existing.uses.get() <= 0 && !existing.isJournaled());
     }
 
     /** Restores a worker whose account is not a registered name. Called before the pool starts. */
@@ -274,7 +321,9 @@ public final class WorkerTable {
         Worker worker = new Worker(id, name, Owner.of(MinerAuthenticator.accountOf(name)), isRegistered, this);
         worker.markJournaled(true);
         reserve(id);
-        byName.put(name, worker);
+        if (byName.put(name, worker) == null) {
+            count(name, 1);
+        }
         return worker;
     }
 

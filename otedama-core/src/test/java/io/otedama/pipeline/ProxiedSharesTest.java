@@ -7,6 +7,8 @@ import io.otedama.chain.Difficulty;
 import io.otedama.job.Job;
 import io.otedama.job.UpstreamWork;
 import io.otedama.pow.ProofOfWorks;
+import io.otedama.security.detect.AttackDetectors;
+import io.otedama.security.detect.DetectionConfig;
 import io.otedama.session.ProxiedWorkers;
 import io.otedama.session.StaticVardiff;
 import io.otedama.session.Worker;
@@ -14,12 +16,15 @@ import io.otedama.share.ShareVerdict;
 import io.otedama.spi.InMemoryJournal;
 import io.otedama.spi.MergedName;
 import io.otedama.spi.Owner;
+import io.otedama.spi.PoolControl.Alarm;
 import io.otedama.testkit.VirtualClock;
+import io.otedama.watch.WatchedWorkers;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.IntStream;
@@ -90,6 +95,50 @@ class ProxiedSharesTest {
 
         assertThat(rig.workers.size()).isEqualTo(PipelineRig.MAX_WORKERS / 2);
         assertThat(connect("carol.rig").session.isAuthorized()).isTrue();
+    }
+
+    @Test
+    void oneAccountLeavesRoomForOtherFarmsAndForgetsItsOldNames() {
+        PipelineRig.Miner first = start("sha256d", LOGIN);
+        submitNames(first, ProxiedWorkers.MAX_NAMES, Duration.ofMillis(20));
+        first.loop.lane.disconnect(first.session);
+        await().until(() -> rig.workers.list().stream().noneMatch(Worker::isInUse));
+        PipelineRig.Miner second = connect(LOGIN);
+
+        assertThat(submit(second, "another", 1).name()).isEqualTo(LOGIN);
+        assertThat(submit(second, "rig7", 2).name()).isEqualTo("alice.rig7");
+        assertThat(submit(connect("bob.proxy"), "another", 1).name()).isEqualTo("bob.another");
+
+        second.awaitAll();
+        clock.advance(Duration.ofDays(31));
+        assertThat(second.session
+                        .proxiedWorkers()
+                        .admit(StandardCharsets.UTF_8.encode("another"))
+                        .name())
+                .isEqualTo("alice.another");
+    }
+
+    @Test
+    void aFarmThatReconnectsWithLateSharesRaisesNoAlarm() {
+        int farm = 200;
+        PipelineRig.Miner first = start("sha256d", LOGIN);
+        submitNames(first, farm, Duration.ZERO);
+        first.loop.lane.disconnect(first.session);
+        await().until(() -> rig.workers.list().stream().noneMatch(Worker::isInUse));
+        PipelineRig.Miner second = connect(LOGIN);
+        AttackDetectors detectors = new AttackDetectors(DetectionConfig.DEFAULT);
+        WatchedWorkers watched = new WatchedWorkers(rig.workers);
+        List<Alarm> alarms = new ArrayList<>();
+        detectors.sample(clock.epochMillis(), watched.samples(clock.epochMillis()), alarms::add);
+
+        second.session.assign(rig.issue(2));
+        IntStream.range(0, farm).forEach(i -> submit(second, "rig" + i, i));
+        second.awaitAll();
+        detectors.sample(clock.epochMillis(), watched.samples(clock.epochMillis()), alarms::add);
+
+        assertThat(second.count(ShareVerdict.STALE)).isEqualTo(farm);
+        assertThat(alarms).isEmpty();
+        assertThat(rig.workers.find("alice.rig7").statistics().rejectedShares()).isOne();
     }
 
     @Test
