@@ -165,18 +165,32 @@ public final class MinerSession {
 
     /** Returns a message if this job's coinbase is too large for the client's firmware, otherwise null. */
     public @Nullable String refusalOf(MiningJob job) {
-        JobVariant variant = job.variant(clientClass(), owner());
-        int bytes = variant.coinbasePrefix().length
-                + extranonce1Size()
-                + extranonce2Size()
-                + variant.coinbaseSuffix().length;
-        boolean fromUpstream = job instanceof Job issued && issued.upstream() != null;
-        int maxBytes = fromUpstream ? largestClass.maxUpstreamCoinbaseBytes() : largestClass.maxCoinbaseBytes();
+        int bytes = coinbaseBytes(job);
+        int maxBytes = maxCoinbaseBytes(largestClass, job);
         return bytes <= maxBytes
                 ? null
                 : "block " + job.height() + " needs a coinbase of " + bytes
                         + " bytes, but this firmware is only known to accept " + maxBytes
                         + "; use a backup pool for now";
+    }
+
+    /** Returns whether only some versions of the client's firmware accept a job that {@link #refusalOf} has passed. */
+    @Internal
+    public boolean needsNewerFirmware(MiningJob job) {
+        return largestClass != clientClass() && coinbaseBytes(job) > maxCoinbaseBytes(clientClass(), job);
+    }
+
+    private int coinbaseBytes(MiningJob job) {
+        JobVariant variant = job.variant(clientClass(), owner());
+        return variant.coinbasePrefix().length
+                + extranonce1Size()
+                + extranonce2Size()
+                + variant.coinbaseSuffix().length;
+    }
+
+    private static int maxCoinbaseBytes(ClientClass sizeClass, MiningJob job) {
+        boolean fromUpstream = job instanceof Job issued && issued.upstream() != null;
+        return fromUpstream ? sizeClass.maxUpstreamCoinbaseBytes() : sizeClass.maxCoinbaseBytes();
     }
 
     /**

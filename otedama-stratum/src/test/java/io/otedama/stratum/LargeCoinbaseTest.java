@@ -18,6 +18,7 @@ import io.otedama.stratum.proxy.UpstreamAddress;
 import io.otedama.stratum.v2.message.CommonMessages.SetupConnection;
 import io.otedama.stratum.v2.message.CommonMessages.SetupConnectionSuccess;
 import io.otedama.stratum.v2.message.MiningMessages.CloseChannel;
+import io.otedama.stratum.v2.message.MiningMessages.NewExtendedMiningJob;
 import io.otedama.stratum.v2.message.MiningMessages.NewMiningJob;
 import io.otedama.stratum.v2.message.MiningMessages.OpenExtendedMiningChannel;
 import io.otedama.stratum.v2.message.MiningMessages.OpenMiningChannelError;
@@ -130,15 +131,43 @@ class LargeCoinbaseTest extends V2ServerTest {
     void bitaxeOnAnExtendedChannelGetsALargerCoinbaseIfTheJobHasNoOther() throws IOException {
         engine.job = job(100);
         startV2();
-        V2Peer bitaxe = peer("127.0.0.1")
-                .send(out -> new SetupConnection(0, 2, 2, 0, "", 0, "bitaxe", "BM1370", "", "").encode(out));
-        bitaxe.expect(SetupConnectionSuccess.class);
+        V2Peer bitaxe = bitaxe();
         long channel = openExtended(bitaxe, "rig").channelId();
         firstExtendedJob(bitaxe);
 
         engine.publish(job(200));
 
         assertThat(bitaxe.expect(CloseChannel.class)).isEqualTo(new CloseChannel(channel, ERROR_CODE));
+    }
+
+    @Test
+    void operatorIsToldOnceThatOlderBitaxesMayDropALargerCoinbase() throws IOException {
+        engine.job = job(5);
+        startV2();
+        V2Peer first = bitaxe();
+        openExtended(first, "small");
+        firstExtendedJob(first);
+        assertThat(logged.list).noneMatch(event -> event.getFormattedMessage().contains("2.15"));
+
+        engine.publish(job(100));
+        first.expect(NewExtendedMiningJob.class);
+        V2Peer second = bitaxe();
+        openExtended(second, "later");
+        firstExtendedJob(second);
+
+        assertThat(logged.list)
+                .extracting(ILoggingEvent::getFormattedMessage)
+                .filteredOn(line -> line.contains("2.15"))
+                .singleElement()
+                .asString()
+                .contains("'small'", "Stratum V1");
+    }
+
+    private V2Peer bitaxe() throws IOException {
+        V2Peer bitaxe = peer("127.0.0.1")
+                .send(out -> new SetupConnection(0, 2, 2, 0, "", 0, "bitaxe", "BM1370", "", "").encode(out));
+        bitaxe.expect(SetupConnectionSuccess.class);
+        return bitaxe;
     }
 
     @Test

@@ -133,6 +133,11 @@ final class MiningChannel implements MinerConnection {
         return extended && !selectsWork ? session().refusalOf(job) : null;
     }
 
+    /** Returns whether older versions of the channel's firmware may drop the connection when they get this job. */
+    boolean needsNewerFirmware(MiningJob job) {
+        return extended && !selectsWork && session().needsNewerFirmware(job);
+    }
+
     /** Returns the part of the extranonce that the pool assigns, which is all of it for a standard channel. */
     byte[] extranoncePrefix() {
         MinerSession activeSession = session();

@@ -219,8 +219,25 @@ final class MiningDialog implements Dialog {
         String reason = channel.rejectionReason(job.job());
         if (reason != null) {
             connection.guard().logRejectedLogin(channel.worker().name(), reason);
+        } else if (channel.needsNewerFirmware(job.job())) {
+            warnOfOldFirmware(channel);
         }
         return reason != null;
+    }
+
+    /** Once for the whole server, because the pool cannot tell the versions apart, and an old one reconnects without end. */
+    private void warnOfOldFirmware(MiningChannel channel) {
+        if (!loop.shared.isOldFirmwareLogged().getAndSet(true)) {
+            loop.context()
+                    .log()
+                    .warn(
+                            "firmware",
+                            "The coinbase of a job is larger than older firmware of '" + RepeatLog.clean(userAgent)
+                                    + "' may accept on a Stratum V2 extended channel, and the job has no smaller one. If '"
+                                    + RepeatLog.clean(channel.worker().displayName())
+                                    + "' or similar miners keep reconnecting, upgrade them"
+                                    + " (a Bitaxe to 2.15 or later), or connect them over Stratum V1 or a standard channel");
+        }
     }
 
     @Override

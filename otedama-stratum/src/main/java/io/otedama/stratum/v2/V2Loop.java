@@ -14,6 +14,7 @@ import io.otedama.stratum.transport.ConnectionGate;
 import io.otedama.stratum.v2.frame.FrameBuffers;
 import io.otedama.stratum.v2.frame.FrameWriter;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -26,7 +27,12 @@ final class V2Loop extends MinerLoop<LoopJob> {
      *     connection may carry many, so connection limits alone would bound neither the memory nor the extranonces that
      *     one address uses
      */
-    record Shared(Sv2Settings settings, JobTokens tokens, DeclarationWorkers declarations, ConnectionGate gate) {}
+    record Shared(
+            Sv2Settings settings,
+            JobTokens tokens,
+            DeclarationWorkers declarations,
+            ConnectionGate gate,
+            AtomicBoolean isOldFirmwareLogged) {}
 
     final Shared shared;
     final FrameBuffers buffers = new FrameBuffers();
@@ -50,7 +56,8 @@ final class V2Loop extends MinerLoop<LoopJob> {
     static Function<EventLoop, V2Loop> factory(ServerContext context, Sv2Settings settings) {
         ConnectionGate gate =
                 context.gate().newNestedGate(settings.maxChannelsPerAddress(), settings.maxChannelsInAll());
-        Shared shared = new Shared(settings, new JobTokens(context.clock()), new DeclarationWorkers(), gate);
+        Shared shared = new Shared(
+                settings, new JobTokens(context.clock()), new DeclarationWorkers(), gate, new AtomicBoolean());
         return eventLoop -> new V2Loop(eventLoop, context, shared);
     }
 
