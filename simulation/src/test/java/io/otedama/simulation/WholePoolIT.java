@@ -20,7 +20,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class WholePoolIT {
     /** Every optional feature is off, unless a scenario names it again. */
     private static final String PLAIN =
-            "days=1,family=false,mainnet=false,cluster=false,merged=false,upstreams=false,http=false,approvals=false,ownStorage=false,"
+            "days=1,family=false,mainnet=false,cluster=false,merged=false,upstreams=false,http=false,approvals=false,ownStorage=false,standbyNode=false,"
                     + "perfectRecords=false,regions=false,accounts=false,feeMarket=false,smallCapacity=false,backups=false,continuousBackup=false,payer=wallet,payoutHours=1,threshold=1000000,operatorSteps=2,fee=100,";
 
     /** The operator finishes a restore with {@code payout book} and {@code ledger close-restore}. */
@@ -56,6 +56,19 @@ class WholePoolIT {
                 .filteredOn(note -> note.contains("closes the restore"))
                 .hasSize(2);
         assertThat(result.notes()).anyMatch(note -> note.contains("payout book"));
+    }
+
+    @Test
+    void invalidTemplatesCostOnlyTheBlocksBeforeTheFailover() {
+        Result result = simulate(
+                1,
+                "scheme=pplns,direct=false,standbyNode=true,findsInvalidBlock=true,operatorSteps=18",
+                "20:invalid-templates");
+
+        assertThat(result.notes()).anyMatch(note -> note.contains("a block on an invalid template is lost"));
+        assertThat(result.notes()).anyMatch(note -> note.contains("the operator repairs the first node"));
+        assertThat(result.notes()).anyMatch(note -> note.matches(".*resolved: .*NODE_TEMPLATES_REJECTED"));
+        assertThat(result.notes()).noneMatch(note -> note.contains("the operator restarts the pool"));
     }
 
     /** Few blocks are the pool's, so it takes this many reorganisations to orphan two of them. */
@@ -428,8 +441,8 @@ class WholePoolIT {
     @Test
     @Tag(Tags.LONG)
     void aRestoreDoesNotShortenAnAddressDelay() {
-        Result result =
-                Shrinker.runOrFail(Scenario.of(442184784, "scheme=tides,regions=false,mainnet=false,approvals=false")
+        Result result = Shrinker.runOrFail(
+                Scenario.of(442184784, "scheme=tides,regions=false,mainnet=false,approvals=false,standbyNode=false")
                         .withHistory(Event.parse("359:restore")));
 
         assertThat(result.notes()).anyMatch(note -> note.contains("-of-a-thief"));

@@ -2,6 +2,7 @@ package io.otedama.simulation.world;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import io.otedama.chain.Hash256;
@@ -33,11 +34,16 @@ final class Daemon implements AutoCloseable {
     /** Base units per 1,000 virtual bytes. */
     private static final long CONGESTED_FEE_RATE = 400_000;
 
+    /** A block version that the chain rejects. It leaves the value of a job as it is. */
+    private static final int OBSOLETE_VERSION = 1;
+
     private static final ObjectMapper JSON = new ObjectMapper();
 
     private final RegtestChain chain;
     private final RpcMethods methods;
     private final HttpServer server;
+    private final Queue<HttpServer> servers = new ConcurrentLinkedQueue<>();
+    private final Map<String, RegtestBlock> invalidBlocks = new ConcurrentHashMap<>();
     private final ExecutorService threads = Executors.newCachedThreadPool();
     private final Queue<String> submittedBlocks = new ConcurrentLinkedQueue<>();
     private final Map<PaymentStage, Runnable> paymentActions = new ConcurrentHashMap<>();
@@ -45,6 +51,7 @@ final class Daemon implements AutoCloseable {
     private final AtomicLong highestCoinbaseValue = new AtomicLong();
     private volatile boolean isReachable = true;
     private volatile boolean isCongested;
+    private volatile boolean areTemplatesInvalid;
 
     /** The tip that each RPC user last got work for. A long poll that begins after the next block returns at once. */
     private final Map<String, Hash256> servedTips = new ConcurrentHashMap<>();
@@ -52,18 +59,42 @@ final class Daemon implements AutoCloseable {
     Daemon(RegtestChain chain) {
         this.chain = chain;
         this.methods = RegtestInternals.rpcMethods(chain);
+        this.server = listen();
+    }
+
+    private HttpServer listen() {
         try {
-            this.server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+            HttpServer opened = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+            opened.createContext("/", this::handle);
+            opened.setExecutor(threads);
+            opened.start();
+            servers.add(opened);
+            return opened;
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-        server.createContext("/", this::handle);
-        server.setExecutor(threads);
-        server.start();
     }
 
     String url(String user) {
-        return "http://" + user + ":secret@127.0.0.1:" + server.getAddress().getPort();
+        return url(server, user);
+    }
+
+    private static String url(HttpServer at, String user) {
+        return "http://" + user + ":secret@127.0.0.1:" + at.getAddress().getPort();
+    }
+
+    /** Returns the URL of a second node on the same chain. It shares every fault but {@link #setTemplatesInvalid}. */
+    String openStandby() {
+        return url(listen(), "standby");
+    }
+
+    void setTemplatesInvalid(boolean areInvalid) {
+        areTemplatesInvalid = areInvalid;
+    }
+
+    /** Returns the blocks that were submitted on invalid templates, which the chain does not keep. */
+    Map<String, RegtestBlock> invalidBlocks() {
+        return invalidBlocks;
     }
 
     void setReachable(boolean reachable) {
@@ -131,13 +162,24 @@ final class Daemon implements AutoCloseable {
             RpcMethods.Response response = respond(credentials, method, request);
             observe(method, request);
             if (isReachable) {
-                byte[] body = Json.write(response.body());
+                boolean isFaulty =
+                        areTemplatesInvalid && exchange.getLocalAddress().equals(server.getAddress());
+                byte[] body = Json.write(
+                        isFaulty && method.equals("getblocktemplate") ? invalidate(response.body()) : response.body());
                 exchange.sendResponseHeaders(response.status(), body.length);
                 exchange.getResponseBody().write(body);
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
+    }
+
+    private static JsonNode invalidate(JsonNode response) throws IOException {
+        JsonNode copy = Json.parse(Json.write(response));
+        if (copy.path("result") instanceof ObjectNode template) {
+            template.put("version", OBSOLETE_VERSION);
+        }
+        return copy;
     }
 
     private RpcMethods.Response respond(String credentials, String method, JsonNode request)
@@ -177,8 +219,11 @@ final class Daemon implements AutoCloseable {
         switch (method) {
             case "submitblock" -> {
                 if (!argument.matches("f*")) { // the pool's checks probe the method with nothing, or with filler
-                    submittedBlocks.add(
-                            RegtestBlock.parse(Hex.decode(argument)).hash().toString());
+                    RegtestBlock block = RegtestBlock.parse(Hex.decode(argument));
+                    if (block.header().version() == OBSOLETE_VERSION) {
+                        invalidBlocks.put(block.hash().toString(), block);
+                    }
+                    submittedBlocks.add(block.hash().toString());
                 }
             }
             case "submitauxblock" -> {
@@ -202,6 +247,6 @@ final class Daemon implements AutoCloseable {
     @Override
     public void close() {
         threads.shutdownNow();
-        server.stop(0);
+        servers.forEach(each -> each.stop(0));
     }
 }

@@ -179,6 +179,21 @@ public final class RegtestCoin implements Coin {
         return daemon.url(server);
     }
 
+    /** Starts a second node, and returns its URL. */
+    public String openStandby() {
+        return daemon.openStandby();
+    }
+
+    /** Makes the first node serve templates whose blocks every node rejects, or repairs it. */
+    public void setTemplatesInvalid(boolean areInvalid) {
+        daemon.setTemplatesInvalid(areInvalid);
+    }
+
+    /** Returns the number of blocks that the pool has found on such templates. */
+    public int invalidBlocks() {
+        return daemon.invalidBlocks().size();
+    }
+
     @Override
     public void mineForeignBlock() {
         unspentRewards.add(
@@ -443,7 +458,10 @@ public final class RegtestCoin implements Coin {
     }
 
     private RegtestTransaction coinbaseOf(String block) {
-        return chain.block(Hash256.ofDisplay(block)).orElseThrow().coinbase();
+        return chain.block(Hash256.ofDisplay(block))
+                .or(() -> Optional.ofNullable(daemon.invalidBlocks().get(block)))
+                .orElseThrow()
+                .coinbase();
     }
 
     @Override
