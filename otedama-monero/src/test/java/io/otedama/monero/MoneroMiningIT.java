@@ -31,7 +31,7 @@ import io.otedama.spi.ChainView.BlockPosition;
 import io.otedama.spi.CoinNode;
 import io.otedama.stratum.StratumConfig;
 import io.otedama.stratum.StratumServer;
-import io.otedama.testkit.FreePort;
+import io.otedama.testkit.ClosedPort;
 import io.otedama.testkit.Tags;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -70,7 +70,7 @@ class MoneroMiningIT {
                 .listen(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))
                 .exemptNetworks(List.of())
                 .build());
-        URI unreachable = URI.create("http://127.0.0.1:" + FreePort.find());
+        URI unreachable = URI.create("http://" + ClosedPort.address());
         pool = Pool.builder()
                 .node(new MoneroFamily().node(List.of(unreachable, daemon.url()), POOL))
                 .payoutAddress(POOL)

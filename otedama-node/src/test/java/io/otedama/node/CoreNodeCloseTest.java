@@ -8,6 +8,7 @@ import io.otedama.chain.Network;
 import io.otedama.node.TestNodes.Recorder;
 import io.otedama.node.rpc.RpcLimits;
 import io.otedama.spi.ComponentHealth.Status;
+import io.otedama.testkit.ClosedPort;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
@@ -18,8 +19,9 @@ class CoreNodeCloseTest {
     @Test
     void closeLeavesNoThreadAndIsQuickWhileALongPollHangs() {
         try (FakeNode fake = new FakeNode(Network.BITCOIN_REGTEST)) {
-            CoreNode node =
-                    TestNodes.builder(fake).zmqBlocks("tcp://127.0.0.1:1").build();
+            CoreNode node = TestNodes.builder(fake)
+                    .zmqBlocks("tcp://" + ClosedPort.address())
+                    .build();
             Recorder recorder = new Recorder();
             node.templates().subscribe(recorder);
             node.start();

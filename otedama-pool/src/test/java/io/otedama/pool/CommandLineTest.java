@@ -6,6 +6,7 @@ import io.otedama.pool.console.CommandOutput;
 import io.otedama.pool.console.ExitCode;
 import io.otedama.pool.console.StopSignal;
 import io.otedama.pool.testkit.CommandRun;
+import io.otedama.testkit.ClosedPort;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -86,7 +87,8 @@ class CommandLineTest {
         --payout pps:reserve=1,000,000  | 1 problem:          | no thousands separator
         """)
     void eachErrorIsReportedOnceWithItsLocation(String options, String first, String second) {
-        String check = "check --node http://a:b@127.0.0.1:1 --address bcrt1qw508d6qejxtdg4y5r3zarvary0c5xw7kygt080 ";
+        String check = "check --node http://a:b@" + ClosedPort.address()
+                + " --address bcrt1qw508d6qejxtdg4y5r3zarvary0c5xw7kygt080 ";
 
         assertThat(CommandRun.of((check + options).split(" ")).err()).contains(first, second);
     }

@@ -11,6 +11,7 @@ import io.otedama.monero.testkit.Monerod;
 import io.otedama.monero.testkit.RandomXMiner;
 import io.otedama.pool.testkit.CommandRun;
 import io.otedama.pool.testkit.CommandThread;
+import io.otedama.testkit.ClosedPort;
 import io.otedama.testkit.FreePort;
 import io.otedama.testkit.Tags;
 import java.io.IOException;
@@ -119,7 +120,7 @@ class MoneroCommandsIT {
     void unsupportedMoneroSettingsAreRejectedWithAReason(String family, String line, String key, String reason)
             throws IOException {
         CommandRun check =
-                CommandRun.of("check", "--config", settings("127.0.0.1:1", "family: " + family + "\n" + line));
+                CommandRun.of("check", "--config", settings(ClosedPort.address(), "family: " + family + "\n" + line));
 
         assertThat(check.exitCode()).isEqualTo(2);
         assertThat(check.err().lines()).anyMatch(problem -> problem.contains(key + ": ") && problem.contains(reason));
@@ -140,7 +141,7 @@ class MoneroCommandsIT {
 
     @Test
     void moneroAddressWithoutTheFamilySuggestsTheSetting() throws IOException {
-        CommandRun check = CommandRun.of("check", "--config", settings("127.0.0.1:1", ""));
+        CommandRun check = CommandRun.of("check", "--config", settings(ClosedPort.address(), ""));
 
         assertThat(check.err()).contains("Set family to monero");
     }

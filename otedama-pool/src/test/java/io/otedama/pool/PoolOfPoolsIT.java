@@ -26,6 +26,7 @@ import io.otedama.pool.embed.OtedamaBuilder;
 import io.otedama.pool.testkit.CommandRun;
 import io.otedama.stratum.client.StratumClient;
 import io.otedama.stratum.client.StratumJob;
+import io.otedama.testkit.ClosedPort;
 import io.otedama.testkit.FakeAddresses;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -167,11 +168,16 @@ class PoolOfPoolsIT {
                 .node(daemon.url())
                 .address(poolAddress)
                 .payout("pplns")
-                .upstream("a", u -> u.url("stratum+tcp://127.0.0.1:1").user("x"))
-                .upstream("b", u -> u.url("stratum+tcp://127.0.0.1:1").user("x").paysTo(poolAddress))
+                .upstream(
+                        "a", u -> u.url("stratum+tcp://" + ClosedPort.address()).user("x"))
+                .upstream(
+                        "b",
+                        u -> u.url("stratum+tcp://" + ClosedPort.address())
+                                .user("x")
+                                .paysTo(poolAddress))
                 .upstream(
                         "c",
-                        u -> u.url("stratum+tcp://127.0.0.1:1")
+                        u -> u.url("stratum+tcp://" + ClosedPort.address())
                                 .user("x")
                                 .paysTo(poolAddress)
                                 .pays("blocks"));

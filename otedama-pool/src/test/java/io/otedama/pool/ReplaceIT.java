@@ -11,6 +11,7 @@ import io.otedama.pool.testkit.CommandThread;
 import io.otedama.pool.testkit.PoolProcess;
 import io.otedama.pool.testkit.TestMiner;
 import io.otedama.pow.Sha256dProofOfWork;
+import io.otedama.testkit.ClosedPort;
 import io.otedama.testkit.FreePort;
 import io.otedama.testkit.Tags;
 import java.net.InetAddress;
@@ -46,7 +47,7 @@ class ReplaceIT {
                 assertReplacementRejected(
                         oldPort, "--http: " + busy, run(node.url(), "--address", ADDRESS, "--http", busy));
             }
-            String dead = "http://u:p@127.0.0.1:" + FreePort.find();
+            String dead = "http://u:p@" + ClosedPort.address();
             assertReplacementRejected(oldPort, "--node: ", run(dead, "--address", ADDRESS));
             assertReplacementRejected(
                     oldPort,
@@ -98,8 +99,8 @@ class ReplaceIT {
 
     @Test
     void replaceRequiresADataDirectory() {
-        CommandRun run = CommandRun.of(
-                "run", "--node", "http://u:p@127.0.0.1:" + FreePort.find(), "--address", ADDRESS, "--replace");
+        CommandRun run =
+                CommandRun.of("run", "--node", "http://u:p@" + ClosedPort.address(), "--address", ADDRESS, "--replace");
 
         assertThat(run.exitCode()).isEqualTo(ExitCode.CONFIGURATION);
         assertThat(run.err()).contains("--replace: needs the data directory");

@@ -17,7 +17,7 @@ import io.otedama.pow.Sha256dProofOfWork;
 import io.otedama.storage.session.FileSessionStore;
 import io.otedama.stratum.client.ClientListener;
 import io.otedama.stratum.client.StratumClient;
-import io.otedama.testkit.FreePort;
+import io.otedama.testkit.ClosedPort;
 import io.otedama.testkit.Tags;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -146,11 +146,10 @@ class RunIT {
 
     @Test
     void aNodeThatIsDownIsARuntimeFailure() throws Exception {
-        int unusedPort = FreePort.find();
         try (CommandThread run = CommandThread.start(
                 "run",
                 "--node",
-                "http://user:geheim@127.0.0.1:" + unusedPort,
+                "http://user:geheim@" + ClosedPort.address(),
                 "--address",
                 ADDRESS,
                 "--listen",
@@ -159,17 +158,16 @@ class RunIT {
                 "1")) {
             assertThat(run.awaitExit()).as(run.err()).isEqualTo(ExitCode.FAILURE);
             assertThat(run.out()).isEmpty();
-            assertThat(run.err()).contains("127.0.0.1:" + unusedPort).doesNotContain("geheim", "\tat ");
+            assertThat(run.err()).contains(ClosedPort.address()).doesNotContain("geheim", "\tat ");
         }
     }
 
     @Test
     void exitsCleanlyWhenStoppedWhileWaitingForTheNode() throws Exception {
-        int unusedPort = FreePort.find();
         try (CommandThread run = CommandThread.start(
                 "run",
                 "--node",
-                "http://user:geheim@127.0.0.1:" + unusedPort,
+                "http://user:geheim@" + ClosedPort.address(),
                 "--address",
                 ADDRESS,
                 "--listen",

@@ -9,6 +9,7 @@ import io.otedama.gateway.notify.NotifyTarget.Form;
 import io.otedama.spi.BlockRecord.Status;
 import io.otedama.spi.ComponentHealth;
 import io.otedama.spi.InMemoryJournal;
+import io.otedama.testkit.ClosedPort;
 import io.otedama.testkit.HttpReceiver;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -66,7 +67,7 @@ class FollowerNotifierTest {
 
     @Test
     void eventsReportedByTheLeaderAreNeverRepeatedByAFollower() {
-        NotifyTarget target = webhook("http://127.0.0.1:1/never-called");
+        NotifyTarget target = webhook("http://" + ClosedPort.address() + "/never-called");
         try (FollowerNotifier notifier = open(true, target)) {
             advanceOneMinuteWithABlock(notifier);
         }

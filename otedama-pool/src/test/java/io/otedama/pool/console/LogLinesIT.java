@@ -17,7 +17,7 @@ import io.otedama.chain.CoinUnit;
 import io.otedama.contract.internal.SampleEvents;
 import io.otedama.pool.run.EventLog;
 import io.otedama.pool.testkit.CommandRun;
-import io.otedama.testkit.FreePort;
+import io.otedama.testkit.ClosedPort;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
@@ -174,7 +174,7 @@ class LogLinesIT {
         ListAppender<ILoggingEvent> logged = new ListAppender<>();
         logged.start();
         root.addAppender(logged);
-        String unreachable = "127.0.0.1:" + FreePort.find();
+        String unreachable = ClosedPort.address();
         try {
             for (String command : List.of("run", "check")) {
                 CommandRun run = CommandRun.of(

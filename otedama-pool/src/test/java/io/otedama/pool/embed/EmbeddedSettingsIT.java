@@ -30,6 +30,7 @@ import io.otedama.spi.Owner;
 import io.otedama.storage.journal.FileJournal;
 import io.otedama.stratum.StratumConfig;
 import io.otedama.stratum.StratumServer;
+import io.otedama.testkit.ClosedPort;
 import io.otedama.testkit.FreePort;
 import io.otedama.testkit.Tags;
 import java.io.ByteArrayInputStream;
@@ -172,7 +173,7 @@ class EmbeddedSettingsIT {
                 .containsExactly("address");
         assertThat(ofAnotherChain.termination()).isCompletedWithValue(PoolState.FAILED);
 
-        Otedama waiting = Otedama.builder(settings(Map.of("nodes", "http://u:p@127.0.0.1:" + FreePort.find())))
+        Otedama waiting = Otedama.builder(settings(Map.of("nodes", "http://u:p@" + ClosedPort.address())))
                 .build();
         CompletableFuture<Void> start = CompletableFuture.runAsync(waiting::start);
         await().until(() -> waiting.health().state() == PoolState.STARTING);

@@ -11,7 +11,7 @@ import io.otedama.event.PoolEvent;
 import io.otedama.payment.PaymentPolicy;
 import io.otedama.test.PoolExtension;
 import io.otedama.test.TestPool;
-import io.otedama.testkit.FreePort;
+import io.otedama.testkit.ClosedPort;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -26,7 +26,7 @@ class TestKitIT {
     @Test
     void anApplicationsBuilderMinesAndPaysOnTheTestNode(TestPool pool, @TempDir Path productionData) {
         List<Hash256> found = new CopyOnWriteArrayList<>();
-        String productionNode = "http://user:password@127.0.0.1:" + FreePort.find();
+        String productionNode = "http://user:password@" + ClosedPort.address();
         pool.use(Otedama.builder()
                 .node(productionNode)
                 .wallet(productionNode + "/wallet/pool")

@@ -24,6 +24,7 @@ import io.otedama.pool.testkit.PoolProcess;
 import io.otedama.pow.ProofOfWorks;
 import io.otedama.spi.TransactionPlan.FeePayer;
 import io.otedama.stratum.upstream.StratumUpstream;
+import io.otedama.testkit.ClosedPort;
 import io.otedama.testkit.FreePort;
 import io.otedama.testkit.Tags;
 import java.io.BufferedReader;
@@ -123,7 +124,10 @@ class InitCommandTest {
             throws IOException {
         startWithCookie("bitcoin", Network.BITCOIN_REGTEST);
 
-        assertThat(init(answers.replace(';', '\n'), options.split(" ", -1))).isEqualTo(ExitCode.OK);
+        assertThat(init(
+                        answers.replace(';', '\n'),
+                        options.replace("HOST", ClosedPort.address()).split(" ", -1)))
+                .isEqualTo(ExitCode.OK);
 
         assertThat(settings().address()).isEqualTo(ADDRESS);
         assertThat(settings().wallet()).isNull();
@@ -212,12 +216,12 @@ class InitCommandTest {
         "--node, --yes --node 127.0.0.1",
         "--node-dir, --yes --node-dir no-such-directory",
         "--upstream, --yes --upstream pool --user farm",
-        "--upstream, --yes --upstream 127.0.0.1:1 --user farm --mode solo",
-        "--user, --yes --upstream 127.0.0.1:1",
+        "--upstream, --yes --upstream HOST --user farm --mode solo",
+        "--user, --yes --upstream HOST",
         "--user, --yes --user farm",
-        "--chain, --yes --upstream 127.0.0.1:1 --user farm --chain nocoin",
-        "--backup, --yes --upstream 127.0.0.1:1 --user farm --backup pool",
-        "--backup, --yes --mode shared --backup 127.0.0.1:1",
+        "--chain, --yes --upstream HOST --user farm --chain nocoin",
+        "--backup, --yes --upstream HOST --user farm --backup pool",
+        "--backup, --yes --mode shared --backup HOST",
         "--backup-user, --yes --backup-user farm",
         "--backup-to, --yes --backup-to no-such-directory",
         "--backup-to, --yes --backup-to s3://pool-backups/main"
@@ -225,7 +229,9 @@ class InitCommandTest {
     void missingOrInvalidOptionIsReportedAndNothingIsWritten(String key, String options) throws IOException {
         startWithCookie("bitcoin", Network.BITCOIN_REGTEST);
 
-        assertRejected(key, () -> init("", options.split(" ", -1)));
+        assertRejected(
+                key,
+                () -> init("", options.replace("HOST", ClosedPort.address()).split(" ", -1)));
     }
 
     @Test

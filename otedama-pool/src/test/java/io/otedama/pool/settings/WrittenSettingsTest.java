@@ -15,6 +15,7 @@ import io.otedama.pool.testkit.CommandRun;
 import io.otedama.pool.testkit.LoggedLines;
 import io.otedama.security.RateLimit;
 import io.otedama.stratum.TlsUse;
+import io.otedama.testkit.ClosedPort;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
@@ -131,15 +132,16 @@ class WrittenSettingsTest {
 
     @ParameterizedTest
     @CsvSource({
-        "check, coinbaseTag: x, --node, http://u:p@127.0.0.1:1, false",
-        "check, nodes: http://u:p@127.0.0.1:1, --node, http://u:${PATH}@127.0.0.1:1, true",
-        "gateway, store: postgres://u:p@127.0.0.1:1/d, --http, off, true"
+        "check, coinbaseTag: x, --node, http://u:p@HOST, false",
+        "check, nodes: http://u:p@HOST, --node, http://u:${PATH}@HOST, true",
+        "gateway, store: postgres://u:p@HOST/d, --http, off, true"
     })
     void worldReadableWarningAppliesOnlyToPasswordsInFile(
             String command, String line, String option, String value, boolean warned) throws IOException {
-        Path file = Files.writeString(directory.resolve("pool.yaml"), line);
+        Path file = Files.writeString(directory.resolve("pool.yaml"), line.replace("HOST", ClosedPort.address()));
         Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-r--r--"));
-        String log = LoggedLines.of(() -> CommandRun.of(command, "--config", file.toString(), option, value));
+        String log = LoggedLines.of(() -> CommandRun.of(
+                command, "--config", file.toString(), option, value.replace("HOST", ClosedPort.address())));
         assertThat(log.contains("world-readable")).as(log).isEqualTo(warned);
     }
 

@@ -11,6 +11,7 @@ import io.otedama.pool.testkit.DataCommands;
 import io.otedama.pool.testkit.QuickDemo;
 import io.otedama.storage.journal.FileJournal;
 import io.otedama.storage.journal.JournalConfig;
+import io.otedama.testkit.ClosedPort;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -108,9 +109,10 @@ class PayoutCommandIT {
         CommandRun run = command("payout", "run", "--threshold", "0");
         assertThat(run.exitCode()).isEqualTo(ExitCode.CONFIGURATION);
         assertThat(run.err()).contains("--wallet", "is missing");
-        run = command("payout", "run", "--threshold", "0", "--wallet", "http://u:p@127.0.0.1:1/wallet/w");
+        run = command(
+                "payout", "run", "--threshold", "0", "--wallet", "http://u:p@" + ClosedPort.address() + "/wallet/w");
         assertThat(run.err()).contains("--threshold", "is 0");
-        run = command("payout", "run", "--wallet", "http://u:p@127.0.0.1:1/wallet/w");
+        run = command("payout", "run", "--wallet", "http://u:p@" + ClosedPort.address() + "/wallet/w");
         assertThat(run.exitCode()).isEqualTo(ExitCode.UNREADABLE);
         assertThat(run.err()).contains("the journal is empty");
     }
