@@ -347,6 +347,24 @@ class ReconciliationTest {
         assertThat(row(sheet, FEE).part()).isZero();
     }
 
+    /** A Monero wallet dates a confirmed transaction by its block. */
+    @Test
+    void aPaymentWithUnknownPayeesIsOnTheSheetAlthoughItIsDatedAfterTheRestore() {
+        backUp();
+        rig.wallet.fund(COIN);
+        rig.pool.close();
+        rig.wallet.now =
+                () -> rig.pool.clock.epochMillis() + Duration.ofHours(1).toMillis() + 1_000;
+        Hash256 txid = rig.send(ALICE, COIN / 2, 10);
+        rig.wallet.payeesUnknown.add(txid);
+        rig.restore();
+
+        assertThat(rig.sheet().problems()).singleElement().asString().contains(txid.toString());
+        assertThat(rig.sheet(new TransactionEdit(txid.toString(), Kind.WITHDRAWAL, FEE))
+                        .notes())
+                .anyMatch(note -> note.contains(txid.toString()) && note.contains("ledger withdraw"));
+    }
+
     @Test
     void underAPerShareSchemeTheReserveBearsALostWithdrawal() {
         rig.scheme = "pps:fee=0,reserve=" + 100 * COIN;

@@ -178,6 +178,19 @@ class SecondSheetTest {
     }
 
     @Test
+    void aRestoreBeforeTheApprovalKeepsTheLostIncomeOfTheFirst() {
+        rig.backUp();
+        rig.loseBlock(10 * COIN, Map.of());
+        OutcomeRig.awaitThat(() -> rig.payable("pool:unassigned") > 0);
+        rig.backUp();
+        rig.restore();
+
+        rig.approve(rig.sheet());
+
+        assertThat(rig.payable("pool:unassigned")).isZero();
+    }
+
+    @Test
     void laterRegionalWorkOpensNoSheet() {
         rig.backUp();
         rig.loseBlock(10 * COIN, Map.of(ALICE, 6 * COIN));

@@ -11,9 +11,11 @@ import io.otedama.spi.BlockRecord;
 import io.otedama.spi.WalletReceipt;
 import java.util.Collections;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -84,16 +86,23 @@ public final class RestoreGap {
                 put(gap.owed, account, state.ledger.balance(account, Bucket.PAYABLE));
             }
         }
-        state.recovered.list().stream()
-                .filter(RecoveredRewards.Reward::isUnassigned)
-                .forEach(reward -> gap.unassignedInBackup.add(reward.block()));
-        state.earnings.receipts().stream()
-                .filter(receipt -> receipt.sharedAt() == 0)
-                .forEach(receipt -> gap.unassignedInBackup.add(receipt.paid().txid()));
+        // What has become unassigned since a restore that is still open is that restore's lost income.
+        gap.unassignedInBackup.addAll(
+                previous == null || previous.isApproved() ? unassigned(state) : previous.unassignedInBackup);
         if (previous != null && previous.isReopened) {
             gap.inherit(previous);
         }
         return gap;
+    }
+
+    private static List<Hash256> unassigned(LedgerState state) {
+        Stream<Hash256> rewards = state.recovered.list().stream()
+                .filter(RecoveredRewards.Reward::isUnassigned)
+                .map(RecoveredRewards.Reward::block);
+        Stream<Hash256> receipts = state.earnings.receipts().stream()
+                .filter(receipt -> receipt.sharedAt() == 0)
+                .map(receipt -> receipt.paid().txid());
+        return Stream.concat(rewards, receipts).toList();
     }
 
     /** Makes this restore's first sheet also do the work of a sheet that was open in the backup. */

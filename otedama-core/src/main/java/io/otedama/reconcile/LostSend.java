@@ -51,6 +51,11 @@ record LostSend(
             } else if (!send.payeesUnknown()
                     && found.filter(known -> !known.inputs().isEmpty()).isEmpty()) {
                 findings.waitFor("The wallet lists transaction " + send.txid() + ", but cannot return it.");
+            } else if (send.height() == WalletSend.WAITS
+                    && found.filter(known -> known.raw().length == 0).isPresent()) {
+                findings.waitFor("Transaction " + send.txid() + " must confirm first, because the pool could not"
+                        + " broadcast it again. If it never does, remove it as"
+                        + " docs/runbooks/restore.md#payments-with-unknown-payees describes.");
             }
             sends.add(of(coin, access, send, found));
         }

@@ -164,6 +164,11 @@ final class SheetPayments {
             findings.waitFor("Transaction " + send.txid() + " must confirm first. To go on without it, set its kind to"
                     + " ignore, and book it later with `ledger withdraw`.");
         }
+        if (send.send().payeesUnknown()) {
+            findings.note(
+                    "Only the fee of transaction " + send.txid() + " is booked, because the wallet has no record"
+                            + " of its amount. If that has left the wallet, book it with `ledger withdraw` after the approval.");
+        }
         if (amount > 0) {
             bookings.add(new SheetBooking.Withdrawal(send.txid(), account, amount));
             paid.merge(account, amount, Math::addExact);

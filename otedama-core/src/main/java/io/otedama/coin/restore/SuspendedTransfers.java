@@ -17,7 +17,7 @@ public final class SuspendedTransfers {
     public static final String CODE = "TRANSFERS_SUSPENDED";
     public static final String CAUSE = "payouts to named accounts are suspended after a restore";
     public static final String REMEDY =
-            "Repeat the account changes that the backup lacks, then resume with POST admin/accounts/resume.";
+            "Repeat the account changes that the backup lacks, then run account resume (POST admin/accounts/resume).";
 
     private SuspendedTransfers() {}
 

@@ -356,12 +356,16 @@ public final class SendsNotInJournal {
                 : ledger.query(accounting -> accounting.reconciliations().gap().map(RestoreGap::boundaryMillis));
         for (int end = unrecorded.size(); end > 0 && boundaryMillis.isPresent(); end--) {
             WalletSend send = unrecorded.get(end - 1);
-            if (send.epochMillis() < boundaryMillis.get()
-                    || (isRestored && context.wallet().origin(send.txid()) != Wallet.Origin.OTHER)) {
+            if (send.epochMillis() < boundaryMillis.get() || (isRestored && isFromLostHost(send))) {
                 return List.copyOf(unrecorded.subList(0, end));
             }
         }
         return List.of();
+    }
+
+    /** A wallet knows the payees of whatever it has sent since its own restore. */
+    private boolean isFromLostHost(WalletSend send) {
+        return send.payeesUnknown() || context.wallet().origin(send.txid()) != Wallet.Origin.OTHER;
     }
 
     /** Returns whether a reconciliation sheet must be approved before any of these sends is booked. */

@@ -123,6 +123,8 @@ public final class LedgerReconcileCommand extends ActionCommand<Report> {
             output().printResult("  " + commandLine() + " --approve " + sheet.id());
         } else if (!sheet.waitsFor().isEmpty()) {
             output().printResult("The sheet cannot be approved yet. Repeat this command later.");
+        } else if (csv != null) {
+            output().printResult("The sheet cannot be approved until you have edited those cells.");
         } else {
             output().printResult(
                             "The sheet cannot be approved yet. Write it with --csv FILE, edit those cells, and repeat"

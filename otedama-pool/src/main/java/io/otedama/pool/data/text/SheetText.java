@@ -152,7 +152,8 @@ public final class SheetText {
 
     private void addWallet() {
         WalletBalance wallet = sheet.wallet();
-        if (wallet == null) {
+        // While the sheet waits, its amounts include income that the wallet cannot spend yet.
+        if (wallet == null || !sheet.waitsFor().isEmpty()) {
             return;
         }
         long difference = wallet.difference();
