@@ -10,7 +10,7 @@ import io.otedama.node.regtest.RegtestServer;
 import io.otedama.pool.console.ExitCode;
 import io.otedama.pool.testkit.CommandRun;
 import io.otedama.pool.testkit.CommandThread;
-import io.otedama.testkit.FreePort;
+import io.otedama.testkit.ClosedPort;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Set;
@@ -166,7 +166,7 @@ class CheckIT {
     @Test
     void reportsEveryUnusableNode() throws Exception {
         try (RegtestServer node = RegtestServer.start(RegtestChain.builder().build())) {
-            String unreachable = "127.0.0.1:" + FreePort.find();
+            String unreachable = ClosedPort.address();
             CommandRun check = CommandRun.of(
                     "check",
                     "--node",
