@@ -639,7 +639,6 @@ class SlimPoolIT {
         try (RandomX randomX = MoneroPrograms.randomX();
                 Monerod daemon = new Monerod(directory.resolve("monerod"), 1, Map.of());
                 Running application = project.start(Variant.MONERO, directory)) {
-            daemon.start();
             daemon.generate(1, MoneroSamples.POOL);
             start(
                     application,

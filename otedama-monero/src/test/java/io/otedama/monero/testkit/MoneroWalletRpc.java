@@ -31,8 +31,8 @@ public final class MoneroWalletRpc implements AutoCloseable {
     public MoneroWalletRpc(Path directory, Monerod daemon) throws IOException {
         this.directory = Files.createDirectories(directory);
         this.daemon = daemon.url();
+        Runtime.getRuntime().addShutdownHook(shutdownHook); // First, because the program may start but never respond.
         launch();
-        Runtime.getRuntime().addShutdownHook(shutdownHook);
         call("create_wallet", Map.of("filename", FILE, "password", "", "language", "English"));
         call("refresh", Map.of());
         call("store", Map.of());
@@ -53,6 +53,9 @@ public final class MoneroWalletRpc implements AutoCloseable {
     }
 
     private void launch() throws IOException {
+        if (process != null && process.isAlive()) {
+            throw new IllegalStateException("monero-wallet-rpc is running already, and nothing would stop it");
+        }
         process = new ProcessBuilder(
                         MoneroPrograms.require("monero-wallet-rpc").toString(),
                         "--wallet-dir=" + directory,
@@ -132,7 +135,9 @@ public final class MoneroWalletRpc implements AutoCloseable {
 
     /** Ends the process as {@code kill -9} does. */
     public void kill() {
-        process.destroyForcibly().onExit().join();
+        if (process != null) {
+            process.destroyForcibly().onExit().join();
+        }
     }
 
     @Override

@@ -32,12 +32,15 @@ public final class Monerod implements AutoCloseable {
         this.directory = Files.createDirectories(directory);
         this.difficulty = difficulty;
         this.environment = environment;
+        Runtime.getRuntime().addShutdownHook(shutdownHook); // First, because the daemon may start but never respond.
         start();
-        Runtime.getRuntime().addShutdownHook(shutdownHook);
     }
 
     /** Starts the daemon again after {@link #kill}. */
     public void start() throws IOException {
+        if (process != null && process.isAlive()) {
+            throw new IllegalStateException("monerod is running already, and nothing would stop it");
+        }
         ProcessBuilder builder = new ProcessBuilder(List.of(
                 MoneroPrograms.require("monerod").toString(),
                 "--regtest",
@@ -92,7 +95,9 @@ public final class Monerod implements AutoCloseable {
 
     /** Ends the process as {@code kill -9} does. */
     public void kill() {
-        process.destroyForcibly().onExit().join();
+        if (process != null) {
+            process.destroyForcibly().onExit().join();
+        }
     }
 
     @Override
