@@ -277,11 +277,10 @@ class WholePoolIT {
     void coinbasePayoutsSinceBackupAreNotRepeated() {
         Result result = simulate(
                 5,
-                RELEASED
-                        + "scheme=solo,direct=true,fee=500,payer=operator,miners=2,smallCoinbasePercent=0,backups=true,backupHours=12",
+                "scheme=solo,direct=true,fee=500,payer=operator,miners=2,smallCoinbasePercent=0,backups=true,backupHours=12",
                 "35:refund,40:refund,68:restore");
 
-        assertThat(result.notes()).anyMatch(note -> note.contains("repeated a refund"));
+        assertThat(result.notes()).anyMatch(note -> note.contains("a coinbase has paid the lost refund"));
     }
 
     @Test

@@ -1,5 +1,6 @@
 package io.otedama.simulation.feature;
 
+import io.otedama.simulation.world.SheetDraft;
 import io.otedama.Correction;
 import io.otedama.simulation.world.Feature;
 import io.otedama.simulation.world.OwnEntries;
@@ -12,10 +13,11 @@ public final class Corrections implements Feature {
 
     private int refunds;
 
+    private record Refund(String customer, Correction correction) {}
+
     @Override
     public void install(World world) {
-        OwnEntries<Correction> entries =
-                world.restores().keepRecord((draft, refund) -> draft.correct(refund.to(), refund.amount()));
+        OwnEntries<Refund> entries = world.restores().keepRecord((draft, refund) -> enter(world, draft, refund));
         world.addFault("refund", fault -> {
             String customer = "customer-" + ++refunds;
             long amount = world.coin().subsidy() / REFUNDS_PER_SUBSIDY;
@@ -23,7 +25,7 @@ public final class Corrections implements Feature {
             if (write(world, refund)) {
                 world.payees().add(customer);
                 world.oracle().gift(customer, amount);
-                entries.add(refund);
+                entries.add(new Refund(customer, refund));
             }
         });
         if (world.choices().chance("routineRefunds", 40)) {
@@ -32,11 +34,21 @@ public final class Corrections implements Feature {
         world.on(World.Hook.AFTER_MINING, () -> {
             if (!world.restores().usesSheet()
                     && !entries.lost().isEmpty()
-                    && write(world, entries.lost().peek())) {
+                    && write(world, entries.lost().element().correction)) {
                 world.note("the operator has repeated a refund");
                 entries.add(entries.lost().remove());
             }
         });
+    }
+
+    /** The sheet does not show what a lost coinbase has paid, so the operator looks at the address on the chain. */
+    private static void enter(World world, SheetDraft draft, Refund refund) {
+        boolean coinbasesPayBalances = world.choices().isChosen("direct") && !world.settings().has("wallet");
+        long paid = coinbasesPayBalances ? world.coin().received(refund.customer) : 0;
+        if (paid > 0) {
+            world.noteOnce("a coinbase has paid the lost refund to " + refund.customer);
+        }
+        draft.correct(refund.correction.to(), refund.correction.amount() - paid);
     }
 
     private static boolean write(World world, Correction correction) {
