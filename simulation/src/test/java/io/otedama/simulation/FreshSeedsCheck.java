@@ -28,18 +28,22 @@ class FreshSeedsCheck {
     void everyPoolKeepsItsInvariants() {
         Long seed = Long.getLong("simulation.seed");
         if (seed != null) {
-            String history = System.getProperty("simulation.history");
-            Scenario scenario = Scenario.of(seed, choices);
-            simulate(history == null ? scenario : scenario.withHistory(Event.parse(history)));
+            simulate(scenario(seed));
         } else {
             long endNs = System.nanoTime()
                     + Duration.ofMinutes(Long.getLong("simulation.minutes", 60)).toNanos();
             int mostFailures = Integer.getInteger("simulation.failures", 1);
             while (System.nanoTime() - endNs < 0 && failures.size() < mostFailures) {
-                simulate(Scenario.of(new Random().nextInt(Integer.MAX_VALUE), choices));
+                simulate(scenario(new Random().nextInt(Integer.MAX_VALUE)));
             }
         }
         assertThat(failures).isEmpty();
+    }
+
+    private Scenario scenario(long seed) {
+        String history = System.getProperty("simulation.history");
+        Scenario scenario = Scenario.of(seed, choices);
+        return history == null ? scenario : scenario.withHistory(Event.parse(history));
     }
 
     private void simulate(Scenario scenario) {
