@@ -1,5 +1,8 @@
 package io.otedama.simulation.oracle;
 
+import java.util.stream.Stream;
+import java.util.function.Predicate;
+import java.util.Map;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -50,6 +53,24 @@ final class ApprovedSheets {
             earned = earned.plus(new Bounds(reorganised.contains(sheet) ? Math.min(0, part) : part, part));
         }
         return earned;
+    }
+
+    /** Returns a miner's parts on the sheets of the latest restore that has any. */
+    long latestParts(String miner) {
+        long parts = 0;
+        for (Sheet sheet : booked) {
+            parts = sheet.row(miner).part() + (sheet.isFirst() ? 0 : parts);
+        }
+        return parts;
+    }
+
+    /** Returns the sum of the divided rewards whose blocks match. */
+    long rewardsOf(Predicate<String> isIncluded) {
+        return Stream.concat(booked.stream(), lost.stream())
+                .flatMap(sheet -> sheet.rewards().entrySet().stream())
+                .filter(reward -> isIncluded.test(reward.getKey()))
+                .mapToLong(Map.Entry::getValue)
+                .sum();
     }
 
     /** Returns a miner's parts on the sheets that a restore has lost. */

@@ -103,6 +103,11 @@ final class CoinEarnings {
         sheets.add(sheet);
     }
 
+    /** See {@link Oracle#rewardsCreditedAfterSheet}. */
+    long rewardsCreditedAfterSheet() {
+        return sheets.rewardsOf(id -> blocks.stream().anyMatch(block -> block.id.equals(id) && !block.isForgotten));
+    }
+
     /** Returns what a miner had earned from a sheet's rewards, and from the sheets that it replaces. */
     long lostEarnings(Sheet sheet, String miner) {
         return sheets.lostParts(miner)

@@ -203,20 +203,32 @@ public final class Oracle implements ShareLog {
     }
 
     /**
-     * Describes a rule of the manual that a sheet's proposal breaks. A later sheet has only the difference from the earlier
-     * ones, and is not checked.
+     * Describes a rule of the manual that a sheet's proposal breaks. A later sheet has one rule: it takes back no more
+     * than the earlier ones gave.
      *
      * @param deductedFees the most that miners have borne of transaction fees
      */
     public Optional<String> findBreach(ObservedChain chain, Sheet sheet, Set<String> miners, long deductedFees) {
-        if (!sheet.isFirst()) {
-            return Optional.empty();
-        }
         CoinEarnings coin = coins.get(chain);
-        Map<String, Bounds> earned = new HashMap<>();
-        miners.forEach(miner -> earned.put(miner, earned(chain, miner)));
-        return new ProposalRules(sheet, coin.onCoin(terms()), fees(), earned, estimate(coin, sheet), deductedFees)
+        if (!sheet.isFirst()) {
+            return miners.stream()
+                    .filter(miner -> sheet.row(miner).proposed() + coin.sheets().latestParts(miner) < 0)
+                    .findFirst()
+                    .map(miner -> "it takes more from " + miner + " than the earlier sheets gave");
+        }
+        Map<String, Long> mostLost = new HashMap<>();
+        miners.forEach(miner -> mostLost.put(miner, mostLost(chain, sheet, miner)));
+        return new ProposalRules(sheet, coin.onCoin(terms()), fees(), mostLost, estimate(coin, sheet), deductedFees)
                 .findBreach();
+    }
+
+    /** A restore lowers the least that a miner has earned, except from upstream payments, which must be shared somehow. */
+    private long mostLost(ObservedChain chain, Sheet sheet, String miner) {
+        Bounds earned = earned(chain, miner);
+        long ofReceipts = upstreams.stream()
+                .mapToLong(upstream -> upstream.earned(miner, sheet.receipts()::containsKey).least())
+                .sum();
+        return earned.most() - earned.least() + ofReceipts;
     }
 
     /** Only an unchanged scheme with a window weighs the backup's shares regardless of what became of its blocks. */
@@ -288,6 +300,14 @@ public final class Oracle implements ShareLog {
     /** Returns one miner's part of that cost. */
     public long costOfDividingAgain(ObservedChain chain, String miner) {
         return coins.get(chain).costOfDividingAgain().getOrDefault(miner, 0L);
+    }
+
+    /**
+     * Returns the rewards that a sheet has divided, and whose blocks a late regional server has sent since. The pool bears what
+     * it has paid of them before a second sheet can take that back.
+     */
+    public long rewardsCreditedAfterSheet(ObservedChain chain) {
+        return coins.get(chain).rewardsCreditedAfterSheet();
     }
 
     /** Returns the most that one miner has lost because the lists of {@link #recover} round down. */

@@ -9,7 +9,7 @@ import java.util.stream.Stream;
  * The rules by which {@code docs/runbooks/restore.md} says that the pool proposes the parts of a restore's first sheet.
  *
  * @param terms as they apply to the sheet's coin
- * @param earned what each miner can have earned before the approval. The two bounds differ by what the restore has lost
+ * @param mostLost the most that the restore can have lost of each miner's earnings
  * @param estimates each miner's part of the lost income by the backup's last shares; empty if the oracle cannot tell
  * @param deductedFees the most that miners have borne of transaction fees
  */
@@ -17,21 +17,21 @@ record ProposalRules(
         Sheet sheet,
         Terms terms,
         Fees fees,
-        Map<String, Bounds> earned,
+        Map<String, Long> mostLost,
         Optional<Map<String, Bounds>> estimates,
         long deductedFees) {
     private static final long ROUNDING = 16;
 
     /** Describes a rule that the proposal breaks. */
     Optional<String> findBreach() {
-        return Stream.concat(earned.keySet().stream().map(this::breachFor), Stream.of(breachOfTotal()))
+        return Stream.concat(mostLost.keySet().stream().map(this::breachFor), Stream.of(breachOfTotal()))
                 .flatMap(Optional::stream)
                 .findFirst();
     }
 
     private Optional<String> breachFor(String miner) {
         Sheet.Row row = sheet.row(miner);
-        long lost = earned.get(miner).most() - earned.get(miner).least();
+        long lost = mostLost.get(miner);
         if (row.excess() > lost + deductedFees) {
             return Optional.of(miner + " is said to have been paid " + row.excess()
                     + " beyond its restored balance, but has lost earnings of at most " + lost);
@@ -61,7 +61,7 @@ record ProposalRules(
 
     /** The lost income covers these first, so the others' parts can shrink by as much. */
     private long excessesBeyondEstimates() {
-        return earned.keySet().stream()
+        return mostLost.keySet().stream()
                 .mapToLong(miner -> Math.max(
                         0, sheet.row(miner).excess() - estimateOf(miner).least()))
                 .sum();

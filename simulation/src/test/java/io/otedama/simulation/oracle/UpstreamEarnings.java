@@ -1,5 +1,6 @@
 package io.otedama.simulation.oracle;
 
+import java.util.function.Predicate;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -111,10 +112,14 @@ public final class UpstreamEarnings {
 
     /** The fee, and the work that restores have left, are those of the moment when the pool shares a payment. The oracle cannot see that moment. */
     Bounds earned(String miner) {
+        return earned(miner, txid -> true);
+    }
+
+    Bounds earned(String miner, Predicate<String> isIncluded) {
         List<NavigableMap<LocalDate, Map<String, Long>>> versions =
                 IntStream.rangeClosed(0, restores).mapToObj(this::workByDay).toList();
         Bounds earned = Bounds.ZERO;
-        for (Payment payment : payments) {
+        for (Payment payment : payments.stream().filter(paid -> isIncluded.test(paid.txid)).toList()) {
             boolean isRegular = firstIrregularDay == null || payment.day.isBefore(firstIrregularDay);
             LocalDate first = isRegular ? payment.day : firstIrregularDay;
             List<Map<String, Long>> outcomes = new ArrayList<>();

@@ -14,7 +14,9 @@ import java.util.SplittableRandom;
 /** Reads, edits and approves one coin's reconciliation sheets, as {@code docs/runbooks/restore.md} says. */
 final class SheetOperator {
     private static final List<Integer> STEPS_BEFORE_APPROVAL = List.of(0, 1, 3, 8);
-    private static final String UNATTRIBUTED = "The backup does not show who earned";
+
+    /** Ends the problems that only ask the operator to confirm the proposal. */
+    private static final String CONFIRMATION = "and in any case that of pool:fee.";
 
     private final World world;
     private final Coin coin;
@@ -68,8 +70,8 @@ final class SheetOperator {
                 return Optional.empty();
             }
         }
-        if (draft.shown().problems().stream().anyMatch(problem -> problem.startsWith(UNATTRIBUTED))) {
-            world.note("the operator leaves the income that nobody can attribute to the pool");
+        if (draft.shown().problems().stream().anyMatch(problem -> problem.endsWith(CONFIRMATION))) {
+            world.note("the operator confirms the part of pool:fee");
             draft.confirmPart("pool:fee");
             if (!show(draft)) {
                 return Optional.empty();
