@@ -393,6 +393,22 @@ class ReconciliationTest {
     }
 
     @Test
+    void aMergedCoinsRewardIsEstimatedAlthoughThePrimaryCoinbasesPayMiners() {
+        rig.scheme = "tides:fee=10%";
+        backUp();
+        rig.loseBlock(10 * COIN, Map.of());
+
+        Reconciliation sheet = rig.sheetOfMergedCoin();
+
+        assertThat(sheet.problems()).isEmpty();
+        assertThat(row(sheet, FEE).part()).isEqualTo(COIN);
+        assertThat(row(sheet, ALICE).part()
+                        + row(sheet, BOB).part()
+                        + row(sheet, CAROL).part())
+                .isEqualTo(9 * COIN);
+    }
+
+    @Test
     void aLostUpstreamPaymentIsDividedOnceAndALaterOneIsNotOnTheSheet() {
         String account = FakeAddresses.of(8);
         rig.start();

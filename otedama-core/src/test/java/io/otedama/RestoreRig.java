@@ -21,11 +21,15 @@ import io.otedama.chain.Network;
 import io.otedama.coin.CoinAccounting;
 import io.otedama.internal.LittleEndian;
 import io.otedama.ledger.Bucket;
+import io.otedama.operator.CoinLedger;
+import io.otedama.operator.OperatorAction;
 import io.otedama.payment.PaymentPolicy;
 import io.otedama.payment.PayoutRun;
 import io.otedama.payment.PayoutStatus;
 import io.otedama.payout.PayoutTerms;
 import io.otedama.pipeline.BooksGate;
+import io.otedama.reconcile.Reconciler;
+import io.otedama.reconcile.RestoredCoin;
 import io.otedama.spi.BlockRecord;
 import io.otedama.spi.ChainView.BlockPosition;
 import io.otedama.spi.CorrectionRecord;
@@ -217,6 +221,23 @@ final class RestoreRig implements AutoCloseable {
 
     Reconciliation sheet() {
         return treasury().reconciliation(Edits.NONE).orElseThrow();
+    }
+
+    /** Returns the sheet that this ledger would have as that of a merge-mined coin. */
+    Reconciliation sheetOfMergedCoin() {
+        return treasury().operatorLedger().preview(new OperatorAction<Reconciliation>() {
+            @Override
+            public Reconciliation preview(CoinLedger ledger) {
+                RestoredCoin merged = new RestoredCoin(
+                        ledger.chain(), true, gate(), gate(), ledger.clock(), ledger.payouts(), ledger.fundsAudit());
+                return new Reconciler(merged).sheet(Edits.NONE).orElseThrow();
+            }
+
+            @Override
+            public Reconciliation apply(CoinLedger ledger) {
+                throw new UnsupportedOperationException("only a preview");
+            }
+        });
     }
 
     /** Returns the open sheet with these lines of {@link Edits}. */

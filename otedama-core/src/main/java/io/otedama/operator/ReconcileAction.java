@@ -49,6 +49,7 @@ public record ReconcileAction(Edits edits, String approve) implements OperatorAc
         JournalFormat.require(ledger.gate().ask(Accounting::supportsReconciliation), "reconciliation sheets");
         return new Reconciler(new RestoredCoin(
                 ledger.chain(),
+                !ledger.chain().equals(ledger.accountScope().coins().get(0).chain()),
                 ledger.gate(),
                 ledger.accountScope().coins().get(0).gate(),
                 ledger.clock(),

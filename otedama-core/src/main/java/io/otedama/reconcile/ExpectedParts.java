@@ -37,8 +37,8 @@ final class ExpectedParts {
         List<Reward> rewards = Stream.concat(income.earlierRewards().stream(), income.rewards().stream())
                 .toList();
         long amount = rewards.stream().mapToLong(Reward::amount).reduce(0, Math::addExact);
-        boolean coinbasePays =
-                coin.ledger().ask(accounting -> accounting.schemes().direct()) != DirectPayment.NONE;
+        boolean coinbasePays = !coin.isMerged()
+                && coin.ledger().ask(accounting -> accounting.schemes().direct()) != DirectPayment.NONE;
         return byWeights(receipts, true)
                 .plus(coinbasePays ? leftOutOfCoinbases(rewards, amount) : byWeights(amount, false));
     }

@@ -11,12 +11,14 @@ import org.jspecify.annotations.Nullable;
 /**
  * One coin of a running pool, as a {@link Reconciler} sees it.
  *
+ * @param isMerged whether it is merge-mined. Its coinbases then pay only the pool, whatever the scheme
  * @param primaryLedger the primary coin's ledger, which alone knows how far the regional servers are booked
  * @param payouts null if the coin has no wallet
  * @param funds null if the coin has no wallet
  */
 public record RestoredCoin(
         Network chain,
+        boolean isMerged,
         BooksGate ledger,
         BooksGate primaryLedger,
         PoolClock clock,
