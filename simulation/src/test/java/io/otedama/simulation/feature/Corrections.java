@@ -1,9 +1,9 @@
 package io.otedama.simulation.feature;
 
-import io.otedama.simulation.world.SheetDraft;
 import io.otedama.Correction;
 import io.otedama.simulation.world.Feature;
 import io.otedama.simulation.world.OwnEntries;
+import io.otedama.simulation.world.SheetDraft;
 import io.otedama.simulation.world.World;
 
 /** Refunds from the pool's fees to addresses that have never mined, which the operator repeats after a restore. */
@@ -43,7 +43,8 @@ public final class Corrections implements Feature {
 
     /** The sheet does not show what a lost coinbase has paid, so the operator looks at the address on the chain. */
     private static void enter(World world, SheetDraft draft, Refund refund) {
-        boolean coinbasesPayBalances = world.choices().isChosen("direct") && !world.settings().has("wallet");
+        boolean coinbasesPayBalances =
+                world.choices().isChosen("direct") && !world.settings().has("wallet");
         long paid = coinbasesPayBalances ? world.coin().received(refund.customer) : 0;
         if (paid > 0) {
             world.noteOnce("a coinbase has paid the lost refund to " + refund.customer);

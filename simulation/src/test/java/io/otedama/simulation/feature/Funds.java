@@ -145,7 +145,9 @@ public final class Funds implements Feature {
     /** Whether at least that much has left the wallet without a booking, or was lost by dividing blocks again after an old copy. */
     private boolean isExplained(Issue shortfall) {
         Coin coin = world.coinOf(shortfall);
-        long redivided = isOldCopy ? world.oracle().costOfDividingAgain(coin) + world.oracle().rewardsCreditedAfterSheet(coin) : 0;
+        long redivided = isOldCopy
+                ? world.oracle().costOfDividingAgain(coin) + world.oracle().rewardsCreditedAfterSheet(coin)
+                : 0;
         return amountOf(shortfall) <= Math.max(redivided, coin.stolen() - world.outsideFunds(coin));
     }
 

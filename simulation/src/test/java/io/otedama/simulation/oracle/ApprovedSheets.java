@@ -1,10 +1,10 @@
 package io.otedama.simulation.oracle;
 
-import java.util.stream.Stream;
-import java.util.function.Predicate;
-import java.util.Map;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * One coin's approved sheets. A miner's part replaces all that it had earned from the work that the restore lost, and must

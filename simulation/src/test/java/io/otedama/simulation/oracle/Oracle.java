@@ -226,7 +226,8 @@ public final class Oracle implements ShareLog {
     private long mostLost(ObservedChain chain, Sheet sheet, String miner) {
         Bounds earned = earned(chain, miner);
         long ofReceipts = upstreams.stream()
-                .mapToLong(upstream -> upstream.earned(miner, sheet.receipts()::containsKey).least())
+                .mapToLong(upstream ->
+                        upstream.earned(miner, sheet.receipts()::containsKey).least())
                 .sum();
         return earned.most() - earned.least() + ofReceipts;
     }

@@ -1,6 +1,5 @@
 package io.otedama.simulation.oracle;
 
-import java.util.function.Predicate;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -9,6 +8,7 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
 /** What miners have earned from one upstream pool that pays once a day, as {@code docs/guides/upstream-earnings.md} describes. */
@@ -119,7 +119,8 @@ public final class UpstreamEarnings {
         List<NavigableMap<LocalDate, Map<String, Long>>> versions =
                 IntStream.rangeClosed(0, restores).mapToObj(this::workByDay).toList();
         Bounds earned = Bounds.ZERO;
-        for (Payment payment : payments.stream().filter(paid -> isIncluded.test(paid.txid)).toList()) {
+        for (Payment payment :
+                payments.stream().filter(paid -> isIncluded.test(paid.txid)).toList()) {
             boolean isRegular = firstIrregularDay == null || payment.day.isBefore(firstIrregularDay);
             LocalDate first = isRegular ? payment.day : firstIrregularDay;
             List<Map<String, Long>> outcomes = new ArrayList<>();

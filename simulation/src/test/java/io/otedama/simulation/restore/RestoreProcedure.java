@@ -1,6 +1,8 @@
 package io.otedama.simulation.restore;
 
 import io.otedama.Reconciliation;
+import io.otedama.Reconciliation.Kind;
+import io.otedama.chain.Hash256;
 import io.otedama.simulation.world.Coin;
 import io.otedama.simulation.world.Feature;
 import io.otedama.simulation.world.Issue;
@@ -43,8 +45,22 @@ public final class RestoreProcedure implements Feature {
                         Pattern.quote(Restores.REMEDY),
                         issue -> operators.get(world.coinOf(issue)).reconcile());
         world.restores().onSheet(Restores.Stage.PREPARATION, this::cancelReplacedPayments);
-        if (world.coin() instanceof RegtestCoin coin && world.choices().chance("ignoresThefts", 50)) {
-            world.restores().onSheet(Restores.Stage.ENTRIES, draft -> ignoreThefts(coin, draft));
+        if (world.coin() instanceof RegtestCoin coin) {
+            boolean ignoresThefts = world.choices().chance("ignoresThefts", 50);
+            world.restores().onSheet(Restores.Stage.ENTRIES, draft -> checkKinds(coin, draft, ignoresThefts));
+        }
+        if (!world.choices().isChosen("names")) {
+            world.restores()
+                    .onSheet(
+                            Restores.Stage.ADDRESSES,
+                            draft -> draft.shown()
+                                    .addresses()
+                                    .forEach(paid -> draft.attribute(paid.address(), paid.address(), paid.received())));
+        }
+        for (Coin coin : world.coins()) {
+            if (coin instanceof RegtestCoin regtest) {
+                world.on(World.Hook.RESTORED, regtest::unlockAllUtxos);
+            }
         }
         // The lost rewards of a pool without a wallet appear once it has one
         world.on(World.Hook.WALLET_ADDED, world.restores()::expectSecondSheet);
@@ -61,11 +77,17 @@ public final class RestoreProcedure implements Feature {
         });
     }
 
-    /** The sheet proposes a theft as a withdrawal. This operator leaves it to the funds check instead. */
-    private void ignoreThefts(RegtestCoin coin, SheetDraft draft) {
+    /**
+     * The sheet proposes a withdrawal for whatever pays no known miner. The operator makes none, so that is either a theft or
+     * a payment by hand to somebody whom the backup lacks.
+     */
+    private void checkKinds(RegtestCoin coin, SheetDraft draft, boolean ignoresThefts) {
         for (Reconciliation.Transaction transaction : draft.shown().transactions()) {
-            if (coin.thefts().stream().anyMatch(theft -> theft.toString().equals(transaction.txid()))) {
-                draft.setKind(transaction.txid(), Reconciliation.Kind.IGNORE);
+            boolean isTheft = coin.thefts().contains(Hash256.ofDisplay(transaction.txid()));
+            if (isTheft && ignoresThefts) {
+                draft.setKind(transaction.txid(), Kind.IGNORE);
+            } else if (!isTheft && transaction.kind() == Kind.WITHDRAWAL) {
+                draft.setKind(transaction.txid(), Kind.PAYMENT);
             }
         }
     }

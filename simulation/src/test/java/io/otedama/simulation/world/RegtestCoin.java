@@ -307,6 +307,10 @@ public final class RegtestCoin implements Coin {
         return theft;
     }
 
+    public void unlockAllUtxos() {
+        daemon.call("lockunspent", true);
+    }
+
     /** Returns the transactions with which strangers have taken coins from the pool's wallet. */
     public List<Hash256> thefts() {
         return List.copyOf(thefts);
