@@ -313,6 +313,22 @@ class ReconciliationTest {
     }
 
     @Test
+    void minersWhoBearTheFeesAlsoBearThatOfAPaymentWhichTheWalletHasForgotten() {
+        rig.policy = rig.policy.withFeePayer(FeePayer.OUTPUTS);
+        rig.wallet.reportsOrigins = true;
+        backUp();
+        rig.pool.close();
+        Hash256 txid = rig.send(ALICE, COIN - 10, 10);
+        rig.wallet.payeesUnknown.add(txid);
+        rig.restore();
+
+        Reconciliation sheet = rig.sheet(new ManualPayment(txid.toString(), ALICE, COIN - 10));
+
+        assertThat(row(sheet, ALICE).paid()).isEqualTo(COIN);
+        assertThat(row(sheet, FEE).paid()).isZero();
+    }
+
+    @Test
     void aPoolWithoutAWalletRepeatsItsManualPaymentsOnTheSheet() {
         rig.hasWallet = false;
         backUp();

@@ -88,7 +88,9 @@ record LostSend(
                 transaction,
                 outputs,
                 origin,
-                origin != Wallet.Origin.OTHER && coin.policy().feePayer() == FeePayer.OUTPUTS,
+                // A wallet that has forgotten the payees has also forgotten who built the transaction.
+                (origin != Wallet.Origin.OTHER || send.payeesUnknown())
+                        && coin.policy().feePayer() == FeePayer.OUTPUTS,
                 coin.ledger().ask(accounting -> hasReference(accounting, send.txid())));
     }
 
