@@ -45,7 +45,8 @@ final class WalletInvariants {
         long settled = world.oracle().destinations(coin).settled().entrySet().stream()
                 .mapToLong(total -> settledInLedger(coin, total.getKey(), total.getValue()))
                 .sum();
-        long unexplained = held + coin.stolen() - booked - settled - world.outsideFunds(coin);
+        long gone = coin.stolen() + world.oracle().reorganisedRewardsInLedger(coin);
+        long unexplained = held + gone - booked - settled - world.outsideFunds(coin);
         if (unexplained != 0) {
             throw new Violation(
                     Kind.WALLET_MISMATCH,

@@ -436,6 +436,18 @@ class WholePoolIT {
         assertThat(result.notes()).anyMatch(note -> note.contains("the operator accepts the loss"));
     }
 
+    @Test
+    @Tag(Tags.LONG)
+    void workOfAServerThatWasGivenUpOpensASecondSheet() {
+        Result result = simulate(
+                1,
+                "scheme=pplns,miners=3,regions=true,regionalServers=1,maxLagHours=0,impatient=true,perfectRecords=true,backups=true,backupHours=12",
+                "62:broker-outage,64:restore");
+
+        assertThat(result.notes()).anyMatch(note -> note.contains("stops waiting for"));
+        assertThat(result.notes()).anyMatch(note -> note.contains("approves sheet 2"));
+    }
+
     /** The backup lists a split whose delay a later change has cut off, and the customer returns to it after the restore. */
     @Test
     @Tag(Tags.LONG)

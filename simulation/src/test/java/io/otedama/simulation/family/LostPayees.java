@@ -63,8 +63,11 @@ final class LostPayees implements Feature {
                 coin.walletFile().find(Hash256.ofDisplay(txid)).orElseThrow().transaction();
         Map<String, Long> amounts = new LinkedHashMap<>();
         for (PaymentOutput payee : payment.payees()) {
-            records.divide(List.of(txid), Transaction.addressOf(payee.script()), payee.amount())
-                    .forEach((account, amount) -> amounts.merge(account, amount, Long::sum));
+            String address = Transaction.addressOf(payee.script());
+            Map<String, Long> byAccount = world.choices().isChosen("names")
+                    ? records.divide(List.of(txid), address, payee.amount())
+                    : Map.of(address, payee.amount());
+            byAccount.forEach((account, amount) -> amounts.merge(account, amount, Long::sum));
         }
         amounts.forEach((account, amount) -> draft.addPayment(txid, account, amount));
         if (amounts.isEmpty()) {

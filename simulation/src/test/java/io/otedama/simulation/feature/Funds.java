@@ -142,13 +142,12 @@ public final class Funds implements Feature {
         }
     }
 
-    /** Whether at least that much has left the wallet without a booking, or was lost by dividing blocks again after an old copy. */
+    /** Whether at least that much has left the wallet without a booking, or is the pool's loss after an old copy. */
     private boolean isExplained(Issue shortfall) {
         Coin coin = world.coinOf(shortfall);
-        long redivided = isOldCopy
-                ? world.oracle().costOfDividingAgain(coin) + world.oracle().rewardsCreditedAfterSheet(coin)
-                : 0;
-        return amountOf(shortfall) <= Math.max(redivided, coin.stolen() - world.outsideFunds(coin));
+        long redivided = isOldCopy ? world.oracle().costOfDividingAgain(coin) : 0;
+        return amountOf(shortfall) - world.oracle().rewardsWithdrawnFromSheets(coin)
+                <= Math.max(redivided, coin.stolen() - world.outsideFunds(coin));
     }
 
     private long amountOf(Issue issue) {

@@ -1,10 +1,10 @@
 package io.otedama.simulation.oracle;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 
 /**
  * One coin's approved sheets. A miner's part replaces all that it had earned from the work that the restore lost, and must
@@ -15,8 +15,8 @@ final class ApprovedSheets {
     private final List<Sheet> booked = new ArrayList<>();
     private final List<Sheet> lost = new ArrayList<>();
 
-    /** The sheets whose rewards a reorganisation has removed. As with any lost block, their unpaid parts are reversed. */
-    private final List<Sheet> reorganised = new ArrayList<>();
+    /** The rewards that any sheet has divided, by block. */
+    private final Map<String, Long> rewards = new HashMap<>();
 
     ApprovedSheets(ObservedChain chain) {
         this.chain = chain;
@@ -25,6 +25,7 @@ final class ApprovedSheets {
     void add(Sheet sheet) {
         lost.clear();
         booked.add(sheet);
+        rewards.putAll(sheet.rewards());
     }
 
     /** Returns the action that restores a backup taken now. */
@@ -37,20 +38,10 @@ final class ApprovedSheets {
         };
     }
 
-    void observeLoss() {
-        for (Sheet sheet : booked) {
-            if (!reorganised.contains(sheet)
-                    && sheet.blocks().stream().anyMatch(block -> chain.confirmations(block) == 0)) {
-                reorganised.add(sheet);
-            }
-        }
-    }
-
     Bounds earned(String miner) {
         Bounds earned = new Bounds(0, lostParts(miner));
         for (Sheet sheet : booked) {
-            long part = sheet.row(miner).part();
-            earned = earned.plus(new Bounds(reorganised.contains(sheet) ? Math.min(0, part) : part, part));
+            earned = earned.plus(Bounds.exactly(sheet.row(miner).part()));
         }
         return earned;
     }
@@ -66,11 +57,16 @@ final class ApprovedSheets {
 
     /** Returns the sum of the divided rewards whose blocks match. */
     long rewardsOf(Predicate<String> isIncluded) {
-        return Stream.concat(booked.stream(), lost.stream())
-                .flatMap(sheet -> sheet.rewards().entrySet().stream())
+        return rewards.entrySet().stream()
                 .filter(reward -> isIncluded.test(reward.getKey()))
                 .mapToLong(Map.Entry::getValue)
                 .sum();
+    }
+
+    /** See {@link Oracle#reorganisedRewardsInLedger}. */
+    long reorganisedRewards() {
+        return rewardsOf(block -> chain.confirmations(block) == 0
+                && booked.stream().anyMatch(sheet -> sheet.rewards().containsKey(block)));
     }
 
     /** Returns a miner's parts on the sheets that a restore has lost. */

@@ -103,9 +103,10 @@ final class CoinEarnings {
         sheets.add(sheet);
     }
 
-    /** See {@link Oracle#rewardsCreditedAfterSheet}. */
-    long rewardsCreditedAfterSheet() {
-        return sheets.rewardsOf(id -> blocks.stream().anyMatch(block -> block.id.equals(id) && !block.isForgotten));
+    /** See {@link Oracle#rewardsWithdrawnFromSheets}. */
+    long rewardsWithdrawnFromSheets() {
+        return sheets.rewardsOf(id -> chain.confirmations(id) == 0
+                || blocks.stream().anyMatch(block -> block.id.equals(id) && !block.isForgotten));
     }
 
     /** Returns what a miner had earned from a sheet's rewards, and from the sheets that it replaces. */
@@ -169,7 +170,6 @@ final class CoinEarnings {
     }
 
     void observeLoss() {
-        sheets.observeLoss();
         Loss loss = null;
         for (int i = blocks.size() - 1; i >= 0; i--) {
             Block block = blocks.get(i);

@@ -304,11 +304,16 @@ public final class Oracle implements ShareLog {
     }
 
     /**
-     * Returns the rewards that a sheet has divided, and whose blocks a late regional server has sent since. The pool bears what
-     * it has paid of them before a second sheet can take that back.
+     * Returns the rewards that a sheet has divided, and whose blocks a reorganisation has removed since, or a late regional server
+     * has sent. The pool bears the former, and what it has paid of the latter before a second sheet.
      */
-    public long rewardsCreditedAfterSheet(ObservedChain chain) {
-        return coins.get(chain).rewardsCreditedAfterSheet();
+    public long rewardsWithdrawnFromSheets(ObservedChain chain) {
+        return coins.get(chain).rewardsWithdrawnFromSheets();
+    }
+
+    /** Returns the rewards on the ledger's sheets whose blocks have left the chain. The pool does not track them. */
+    public long reorganisedRewardsInLedger(ObservedChain chain) {
+        return coins.get(chain).sheets().reorganisedRewards();
     }
 
     /** Returns the most that one miner has lost because the lists of {@link #recover} round down. */
