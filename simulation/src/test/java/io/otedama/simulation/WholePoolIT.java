@@ -440,7 +440,7 @@ class WholePoolIT {
     @Tag(Tags.LONG)
     void workOfAServerThatWasGivenUpOpensASecondSheet() {
         Result result = simulate(
-                1,
+                529122321,
                 "scheme=pplns,miners=3,regions=true,regionalServers=1,maxLagHours=0,impatient=true,perfectRecords=true,backups=true,backupHours=12",
                 "62:broker-outage,64:restore");
 

@@ -44,6 +44,9 @@ final class CoinEarnings {
         /** Whether it has left the chain after it matured. */
         private boolean isLost;
 
+        /** Whether it is lost, but a restored pool never saw it mature, and so counts its round towards the next block. */
+        private boolean isOrphan;
+
         /** Whether a restore has removed it from the pool's journal. */
         private boolean isForgotten;
 
@@ -139,10 +142,16 @@ final class CoinEarnings {
         return blocks.size();
     }
 
-    /** Forgets the blocks after the first {@code kept}, as a restored journal has. */
-    void forgetAfter(int kept) {
-        blocks.subList(kept, blocks.size()).forEach(block -> block.isForgotten = true);
-        blocks.forEach(block -> block.isRecovered = false);
+    /** Returns the action that restores a backup taken now, which lacks the later blocks and that some have matured. */
+    Runnable backup() {
+        int kept = blocks.size();
+        List<Block> immature =
+                blocks.stream().filter(block -> !block.hasMatured).toList();
+        return () -> {
+            blocks.subList(kept, blocks.size()).forEach(block -> block.isForgotten = true);
+            blocks.forEach(block -> block.isRecovered = false);
+            immature.forEach(block -> block.isOrphan = block.isLost);
+        };
     }
 
     /**
@@ -279,7 +288,7 @@ final class CoinEarnings {
 
     private boolean endsRound(Share share) {
         Block block = blocksByFinder.get(share);
-        return block != null && (block.hasMatured || chain.confirmations(block.id) > 0);
+        return block != null && !block.isOrphan && (block.hasMatured || chain.confirmations(block.id) > 0);
     }
 
     private Map<String, Bounds> parts(Block block) {

@@ -181,10 +181,7 @@ public final class Oracle implements ShareLog {
         Set<Long> blockWorkInBackup = poolBlockWork;
         Map<String, Integer> ownFeesInBackup = fees().own();
         List<Runnable> rollbacks = new ArrayList<>();
-        for (CoinEarnings coin : coins.values()) {
-            int blocks = coin.blockCount();
-            rollbacks.add(() -> coin.forgetAfter(blocks));
-        }
+        coins.values().forEach(coin -> rollbacks.add(coin.backup()));
         for (UpstreamEarnings upstream : upstreams) {
             int shares = upstream.shareCount();
             rollbacks.add(() -> upstream.forgetAfter(shares));
