@@ -14,6 +14,7 @@ import io.otedama.Deposit;
 import io.otedama.EarningsReport;
 import io.otedama.OpenRestore;
 import io.otedama.ReceiptStatement;
+import io.otedama.Reconciliation;
 import io.otedama.RecoveredReward;
 import io.otedama.Reversal;
 import io.otedama.RewardSharing;
@@ -46,6 +47,7 @@ import io.otedama.operator.ImportAccountsAction;
 import io.otedama.operator.OperatorAction;
 import io.otedama.operator.PayoutHoldAction;
 import io.otedama.operator.PutAccountsAction;
+import io.otedama.operator.ReconcileAction;
 import io.otedama.operator.RecoveredRewardsQuery;
 import io.otedama.operator.ResumeTransfersAction;
 import io.otedama.operator.ReversalAction;
@@ -154,7 +156,32 @@ class RequestCodecTest {
             new ResumeTransfersAction(),
             true);
 
+    private static final Reconciliation.Edits EDITS = new Reconciliation.Edits(
+            "R2-1",
+            List.of(new Reconciliation.AccountEdit("alice", -1, null), new Reconciliation.AccountEdit("bob", 0, 5L)),
+            List.of(new Reconciliation.TransactionEdit(HASH.toString(), Reconciliation.Kind.TRANSFER, "pool:fee")),
+            List.of(new Reconciliation.Attribution("a", "alice", null)),
+            List.of(new Reconciliation.ManualPayment(HASH.toString(), "bob", 1L << 60)));
+
+    private static final Reconciliation SHEET = new Reconciliation(
+            "id",
+            "R2-1",
+            1,
+            1,
+            2,
+            List.of("A wait"),
+            List.of("A problem"),
+            List.of("A note"),
+            List.of(new Reconciliation.Income(HASH.toString(), true, 3, 5)),
+            List.of(new Reconciliation.Transaction(HASH.toString(), 1, 5, 1, null, "", "unknown payees")),
+            List.of(new Reconciliation.PaidAddress("a", 5, List.of("alice", "bob"))),
+            List.of(new Reconciliation.Row("alice", 1, 2, 3, 4, 5, 6, 7)),
+            new Reconciliation.WalletBalance(9, -1),
+            EDITS);
+
     private static final Map<OperatorAction<?>, Object> FUNDS_SAMPLES = Map.of(
+            new ReconcileAction(EDITS, "id"),
+            new ReconcileAction.Report(SHEET, 7L),
             new DepositAction(new Deposit("pool:reserve", 5, "own coins", "key")),
             new Deposit.Report("pool:reserve", 5, 1, 6, 7L, false),
             new RecoveredRewardsQuery(),
