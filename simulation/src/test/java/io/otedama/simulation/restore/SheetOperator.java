@@ -8,6 +8,7 @@ import io.otedama.simulation.world.Restores.Stage;
 import io.otedama.simulation.world.SheetDraft;
 import io.otedama.simulation.world.World;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SplittableRandom;
 
@@ -133,8 +134,12 @@ final class SheetOperator {
         }
     }
 
+    /** The pool's own restored balances decide nothing that is booked. */
     private static List<Object> bookedAmounts(Reconciliation sheet) {
-        return List.of(sheet.income(), sheet.transactions(), sheet.rows());
+        List<Object> rows = sheet.rows().stream()
+                .<Object>map(row -> row.account().startsWith("pool:") ? Map.entry(row.account(), row.part()) : row)
+                .toList();
+        return List.of(sheet.income(), sheet.transactions(), rows);
     }
 
     private Treasury treasury() {
