@@ -191,6 +191,21 @@ class SecondSheetTest {
     }
 
     @Test
+    void aRestoreBeforeTheApprovalKeepsAPaymentThatIsOlderThanEveryDebtOfTheBackup() {
+        rig.wallet.reportsHeights = true; // Its heights are below those of the pool's jobs.
+        rig.backUp();
+        rig.pool.close();
+        rig.send(ALICE, COIN, 0);
+        rig.restore();
+        assertThat(rig.sheet().transactions()).hasSize(1);
+        rig.backUp();
+
+        rig.restore();
+
+        assertThat(rig.sheet().transactions()).hasSize(1);
+    }
+
+    @Test
     void laterRegionalWorkOpensNoSheet() {
         rig.backUp();
         rig.loseBlock(10 * COIN, Map.of(ALICE, 6 * COIN));

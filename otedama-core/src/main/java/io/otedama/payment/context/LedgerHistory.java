@@ -5,6 +5,7 @@ import io.otedama.accounting.LedgerReplay;
 import io.otedama.accounting.MinerScripts;
 import io.otedama.chain.Hash256;
 import io.otedama.ledger.BlockBook;
+import io.otedama.ledger.HistoryGap;
 import io.otedama.ledger.PostingListener;
 import io.otedama.payment.context.PaymentJournal.KnownBlock;
 import io.otedama.payment.context.PaymentJournal.KnownTransactions;
@@ -84,9 +85,18 @@ public final class LedgerHistory {
         return blocks().mapToInt(BlockBook.Entry::height).min().orElse(0);
     }
 
-    /** Matches sends made after the backup that this journal was restored from, as far as the clocks show it. */
+    /**
+     * Matches sends made after the backup that this journal was restored from, as far as the clocks show it. A backup that
+     * was taken during an open restore still lacks that restore's period, so the earlier backup counts.
+     */
     public Predicate<WalletSend> isNewerThanBackup() {
-        long backupMillis = journal().backupMillis();
+        long backupMillis = Math.min(
+                journal().backupMillis(),
+                ledger.query(accounting -> accounting
+                        .restores()
+                        .openGap()
+                        .map(HistoryGap::fromMillis)
+                        .orElse(Long.MAX_VALUE)));
         return send -> send.epochMillis() / 1_000 >= backupMillis / 1_000; // Wallets report whole seconds.
     }
 
