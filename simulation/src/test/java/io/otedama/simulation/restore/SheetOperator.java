@@ -7,6 +7,7 @@ import io.otedama.simulation.world.Coin;
 import io.otedama.simulation.world.Restores.Stage;
 import io.otedama.simulation.world.SheetDraft;
 import io.otedama.simulation.world.World;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -134,12 +135,16 @@ final class SheetOperator {
         }
     }
 
-    /** The pool's own restored balances decide nothing that is booked. */
+    /** Neither the pool's own restored balances nor the wallet's times of sending decide an amount. */
     private static List<Object> bookedAmounts(Reconciliation sheet) {
         List<Object> rows = sheet.rows().stream()
                 .<Object>map(row -> row.account().startsWith("pool:") ? Map.entry(row.account(), row.part()) : row)
                 .toList();
-        return List.of(sheet.income(), sheet.transactions(), rows);
+        List<List<?>> transactions = sheet.transactions().stream()
+                .<List<?>>map(
+                        sent -> Arrays.asList(sent.txid(), sent.amount(), sent.fee(), sent.kind(), sent.account()))
+                .toList();
+        return List.of(sheet.income(), transactions, rows);
     }
 
     private Treasury treasury() {
