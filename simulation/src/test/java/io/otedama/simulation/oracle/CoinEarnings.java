@@ -267,7 +267,7 @@ final class CoinEarnings {
         if (block.isLost) {
             return new Bounds(0, ROUNDING);
         }
-        if (block.isReplaced && !isPaidByCoinbase(block, miner)) {
+        if (block.isReplaced && !isPaidByCoinbase(block, miner) && !isPaidAsDebt(block, miner)) {
             return Bounds.ZERO;
         }
         if (block.hasMatured) {
@@ -284,6 +284,14 @@ final class CoinEarnings {
 
     private boolean isPaidByCoinbase(Block block, String miner) {
         return termsOnCoin.apply(block.finder.terms).direct() && chain.coinbasePays(block.id, miner);
+    }
+
+    /** Without a wallet no sheet divides a lost reward, but a later lost coinbase may have paid its credits as older balances. */
+    private boolean isPaidAsDebt(Block block, String miner) {
+        return block.hasMatured
+                && sheets.rewardsOf(block.id::equals) == 0
+                && blocks.subList(blocks.indexOf(block) + 1, blocks.size()).stream()
+                        .anyMatch(later -> later.isForgotten && isPaidByCoinbase(later, miner));
     }
 
     private boolean endsRound(Share share) {
