@@ -438,6 +438,22 @@ class WholePoolIT {
 
     @Test
     @Tag(Tags.LONG)
+    void aDiskThatIsLostWhileASheetIsOpenLeavesThatSheet() {
+        Result result = simulate(
+                823485736,
+                "backups=false,cluster=false,continuousBackup=true,days=1,http=false,mainnet=false,miners=3,smallCapacity=false,upstreams=false",
+                "14:stale-target,20:refund,30:kill-while-paying,40:change-fee,70:lost-disk");
+
+        assertThat(result.notes())
+                .filteredOn(note -> note.contains("reads sheet") || note.contains("restores the continuous backup"))
+                .last()
+                .asString()
+                .as("the sheet from before the loss is approved without being read again")
+                .contains("restores the continuous backup");
+    }
+
+    @Test
+    @Tag(Tags.LONG)
     void workOfAServerThatWasGivenUpOpensASecondSheet() {
         Result result = simulate(
                 529122321,

@@ -167,12 +167,20 @@ public final class SendsNotInJournal {
 
     /**
      * Makes a ledger that was restored from its continuous backup an old copy, if it lacks a transaction that a pool may have
-     * built. Only a backup whose end was removed does.
+     * built. Only a backup whose end was removed does, apart from the transactions of a sheet that was open.
      */
     public void checkRestoredEnd() {
         if (ledger.hasUncheckedRuns()) {
             context.requireWalletSynced();
-            if (find().stream().anyMatch(send -> context.wallet().origin(send.txid()) != Wallet.Origin.OTHER)) {
+            long sheetEndMillis = ledger.query(accounting -> accounting
+                    .reconciliations()
+                    .gap()
+                    .filter(gap -> !gap.isApproved())
+                    .map(RestoreGap::boundaryMillis)
+                    .orElse(Long.MIN_VALUE));
+            if (find().stream()
+                    .filter(send -> send.epochMillis() >= sheetEndMillis)
+                    .anyMatch(send -> context.wallet().origin(send.txid()) != Wallet.Origin.OTHER)) {
                 ledger.markOldCopy();
             }
         }

@@ -102,10 +102,6 @@ public final class ContinuousBackups implements Feature {
     }
 
     private boolean mayLoseDisk() {
-        if (world.coins().stream().anyMatch(world.restores()::awaitsSheet)) {
-            world.note("the disk is not lost, because that would make the ledger an old copy again");
-            return false;
-        }
         if (canRestartAtOnce() && !targetFaults.isDamaged()) {
             return true;
         }
