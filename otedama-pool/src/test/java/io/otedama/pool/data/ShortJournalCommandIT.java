@@ -132,10 +132,7 @@ class ShortJournalCommandIT {
         CommandRun verify = CommandRun.of("ledger", "verify", "--data", data.toString());
         assertThat(verify.exitCode()).as(verify.err()).isZero();
         assertThat(verify.err()).contains(begins);
-        assertThat(verify.out().get(0)).contains(" shares=" + accepted + " ");
-        assertThat(verify.out().get(0))
-                .as("it compares at least the two newest snapshots")
-                .containsPattern(" snapshots=([2-9]|\\d\\d+) ");
+        assertThat(verify.out().get(0)).contains(" shares=" + accepted + " ", " snapshots=4 ");
         for (String[] command : new String[][] {{"ledger", "show"}, {"payout", "plan"}, {"payout", "status"}}) {
             CommandRun run = CommandRun.of(command[0], command[1], "--data", data.toString());
             assertThat(run.exitCode()).as(run.err()).isZero();
