@@ -150,6 +150,19 @@ class CreditOutcomeTest {
         assertThat(rig.check("credit").detail()).contains("97%");
     }
 
+    @Test
+    void upstreamWorkIsValuedByATemplateThatArrivesAfterItsJob() {
+        ScriptedUpstream upstream = new ScriptedUpstream(rig.clock, 1).withDifficulty(SHARE, OutcomeRig.NETWORK_BITS);
+        rig.start(builder -> {
+            rig.node.noInitialTemplate = true;
+            return builder.upstreams(WorkSources.of(WorkSource.of("a", upstream)));
+        });
+
+        long value = rig.node.pushBlock(1, 1).coinbaseValue();
+
+        assertThat(rig.pool.coins().get(0).accounting().nextBlock().value()).isEqualTo(value);
+    }
+
     /** Any miner can ask for a minimum difficulty above the upstream's. */
     @Test
     void cappedCreditBelowOnePercentOfThePoolIsReportedOnlyToItsMiner() {

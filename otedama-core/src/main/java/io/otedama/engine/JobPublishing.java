@@ -55,6 +55,9 @@ final class JobPublishing implements JobPublisher {
     private volatile @Nullable PipelineIngress ingress;
     private volatile @Nullable BlockTemplate nodeTemplate;
 
+    /** The newest job if it is an upstream's. Guarded by this. */
+    private @Nullable Job upstreamJob;
+
     /** Whether coinbase outputs come from the ledger, which must then learn of a new tip or difficulty first. */
     private final boolean splitsFromLedger;
 
@@ -121,7 +124,7 @@ final class JobPublishing implements JobPublisher {
         var unused = pipeline.publish(record, job); // before any share on this job can enter the pipeline
         Job before = jobs.newest();
         boolean newBlock = before == null || !before.previousBlock().equals(job.previousBlock());
-        primary.onWork(nextBlock(job));
+        updateNextBlock(job);
         jobs.add(job);
         PipelineIngress ingress = this.ingress;
         if (ingress != null) {
@@ -143,8 +146,16 @@ final class JobPublishing implements JobPublisher {
     }
 
     /** Receives every template of the pool's own nodes, by which upstream work is valued. Thread-safe. */
-    void onTemplate(BlockTemplate template) {
+    synchronized void onTemplate(BlockTemplate template) {
         nodeTemplate = template;
+        if (upstreamJob != null) {
+            updateNextBlock(upstreamJob);
+        }
+    }
+
+    private synchronized void updateNextBlock(Job job) {
+        upstreamJob = job.upstream() == null ? null : job;
+        primary.onWork(nextBlock(job));
     }
 
     /** An upstream's coinbase says nothing about what a block of this pool would pay. */
