@@ -2,6 +2,7 @@ package io.otedama.accounting;
 
 import io.otedama.accounting.RestoreGap.Source;
 import io.otedama.accounting.SheetApproval.Line;
+import io.otedama.chain.Hash256;
 import io.otedama.ledger.AccountTable;
 import io.otedama.ledger.BlockBook;
 import io.otedama.ledger.Bucket;
@@ -40,6 +41,7 @@ import org.jspecify.annotations.Nullable;
 public final class Reconciliations {
     private final LedgerState state;
     private @Nullable RestoreGap gap;
+    private final EarlierRestores earlier = new EarlierRestores();
     private final List<byte[]> parts = new ArrayList<>();
     private final Deque<SheetBooking> bookings = new ArrayDeque<>();
     private String lastId = "";
@@ -87,6 +89,15 @@ public final class Reconciliations {
     /** Notes that this record credits a regional server's shares that were mined on the block at this height. */
     void onBacklog(int height) {
         sharesSource = gap != null && height <= gap.height() ? Source.EARLIER_WORK : Source.LATER_WORK;
+        earlier.onBacklog(height);
+    }
+
+    /** Notes that this record credits a block whose recovered reward had been shared. */
+    void onRewardWithdrawn(Hash256 block) {
+        if (gap != null) {
+            gap.onRewardWithdrawn(block);
+        }
+        earlier.onRewardWithdrawn(block);
     }
 
     void onRecord(ReconciliationRecord record) {
@@ -168,7 +179,7 @@ public final class Reconciliations {
         }
         open.onApproved(approval);
         state.restoreStatus.onApproved(state.ledger.sequence());
-        state.restoreOffsets.forget();
+        earlier.add(state.restoreOffsets.end());
         state.schemes.publishTerms();
         lastId = approval.id();
         lastSequence = state.ledger.sequence();
@@ -185,6 +196,9 @@ public final class Reconciliations {
         RecordType type = record.type();
         if (type == RecordType.BLOCK) {
             BlockBook.Entry block = state.blocks.find(BlockRecord.of(record).hash());
+            if (block != null) {
+                earlier.onBlock(block);
+            }
             return work(block != null && open.includes(block));
         }
         if (type == RecordType.RECEIPT) {
@@ -228,14 +242,19 @@ public final class Reconciliations {
                 case SHARES -> sharesSource;
                 case COINBASE_DEBT, OVERPAYMENT -> Source.OTHER;
             };
-            gap.onPosting(account, delta, source);
+            long repeated = switch (cause) {
+                case RECORD -> earlier.countBlock(account, delta, gap);
+                case SHARES -> earlier.countShares(account, delta, gap);
+                case LOST_INCOME, COINBASE_DEBT, OVERPAYMENT -> 0;
+            };
+            gap.onPosting(account, delta - repeated, source);
         }
     }
 
     /** Call once a record other than a share is committed. */
     void afterCommit(RecordView record) {
         if (opensGap) {
-            gap = RestoreGap.open(state, record.epochMillis(), gap);
+            openGap(record.epochMillis());
         }
         SheetBooking next = bookings.peek();
         if (next != null && next.isCompletedBy(record) && !state.decisions.isRejected(record.sequence())) {
@@ -243,7 +262,16 @@ public final class Reconciliations {
         }
         opensGap = false;
         sharesSource = Source.LATER_WORK;
+        earlier.afterCommit();
         publishFlags();
+    }
+
+    private void openGap(long nowMillis) {
+        RestoreGap next = RestoreGap.open(state, nowMillis, gap);
+        if (gap != null && gap.isApproved() && !gap.isReopened()) {
+            earlier.add(gap.replacedBy(next));
+        }
+        gap = next;
     }
 
     private void publishFlags() {
@@ -260,6 +288,16 @@ public final class Reconciliations {
     /** Returns whether there is a {@link #gap}. Thread-safe. */
     public boolean hasGap() {
         return hasGap;
+    }
+
+    /** Returns whether the deprecated procedure is ruled out, because it would not know what a sheet has credited. */
+    public boolean requiresSheet() {
+        return gap != null && lastSequence != 0;
+    }
+
+    /** Returns whether an earlier restore may have credited miners in place of the income at this height. */
+    public boolean mayBeCoveredByEarlierRestore(int height) {
+        return earlier.mayCoverReward(height);
     }
 
     /** Returns whether a restore waits for its {@link ReconciliationRecord#boundary}. Thread-safe. */
@@ -288,7 +326,7 @@ public final class Reconciliations {
             return Optional.of("on hold: the payments of an approved reconciliation sheet are not all booked. If this"
                     + " lasts, repeat `ledger reconcile --approve " + lastId + "`, or restart the pool");
         }
-        return Optional.of("on hold: income from before the restore has arrived since its sheet was approved, and may"
+        return Optional.of("on hold: income from before the restore has arrived since a sheet was approved, and may"
                         + " have been credited twice. Run `ledger reconcile`")
                 .filter(reason -> isReopened);
     }
@@ -327,6 +365,7 @@ public final class Reconciliations {
         }
         out.putAll(parts, out::putBytes).putAll(bookings, booking -> booking.write(out));
         out.putText(lastId).putLong(lastSequence);
+        earlier.write(out);
     }
 
     void read(StateReader in) {
@@ -335,6 +374,7 @@ public final class Reconciliations {
         bookings.addAll(in.getList(() -> SheetBooking.read(in)));
         lastId = in.getText();
         lastSequence = in.getLong();
+        earlier.read(in);
         publishFlags();
     }
 }

@@ -2,6 +2,7 @@ package io.otedama.accounting;
 
 import io.otedama.accounting.RestoreOffsets.SharedReward;
 import io.otedama.chain.Hash256;
+import io.otedama.chain.Network;
 import io.otedama.ledger.AccountTable;
 import io.otedama.ledger.Bucket;
 import io.otedama.ledger.PostingCause;
@@ -12,6 +13,7 @@ import io.otedama.payout.PayoutBook.DirectPayment;
 import io.otedama.payout.PayoutTerms;
 import io.otedama.spi.BlockRecord;
 import io.otedama.spi.FundsRecord;
+import io.otedama.traits.FamilyTraits;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -149,7 +151,7 @@ public final class RecoveredRewards {
         } else if (block.status() == BlockRecord.Status.MATURE) { // Only now are the block's own credits payable.
             reward.credits.forEach(this::takeBack);
             byBlock.remove(reward.block);
-            state.reconciliations.gap().ifPresent(gap -> gap.onRewardWithdrawn(reward.block));
+            state.reconciliations.onRewardWithdrawn(reward.block);
         }
     }
 
@@ -213,6 +215,11 @@ public final class RecoveredRewards {
             credits.values().removeIf(credit -> credit == 0);
             return credits;
         });
+    }
+
+    /** Returns the chain height from which a wallet can spend the reward of the block at this height. */
+    public static int spendableHeight(int height, Network chain) {
+        return height + FamilyTraits.of(chain).walletMaturity() - 1;
     }
 
     /** Returns how much of these rewards would be offset if the scheme shared them now. */

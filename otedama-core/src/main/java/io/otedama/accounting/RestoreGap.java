@@ -58,6 +58,7 @@ public final class RestoreGap {
     private int approvals;
     private boolean isReopened;
     private boolean hasLateWork;
+    private boolean hasWorkOfEarlierRestore;
 
     private RestoreGap(long boundaryMillis, long laterBlocksMillis, int highestBlock, BackupWeights weights) {
         this.boundaryMillis = boundaryMillis;
@@ -111,7 +112,7 @@ public final class RestoreGap {
         if (previous.isApproved()) { // These amounts are part of the restored balances now.
             previous.owed.forEach((account, amount) -> {
                 if (account >= AccountTable.FIRST_MINER) {
-                    put(positions, account, positions.getOrDefault(account, 0L) - amount);
+                    add(positions, account, -amount);
                 }
             });
         }
@@ -121,6 +122,19 @@ public final class RestoreGap {
         sharedReceipts = previous.sharedReceipts;
         isReopened = true;
         hasLateWork = previous.hasLateWork;
+        hasWorkOfEarlierRestore = previous.hasWorkOfEarlierRestore;
+    }
+
+    /** Returns what remains to be known of this restore once the next one has replaced it. */
+    EarlierRestore replacedBy(RestoreGap next) {
+        Map<Integer, Long> parts = new TreeMap<>(proposed);
+        edited.forEach((account, amount) -> add(parts, account, amount));
+        parts.keySet().removeIf(account -> account < AccountTable.FIRST_MINER);
+        return new EarlierRestore(height, height, next.laterBlocksMillis, sharedRewards, parts);
+    }
+
+    private static void add(Map<Integer, Long> amounts, int account, long delta) {
+        put(amounts, account, Math.addExact(amounts.getOrDefault(account, 0L), delta));
     }
 
     private static void put(Map<Integer, Long> amounts, int account, long amount) {
@@ -150,6 +164,25 @@ public final class RestoreGap {
             }
             put(positions, account, Math.addExact(position, delta));
         }
+    }
+
+    /**
+     * Counts a credit for work that an {@link EarlierRestore} had covered. The next proposal replaces it, like a part from this
+     * restore's own sheets.
+     */
+    void onRepeated(int account, long amount) {
+        addOwed(account, amount);
+        add(proposed, account, amount);
+        if (!isApproved() && account >= AccountTable.FIRST_MINER) {
+            add(positions, account, -amount);
+        }
+        isReopened = true;
+        hasWorkOfEarlierRestore = true;
+    }
+
+    /** Notes that the reserve has paid for such a credit, so that the proposal returns it there. */
+    void onRepeatedByReserve(long amount) {
+        add(proposed, AccountTable.RESERVE, -amount);
     }
 
     private void addOwed(int account, long delta) {
@@ -197,6 +230,7 @@ public final class RestoreGap {
         revision++;
         isReopened = false;
         hasLateWork = false;
+        hasWorkOfEarlierRestore = false;
     }
 
     /** Returns whether a block was mined before the boundary. The time of a regional one is only that of its booking. */
@@ -281,6 +315,11 @@ public final class RestoreGap {
         return hasLateWork;
     }
 
+    /** Returns whether work from an earlier restore's gap has been credited since the last approval. */
+    public boolean hasWorkOfEarlierRestore() {
+        return hasWorkOfEarlierRestore;
+    }
+
     BackupWeights weights() {
         return weights;
     }
@@ -295,7 +334,7 @@ public final class RestoreGap {
         writeAmounts(out, edited);
         out.putAll(unassignedInBackup, out::putHash);
         out.putAll(sharedRewards, out::putHash).putLong(sharedReceipts);
-        out.putInt(approvals).putBoolean(isReopened).putBoolean(hasLateWork);
+        out.putInt(approvals).putBoolean(isReopened).putBoolean(hasLateWork).putBoolean(hasWorkOfEarlierRestore);
     }
 
     private static void writeAmounts(StateWriter out, Map<Integer, Long> amounts) {
@@ -316,6 +355,7 @@ public final class RestoreGap {
         gap.approvals = in.getInt();
         gap.isReopened = in.getBoolean();
         gap.hasLateWork = in.getBoolean();
+        gap.hasWorkOfEarlierRestore = in.getBoolean();
         return gap;
     }
 }

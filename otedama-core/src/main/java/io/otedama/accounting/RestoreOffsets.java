@@ -15,6 +15,8 @@ import io.otedama.spi.OverpaymentRecord;
 import io.otedama.spi.OverpaymentRecord.Timing;
 import io.otedama.spi.PaymentIntentRecord;
 import io.otedama.spi.TransferRecord;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -59,9 +61,44 @@ public final class RestoreOffsets {
         startEmpty();
     }
 
-    /** Forgets every overpayment, so that nothing is offset from now on. */
-    void forget() {
+    /** Forgets every overpayment, so that nothing is offset from now on, and returns what was left of them. */
+    EarlierRestore end() {
+        List<Timing> timings = new ArrayList<>();
+        overpayments.forEachExcess((timing, excess) -> timings.add(timing));
+        EarlierRestore left = new EarlierRestore(
+                timings.stream().mapToInt(Timing::newestPaidBlock).max().orElse(0),
+                timings.stream()
+                        .mapToInt(timing -> timing.newestPaidReward(regions.maturity()))
+                        .max()
+                        .orElse(0),
+                0,
+                List.of(),
+                excess(Overpayments.ANY_PAYMENT));
         startEmpty();
+        return left;
+    }
+
+    /** Returns whether a booked payment may have paid out income that the wallet could spend from this height. */
+    public boolean mayHaveSpent(int spendableHeight) {
+        return overpayments.hasAny(Overpayments.mayHaveSpent(spendableHeight));
+    }
+
+    /** Returns what {@linkplain #mayHaveSpent those payments} have paid beyond the balances and is not offset yet, by account. */
+    public Map<String, Long> excessSince(int spendableHeight) {
+        Map<String, Long> byName = new HashMap<>();
+        excess(Overpayments.mayHaveSpent(spendableHeight))
+                .forEach((account, amount) -> byName.put(accounts.name(account), amount));
+        return byName;
+    }
+
+    private Map<Integer, Long> excess(Predicate<Timing> ofPayments) {
+        Map<Integer, Long> sums = new HashMap<>();
+        overpayments.forEachExcess((timing, excess) -> {
+            if (ofPayments.test(timing)) {
+                excess.forEach((account, amount) -> sums.merge(ledger.owner(account), amount, Math::addExact));
+            }
+        });
+        return sums;
     }
 
     private void startEmpty() {

@@ -80,7 +80,8 @@ final class RestoreWatch {
 
     private String describe(HistoryGap gap) {
         if (coin.reconciliations().isReopened()) {
-            return "income of the period " + gap.describe() + " has arrived since its sheet was approved";
+            return "income of the period " + gap.describe()
+                    + ", or of an earlier restore, has arrived since its sheet was approved";
         }
         if (coin.reconciliations().hasGap()) {
             return RestoreReports.describe(gap);

@@ -24,8 +24,8 @@ public record CloseRestoreAction() implements OperatorAction<CloseRestoreAction.
 
     @Override
     public Report preview(CoinLedger ledger) {
-        if (ledger.gate().ask(accounting -> accounting.reconciliations().isReopened())) {
-            throw new PoolException("a sheet has been approved for this restore, so only another one can close it. Run"
+        if (ledger.gate().ask(CloseRestoreAction::awaitsSheet)) {
+            throw new PoolException("this ledger has an approved sheet, so only another one can close a restore. Run"
                     + " `ledger reconcile`");
         }
         if (ledger.gate().ask(accounting -> accounting.restores().openGap().isPresent())) {
@@ -46,6 +46,12 @@ public record CloseRestoreAction() implements OperatorAction<CloseRestoreAction.
                 : new Report(
                         plan.restore,
                         ledger.write(FundsRecord.restoreClosed(ledger.clock().epochMillis())));
+    }
+
+    private static boolean awaitsSheet(Accounting accounting) {
+        return accounting.reconciliations().requiresSheet()
+                && RestoreReports.openGap(accounting.restores(), accounting.reconciliations())
+                        .isPresent();
     }
 
     private static void requirePaymentsBooked(CoinLedger ledger) {

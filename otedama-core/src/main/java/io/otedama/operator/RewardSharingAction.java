@@ -4,6 +4,7 @@ import io.otedama.RewardSharing;
 import io.otedama.RewardSharing.Method;
 import io.otedama.Withdrawal;
 import io.otedama.accounting.Accounting;
+import io.otedama.accounting.RecoveredRewards;
 import io.otedama.accounting.RecoveredRewards.Reward;
 import io.otedama.activity.Details;
 import io.otedama.chain.Address;
@@ -13,7 +14,6 @@ import io.otedama.error.PoolException;
 import io.otedama.internal.FutureResults;
 import io.otedama.payment.PayoutRun;
 import io.otedama.spi.FundsRecord;
-import io.otedama.traits.FamilyTraits;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -58,7 +58,7 @@ public record RewardSharingAction(RewardSharing sharing) implements OperatorActi
     }
 
     private static int spendableHeight(Reward reward, Network chain) {
-        return reward.height() + FamilyTraits.of(chain).walletMaturity() - 1;
+        return RecoveredRewards.spendableHeight(reward.height(), chain);
     }
 
     private static RewardSharing.Report report(Plan plan, @Nullable Long record) {

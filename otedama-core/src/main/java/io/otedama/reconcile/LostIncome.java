@@ -20,6 +20,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
+import java.util.function.IntPredicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -39,7 +40,7 @@ record LostIncome(
         long earlierReceipts) {
     /** Reads the income of a coin without a wallet, or whose wallet cannot be read now. */
     static LostIncome inLedger(RestoredCoin coin) {
-        return coin.ledger().ask(accounting -> of(accounting, List.of(), List.of(), false));
+        return coin.ledger().ask(accounting -> of(coin, accounting, List.of(), List.of(), false));
     }
 
     /**
@@ -77,7 +78,7 @@ record LostIncome(
         if (unconfirmed > 0) {
             findings.waitFor(unconfirmed + " payment(s) from upstream pools need more confirmations.");
         }
-        return coin.ledger().ask(accounting -> of(accounting, rewards, receipts, hasLostSends));
+        return coin.ledger().ask(accounting -> of(coin, accounting, rewards, receipts, hasLostSends));
     }
 
     private static List<WalletReceipt> fromGap(RestoredCoin coin, List<WalletReceipt> income) {
@@ -116,10 +117,11 @@ record LostIncome(
 
     /** Adds the income in {@code pool:unassigned} to that which only the wallet has. Runs on the ledger's thread. */
     private static LostIncome of(
+            RestoredCoin coin,
             Accounting accounting,
             List<WalletReceipt> unbookedRewards,
             List<WalletReceipt> unbookedReceipts,
-            boolean includesBackup) {
+            boolean hasLostSends) {
         RestoreGap gap = gap(accounting);
         List<Reward> rewards = new ArrayList<>();
         List<Reward> earlier = new ArrayList<>();
@@ -133,14 +135,18 @@ record LostIncome(
             }
         }
         Set<Hash256> ofBackup = gap.unassignedInBackup();
-        rewards.removeIf(reward -> !includesBackup && ofBackup.contains(reward.block()));
+        IntPredicate mayBePaidOut =
+                spendableHeight -> hasLostSends || accounting.restoreOffsets().mayHaveSpent(spendableHeight);
+        rewards.removeIf(reward -> ofBackup.contains(reward.block())
+                && !mayBePaidOut.test(RecoveredRewards.spendableHeight(reward.height(), coin.chain())));
         rewards.sort(Comparator.comparingInt(Reward::height));
 
         Earnings earnings = accounting.earnings();
         Stream<WalletReceipt> unassigned = earnings.receipts().stream()
                 .filter(receipt -> receipt.sharedAt() == 0 && !earnings.isMovedOut(receipt))
                 .map(Earnings.Receipt::paid)
-                .filter(paid -> gap.includes(paid) && (includesBackup || !ofBackup.contains(paid.txid())));
+                .filter(gap::includes)
+                .filter(paid -> !ofBackup.contains(paid.txid()) || mayBePaidOut.test(earnings.spendableHeight(paid)));
         List<Receipt> receipts = Stream.concat(unassigned, unbookedReceipts.stream())
                 .sorted(Comparator.comparingInt(WalletReceipt::height)
                         .thenComparing(WalletReceipt::txid)

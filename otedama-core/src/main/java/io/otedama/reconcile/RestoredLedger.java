@@ -33,6 +33,7 @@ final class RestoredLedger {
     final int approvals;
     final boolean isReopened;
     final boolean hasLateWork;
+    final boolean hasWorkOfEarlierRestore;
     final boolean paysPerShare;
     final boolean areTransfersSuspended;
     final Customers customers;
@@ -81,6 +82,7 @@ final class RestoredLedger {
         approvals = gap.approvals();
         isReopened = gap.isReopened();
         hasLateWork = gap.hasLateWork();
+        hasWorkOfEarlierRestore = gap.hasWorkOfEarlierRestore();
         paysPerShare = accounting.terms().filter(PayoutTerms::bearsRisk).isPresent();
         areTransfersSuspended = accounting.transfers().isSuspended(accounting.restoreStatus());
         customers = accounting.customers();

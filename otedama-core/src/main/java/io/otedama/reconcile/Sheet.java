@@ -8,6 +8,7 @@ import io.otedama.accounting.MinerScripts;
 import io.otedama.accounting.SheetApproval;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
@@ -52,14 +53,17 @@ final class Sheet {
         edits = new SheetEdits(stated, coin, ledger);
         addresses = new PaidAddresses(coin, ledger, miners, findings);
         payments = new SheetPayments(period.sends, ledger, edits, addresses, findings);
+        ExpectedParts expected = new ExpectedParts(coin, miners);
+        Map<String, Long> alreadyPaid = BookedIncome.alreadyPaid(coin, period.income, expected, findings);
         rows = new SheetRows(
-                ledger, edits, payments.paid, period.income.total(), new ExpectedParts(coin, miners).of(period.income));
+                ledger, edits, payments.paid, alreadyPaid, period.income.total(), expected.of(period.income));
         wallet = period.wallet == null
                 ? null
                 : new WalletBalance(period.wallet.funds(), period.wallet.difference() + Proposal.sum(payments.paid));
         checkParts();
         checkFunds();
         addNotes();
+        addNotesOnEarlierRestores();
     }
 
     private void checkParts() {
@@ -129,6 +133,23 @@ final class Sheet {
             findings.note(
                     "Named accounts are paid again only after `account resume`. Repeat the account changes that"
                             + " the backup lacks before you approve, because the payout addresses decide whose row is debited.");
+        }
+    }
+
+    private void addNotesOnEarlierRestores() {
+        if (ledger.hasWorkOfEarlierRestore) {
+            findings.note(
+                    "Work that an earlier restore had lost has been credited after all. The proposal takes back what"
+                            + " each account was given in its place, up to that credit. Compare it with your records.");
+        }
+        long income = coin.ledger()
+                .ask(accounting -> period.income.lines().stream()
+                        .filter(line -> accounting.reconciliations().mayBeCoveredByEarlierRestore(line.height()))
+                        .mapToLong(Reconciliation.Income::amount)
+                        .sum());
+        if (income > 0) {
+            findings.note(coin.format(income) + " of the income is older than an earlier restore. If the pool bore a"
+                    + " deficit then, that income may have been paid out already: lower the parts of its payees.");
         }
     }
 

@@ -22,6 +22,7 @@ final class SheetRows {
     private final RestoredLedger ledger;
     private final SheetEdits edits;
     private final Map<String, Long> paid;
+    private final Map<String, Long> alreadyPaid;
     private final Map<String, Long> corrections;
     private final Map<String, Long> proposed = new HashMap<>();
 
@@ -31,11 +32,21 @@ final class SheetRows {
     /** See {@link Proposal#unattributed}. */
     final long unattributed;
 
-    /** @param income what this sheet divides, whereas {@code expected} includes the earlier sheets' income */
-    SheetRows(RestoredLedger ledger, SheetEdits edits, Map<String, Long> paid, long income, Expected expected) {
+    /**
+     * @param alreadyPaid see {@link BookedIncome}. It counts like an excess that an earlier sheet has covered
+     * @param income what this sheet divides, whereas {@code expected} includes the earlier sheets' income
+     */
+    SheetRows(
+            RestoredLedger ledger,
+            SheetEdits edits,
+            Map<String, Long> paid,
+            Map<String, Long> alreadyPaid,
+            long income,
+            Expected expected) {
         this.ledger = ledger;
         this.edits = edits;
         this.paid = paid;
+        this.alreadyPaid = alreadyPaid;
         this.corrections = new HashMap<>(edits.corrections);
         corrections.put(PoolAccounts.FEE, -Proposal.sum(edits.corrections));
 
@@ -71,7 +82,7 @@ final class SheetRows {
     }
 
     private long position(String miner) {
-        return ledger.position(miner) + get(corrections, miner) - get(paid, miner);
+        return ledger.position(miner) + get(corrections, miner) - get(paid, miner) - get(alreadyPaid, miner);
     }
 
     private long changeOf(String account, Proposal proposal) {
@@ -80,7 +91,9 @@ final class SheetRows {
 
     /** Returns what the earlier sheets gave an account of the amounts that this proposal replaces. */
     private long replacedPart(String account) {
-        return get(ledger.proposed, account) + (ledger.hasLateWork ? get(ledger.edited, account) : 0);
+        return get(ledger.proposed, account)
+                + get(alreadyPaid, account)
+                + (ledger.hasLateWork ? get(ledger.edited, account) : 0);
     }
 
     /** Returns the lowest part that overdraws neither a miner's row, nor its own balance before its transfers return. */
@@ -95,10 +108,14 @@ final class SheetRows {
         long correction = get(corrections, account);
         long proposal = get(proposed, account);
         long part = edits.parts.getOrDefault(account, proposal);
-        long earlierExcess = Math.max(0, -get(ledger.positions, account));
+        long earlierExcess = Math.max(0, -get(ledger.positions, account)) + get(alreadyPaid, account);
         long debited = get(paid, account);
-        boolean isAffected =
-                debited != 0 || correction != 0 || proposal != 0 || part != 0 || get(ledger.edited, account) != 0;
+        boolean isAffected = debited != 0
+                || correction != 0
+                || proposal != 0
+                || part != 0
+                || get(ledger.edited, account) != 0
+                || alreadyPaid.containsKey(account);
         if (isAffected || account.equals(PoolAccounts.FEE) || (restored != 0 && ledger.approvals == 0)) {
             rows.add(new Row(
                     account,

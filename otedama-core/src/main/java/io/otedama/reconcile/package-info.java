@@ -7,7 +7,8 @@
  *   Reconciler         shows a sheet, or approves it; runs between two payout rounds
  *     RestoredLedger   what each account had            read from accounting.RestoreGap
  *     LostIncome       what the wallet received
- *     LostSends        what the wallet sent
+ *     BookedIncome     what `payout book` has paid of it
+ *     LostSend         what the wallet sent
  *     SheetEdits       what the operator knows
  *     SheetPayments    each transaction's kind, and whose money it paid
  *     Proposal         the pure function that divides the lost income

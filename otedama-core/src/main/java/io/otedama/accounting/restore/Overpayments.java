@@ -17,12 +17,14 @@ import io.otedama.spi.OverpaymentRecord.Timing;
 import io.otedama.spi.PaymentIntentRecord;
 import java.time.Duration;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import java.util.function.IntSupplier;
 import java.util.function.Predicate;
@@ -234,6 +236,14 @@ public final class Overpayments {
 
     boolean isEmpty() {
         return byPayment.isEmpty();
+    }
+
+    /** Visits the excess of each payment that could still be offset, by account. Changes nothing. */
+    public void forEachExcess(BiConsumer<Timing, Map<Integer, Long>> visitor) {
+        byPayment.values().stream()
+                .filter(overpayment -> overpayment.recoverable() > 0)
+                .forEach(overpayment ->
+                        visitor.accept(overpayment.timing(), Collections.unmodifiableMap(overpayment.excess())));
     }
 
     public boolean hasAny(Predicate<Timing> mayHavePaid) {

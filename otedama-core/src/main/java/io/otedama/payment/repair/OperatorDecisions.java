@@ -1,6 +1,5 @@
 package io.otedama.payment.repair;
 
-import io.otedama.accounting.RestoreGap;
 import io.otedama.chain.Hash256;
 import io.otedama.error.PoolException;
 import io.otedama.ledger.BlockBook;
@@ -123,15 +122,12 @@ public final class OperatorDecisions {
     }
 
     private void requireNoApprovedSheet(List<WalletSend> ofRestore, List<WalletSend> chosen) {
-        if (chosen.stream().anyMatch(ofRestore::contains)
-                && ledger.query(accounting -> accounting
-                        .reconciliations()
-                        .gap()
-                        .filter(RestoreGap::isApproved)
-                        .isPresent())) {
+        boolean isUnreconciled = ledger.isUnreconciled();
+        if (chosen.stream().anyMatch(send -> isUnreconciled || ofRestore.contains(send))
+                && ledger.query(accounting -> accounting.reconciliations().requiresSheet())) {
             throw new PoolException(
-                    "nothing was booked: transaction " + ofRestore.get(0).txid()
-                            + " is older than the restore, for which a sheet has been approved. Run `ledger reconcile`");
+                    "nothing was booked: this ledger has an approved sheet, so only another one can book"
+                            + " the payments that a restore has lost. Run `ledger reconcile` on the running pool");
         }
     }
 
