@@ -18,7 +18,6 @@ import com.tngtech.archunit.library.dependencies.SliceAssignment;
 import com.tngtech.archunit.library.dependencies.SliceIdentifier;
 import io.otedama.accounting.Accounting;
 import io.otedama.accounting.RestoreOffsets;
-import io.otedama.coin.restore.SuspendedTransfers;
 import io.otedama.payment.restore.PayoutAccess;
 import io.otedama.pipeline.BooksGate;
 import io.otedama.security.detect.AlarmKind;
@@ -229,8 +228,6 @@ class ArchitectureTest {
     void theRestorePackagesGetNoOpenAccess() {
         noClasses()
                 .that(areIn(Set.of("payment.restore", "coin.restore")))
-                .and()
-                .doNotBelongToAnyOf(SuspendedTransfers.class) // It only reads, for a health issue.
                 .should()
                 .dependOnClassesThat(JavaClass.Predicates.equivalentTo(BooksGate.class)
                         .or(JavaClass.Predicates.equivalentTo(Wallet.class)))

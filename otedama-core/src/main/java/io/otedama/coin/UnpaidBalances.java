@@ -3,7 +3,6 @@ package io.otedama.coin;
 import io.otedama.accounting.Accounting;
 import io.otedama.chain.CoinUnit;
 import io.otedama.coin.restore.OffsetCredits;
-import io.otedama.coin.restore.SuspendedTransfers;
 import io.otedama.internal.Threads;
 import io.otedama.ledger.Bucket;
 import io.otedama.payment.PaymentPlanner.Owed;

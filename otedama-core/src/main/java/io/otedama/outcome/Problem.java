@@ -1,6 +1,6 @@
 package io.otedama.outcome;
 
-import io.otedama.coin.restore.SuspendedTransfers;
+import io.otedama.coin.SuspendedTransfers;
 import io.otedama.spi.AccountIssue.Kind;
 import io.otedama.spi.ComponentHealth;
 

@@ -19,7 +19,7 @@ import io.otedama.chain.Network;
 import io.otedama.chain.Sha256d;
 import io.otedama.chain.ShareTarget;
 import io.otedama.coin.OfflineReplay;
-import io.otedama.coin.restore.SuspendedTransfers;
+import io.otedama.coin.SuspendedTransfers;
 import io.otedama.ledger.Bucket;
 import io.otedama.metrics.InMemoryMetrics;
 import io.otedama.operator.AccountScope;

@@ -5,7 +5,7 @@
  *
  * <pre>
  *   MissingCoinbases  searches the chain for each ChainCoinbase of this pool, and divides it with BackupBalances
- *   EstimatedDeductions, OffsetCredits, SuspendedTransfers   health issues
+ *   EstimatedDeductions, OffsetCredits   health issues
  * </pre>
  *
  * <p><b>This package is frozen.</b> An old copy does not show what happened after it was made, so this code has to infer

@@ -1,4 +1,4 @@
-package io.otedama.coin.restore;
+package io.otedama.coin;
 
 import io.otedama.accounting.Accounting;
 import io.otedama.chain.CoinUnit;
