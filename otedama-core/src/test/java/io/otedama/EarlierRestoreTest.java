@@ -12,6 +12,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.otedama.Reconciliation.Edits;
+import io.otedama.account.Payout;
 import io.otedama.chain.Hash256;
 import io.otedama.operator.CloseRestoreAction;
 import io.otedama.payment.PayoutStatus.State;
@@ -70,6 +71,7 @@ class EarlierRestoreTest {
 
     private void restoreAgain() {
         rig.backUp();
+        rig.height += 1_000;
         rig.restore();
     }
 
@@ -115,6 +117,77 @@ class EarlierRestoreTest {
         rig.approve(rig.sheet());
 
         assertThat(List.of(rig.payable(ALICE), rig.payable(BOB))).containsOnly(PART);
+    }
+
+    @Test
+    void aSheetWithTheSameAmountsAsThePreviousOneIsBookedToo() {
+        mineEquallyAndBackUp();
+        Hash256 first = rig.loseBlock(REWARD, Map.of());
+        rig.wallet.fund(REWARD);
+        Hash256 second = rig.reward(LOST_HEIGHT + 1, REWARD);
+        rig.approve(rig.sheet());
+        rig.pay();
+        restoreAgain();
+        rig.approve(rig.sheet());
+
+        rig.matureBlock(first, LOST_HEIGHT, BlockRecord.REMOTE_JOB, REWARD);
+        rig.approve(rig.sheet());
+        rig.matureBlock(second, LOST_HEIGHT + 1, BlockRecord.REMOTE_JOB, REWARD);
+        rig.approve(rig.sheet());
+
+        assertEachReceives(2 * PART);
+    }
+
+    @Test
+    void aBlockThatNoSheetHasDividedRepaysWhatThePoolHadCovered() {
+        mineEquallyAndBackUp();
+        rig.wallet.fund(REWARD);
+        rig.loseBlock(REWARD, Map.of(ALICE, 2 * PART, BOB, 2 * PART));
+        rig.approve(rig.sheet());
+        restoreAgain();
+
+        rig.matureBlock(hash(1), LOST_HEIGHT + 1, BlockRecord.REMOTE_JOB, REWARD);
+        rig.approve(rig.sheet());
+
+        assertEachReceives(2 * PART);
+    }
+
+    @Test
+    void eachBlockIsTakenBackFromTheRestoreThatHadLostIt() {
+        Hash256 first = reconcileLostBlock();
+        rig.backUp();
+        rig.height += 1_000;
+        Hash256 second = rig.loseBlock(REWARD, Map.of(BOB, PART));
+        rig.approve(rig.sheet());
+        rig.pay();
+
+        rig.matureBlock(first, LOST_HEIGHT, BlockRecord.REMOTE_JOB, REWARD);
+        rig.matureBlock(second, LOST_HEIGHT + 1_000, BlockRecord.REMOTE_JOB, REWARD);
+        rig.wallet.fund(REWARD);
+        rig.matureBlock(hash(1), BOUNDARY + 1, BlockRecord.REMOTE_JOB, REWARD);
+        rig.approve(rig.sheet());
+
+        assertEachReceives(3 * PART);
+    }
+
+    @Test
+    void aNamedAccountTransfersNothingOfARepeatedCredit() {
+        rig.start();
+        rig.register("ann", Payout.to(ALICE));
+        rig.mine("ann", 1);
+        rig.mine(BOB, 1);
+        rig.backUp();
+        Hash256 block = rig.loseBlock(REWARD, Map.of("ann", PART));
+        rig.approve(rig.sheet());
+        restoreAgain();
+        rig.approve(rig.sheet());
+        rig.pool.pool.accounts().resumeTransfers().join();
+
+        rig.matureBlock(block, LOST_HEIGHT, BlockRecord.REMOTE_JOB, REWARD);
+
+        assertThat(rig.pay().state()).isEqualTo(State.HELD);
+        rig.approve(rig.sheet());
+        assertEachReceives(PART);
     }
 
     @Test

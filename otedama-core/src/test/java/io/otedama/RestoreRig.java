@@ -57,7 +57,7 @@ final class RestoreRig implements AutoCloseable {
     static final String FEE = "pool:fee";
     static final String RESERVE = "pool:reserve";
 
-    /** The chain's height at the first start after a restore. */
+    /** The chain's height at the first start after a restore, unless a test sets {@link #height}. */
     static final int BOUNDARY = 200;
 
     private static final int DEEP = 500;
@@ -66,6 +66,7 @@ final class RestoreRig implements AutoCloseable {
     final FakeWallet wallet = new FakeWallet();
     String scheme = "pplns:fee=10%,underfull=scale";
     boolean hasWallet = true;
+    int height = BOUNDARY;
     PaymentPolicy policy = PaymentPolicy.defaults()
             .withSchedule(PaymentPolicy.ON_REQUEST, Duration.ofSeconds(5))
             .withThreshold(COIN / 100);
@@ -80,7 +81,7 @@ final class RestoreRig implements AutoCloseable {
 
     void start() {
         pool.start(builder -> {
-            pool.node.startAt(BOUNDARY + 1, Hash256.ZERO);
+            pool.node.startAt(height + 1, Hash256.ZERO);
             positions.forEach(pool.node::setPosition);
             builder.payoutAddress(POOL)
                     .payout(PayoutTerms.parse(scheme))
@@ -136,7 +137,7 @@ final class RestoreRig implements AutoCloseable {
         wallet.fund(reward);
         parts.forEach(this::divide);
         pay();
-        Hash256 block = reward(BOUNDARY - 110, reward);
+        Hash256 block = reward(height - 110, reward);
         restore();
         return block;
     }

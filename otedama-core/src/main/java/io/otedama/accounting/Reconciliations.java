@@ -177,11 +177,11 @@ public final class Reconciliations {
         if (!open.isApproved()) {
             state.restores.onReconciled(new HistoryGap(approval.fromMillis(), open.boundaryMillis()));
         }
+        lastId = approval.id(open.approvals());
         open.onApproved(approval);
         state.restoreStatus.onApproved(state.ledger.sequence());
         earlier.add(state.restoreOffsets.end());
         state.schemes.publishTerms();
-        lastId = approval.id();
         lastSequence = state.ledger.sequence();
     }
 

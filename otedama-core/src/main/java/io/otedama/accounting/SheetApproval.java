@@ -53,15 +53,20 @@ public record SheetApproval(
                 receipts.stream().mapToLong(receipt -> receipt.paid.amount()).reduce(0, Math::addExact));
     }
 
-    /** Returns a digest of the amounts. It leaves out the times, which a wallet may change when a transaction confirms. */
-    public String id() {
+    /**
+     * Returns a digest of the amounts. It leaves out the times, which a wallet may change when a transaction confirms.
+     *
+     * @param earlierApprovals of this restore, so that a further sheet with the same amounts is not taken for a repeated command
+     */
+    public String id(int earlierApprovals) {
         List<SheetBooking> timeless = bookings.stream()
                 .map(booking -> booking instanceof SheetBooking.Payment payment
                         ? new SheetBooking.Payment(payment.transaction(), 0, payment.debits())
                         : booking)
                 .toList();
         byte[] amounts = new SheetApproval(gap, 0, 0, rewards, receipts, lines, timeless).toBytes();
-        return Hex.encode(Sha256.of(amounts), 0, ID_BYTES);
+        StateWriter numbered = new StateWriter().putInt(earlierApprovals).putBytes(amounts);
+        return Hex.encode(Sha256.of(numbered.toBytes()), 0, ID_BYTES);
     }
 
     public byte[] toBytes() {

@@ -178,7 +178,7 @@ final class Sheet {
 
     Reconciliation report() {
         return new Reconciliation(
-                canBeApproved() ? approval().id() : "",
+                canBeApproved() ? approval().id(ledger.approvals) : "",
                 ledger.sheetName(),
                 ledger.approvals + 1,
                 fromMillis(),
