@@ -20,6 +20,7 @@ import io.otedama.spi.BlockRecord;
 import io.otedama.spi.FundsRecord;
 import io.otedama.spi.RegionBatchRecord;
 import io.otedama.spi.RegionBatchRecord.Origin;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
@@ -270,6 +271,40 @@ class EarlierRestoreTest {
         assertThat(rig.pay().state()).isEqualTo(State.HELD);
         rig.approve(rig.sheet());
         assertEachReceives(PART);
+    }
+
+    @Test
+    void anUnmarkedCopyWithAnApprovedSheetMustBeMarkedBeforeItsPaymentsAreBooked() {
+        Hash256 block = reconcileLostBlock();
+        rig.credit(ALICE, COIN);
+        rig.credit(BOB, COIN);
+        long copy = rig.pool.journal.durableSequence();
+        rig.pool.clock.advance(Duration.ofHours(1));
+        rig.pay();
+        rig.pool.truncateJournal(copy);
+        rig.pool.clock.advance(Duration.ofHours(1));
+        rig.start();
+        rig.matureBlock(block, LOST_HEIGHT, BlockRecord.REMOTE_JOB, REWARD);
+
+        assertThatThrownBy(() -> rig.payouts().bookSends(List.of()).join()).hasMessageContaining("journal/RESTORED");
+
+        restoreAgain();
+        rig.approve(rig.sheet());
+        assertEachReceives(PART + COIN);
+    }
+
+    @Test
+    void aManualPaymentAfterTheRestoreIsBookedOnceTheSheetIsApproved() {
+        reconcileLostBlock();
+        rig.credit(ALICE, COIN);
+        restoreAgain();
+        rig.send(ALICE, COIN, 0);
+
+        rig.approve(rig.sheet());
+        rig.payouts().bookSends(List.of()).join();
+
+        assertThat(rig.pay().state()).isEqualTo(State.IDLE);
+        assertThat(rig.received(ALICE)).isEqualTo(PART + COIN);
     }
 
     @Test

@@ -122,13 +122,29 @@ public final class OperatorDecisions {
     }
 
     private void requireNoApprovedSheet(List<WalletSend> ofRestore, List<WalletSend> chosen) {
+        if (!ledger.query(accounting -> accounting.reconciliations().requiresSheet())) {
+            return;
+        }
         boolean isUnreconciled = ledger.isUnreconciled();
-        if (chosen.stream().anyMatch(send -> isUnreconciled || ofRestore.contains(send))
-                && ledger.query(accounting -> accounting.reconciliations().requiresSheet())) {
+        if (chosen.stream().anyMatch(send -> isUnreconciled || ofRestore.contains(send))) {
             throw new PoolException(
                     "nothing was booked: this ledger has an approved sheet, so only another one can book"
                             + " the payments that a restore has lost. Run `ledger reconcile` on the running pool");
         }
+        for (WalletSend send : chosen) {
+            if (showsUnmarkedCopy(send)) {
+                throw new PoolException("nothing was booked: transaction " + send.txid() + " looks like a payment that"
+                        + " a restore has lost, and this ledger has an approved sheet, so only another one can book it."
+                        + " Stop the pool, make journal/RESTORED in its data directory an empty file, start the pool"
+                        + " and run `ledger reconcile`");
+            }
+        }
+    }
+
+    /** Booking such a transaction would begin the deprecated procedure, which forgets what the sheets have credited. */
+    private boolean showsUnmarkedCopy(WalletSend send) {
+        return wallet.origin(send.txid()) != Wallet.Origin.OTHER
+                && ledger.history().wasDown(send, Long.MAX_VALUE);
     }
 
     /** Records one transaction, whose charges and place in the order have been checked. */
