@@ -140,7 +140,8 @@ final class Sheet {
         if (ledger.hasWorkOfEarlierRestore) {
             findings.note(
                     "Work that an earlier restore had lost has been credited after all. The proposal takes back what"
-                            + " each account was given in its place, up to that credit. Compare it with your records.");
+                            + " each account was given in its place, up to that credit. Compare it with your records:"
+                            + " an account keeps what it was given for other blocks only if you raise its part.");
         }
         long income = coin.ledger()
                 .ask(accounting -> period.income.lines().stream()
