@@ -3,6 +3,7 @@ package io.otedama;
 import static io.otedama.RestoreRig.ALICE;
 import static io.otedama.RestoreRig.BOB;
 import static io.otedama.RestoreRig.BOUNDARY;
+import static io.otedama.RestoreRig.CAROL;
 import static io.otedama.RestoreRig.COIN;
 import static io.otedama.RestoreRig.FEE;
 import static io.otedama.RestoreRig.hash;
@@ -175,6 +176,28 @@ class SecondSheetTest {
         assertThat(rig.pay().state()).isEqualTo(State.IDLE);
         assertThat(List.of(rig.received(ALICE), rig.received(BOB))).containsOnly(9 * COIN / 2);
         rig.assertReplays();
+    }
+
+    @Test
+    void anInheritedSheetDividesItsIncomeByTheSharesOfItsOwnBackup() {
+        rig.backUp();
+        rig.loseBlock(10 * COIN, Map.of());
+        rig.approve(rig.sheet());
+        rig.mine(CAROL, 2);
+        rig.reward(LOST_HEIGHT + 1, 10 * COIN);
+        rig.start();
+        OutcomeRig.awaitThat(() -> rig.issue("RESTORE_OPEN") != null);
+        rig.backUp();
+        rig.height += 1_000;
+        rig.loseBlock(40 * COIN, Map.of());
+        rig.assertReplays();
+
+        rig.approve(rig.sheet());
+
+        // Carol has earned half of the last reward, and nothing of the first two.
+        assertThat(List.of(rig.payable(ALICE), rig.payable(BOB), rig.payable(CAROL)))
+                .containsOnly(18 * COIN);
+        assertThat(rig.payable("pool:unassigned")).isZero();
     }
 
     @Test

@@ -335,9 +335,10 @@ public final class Reconciliations {
      * Divides lost income by the weights of the {@link #gap}, at today's fees. Changes nothing.
      *
      * @param isUpstream true for payments from upstream pools, and false for block rewards
+     * @param periodEnd one of {@link RestoreGap#periodEnds}
      */
-    public Estimate estimate(long amount, boolean isUpstream) {
-        BackupWeights weights = Objects.requireNonNull(gap).weights();
+    public Estimate estimate(long amount, boolean isUpstream, int periodEnd) {
+        BackupWeights weights = Objects.requireNonNull(gap).weights(periodEnd);
         PayoutTerms terms = state.schemes.terms();
         if (terms == null || amount == 0) {
             return new Estimate(amount, Map.of());

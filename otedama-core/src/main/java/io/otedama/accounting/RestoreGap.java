@@ -13,6 +13,8 @@ import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -43,7 +45,10 @@ public final class RestoreGap {
     private final long laterBlocksMillis;
 
     private final int highestBlock;
-    private final BackupWeights weights;
+
+    /** By the height at which their period ends. Only an {@linkplain #inherit inherited} sheet adds to this backup's own. */
+    private final NavigableMap<Integer, BackupWeights> weights = new TreeMap<>();
+
     private final Map<Integer, Long> owed = new TreeMap<>();
     private final Set<Hash256> unassignedInBackup = new LinkedHashSet<>();
     private int height = UNKNOWN_HEIGHT;
@@ -54,17 +59,16 @@ public final class RestoreGap {
     private final Map<Integer, Long> proposed = new TreeMap<>();
     private final Map<Integer, Long> edited = new TreeMap<>();
     private final Set<Hash256> sharedRewards = new LinkedHashSet<>();
-    private long sharedReceipts;
+    private final Map<Integer, Long> sharedReceiptsByHeight = new TreeMap<>();
     private int approvals;
     private boolean isReopened;
     private boolean hasLateWork;
     private boolean hasWorkOfEarlierRestore;
 
-    private RestoreGap(long boundaryMillis, long laterBlocksMillis, int highestBlock, BackupWeights weights) {
+    private RestoreGap(long boundaryMillis, long laterBlocksMillis, int highestBlock) {
         this.boundaryMillis = boundaryMillis;
         this.laterBlocksMillis = laterBlocksMillis;
         this.highestBlock = highestBlock;
-        this.weights = weights;
     }
 
     /**
@@ -80,8 +84,8 @@ public final class RestoreGap {
             highestBlock = Math.max(highestBlock, block.height());
         }
         BlockWeights ofBlocks = PendingWeights.weights(state.schemes, state.weigher::forecast);
-        RestoreGap gap = new RestoreGap(
-                nowMillis, laterBlocksMillis, highestBlock, new BackupWeights(ofBlocks, state.earnings.newestWork()));
+        RestoreGap gap = new RestoreGap(nowMillis, laterBlocksMillis, highestBlock);
+        gap.weights.put(UNKNOWN_HEIGHT, new BackupWeights(ofBlocks, state.earnings.newestWork()));
         for (int account = 0; account < state.accounts.size(); account++) {
             if (account != AccountTable.CHAIN) {
                 put(gap.owed, account, state.ledger.balance(account, Bucket.PAYABLE));
@@ -92,8 +96,15 @@ public final class RestoreGap {
                 previous == null || previous.isApproved() ? unassigned(state) : previous.unassignedInBackup);
         if (previous != null && previous.isReopened) {
             gap.inherit(previous);
+            state.recovered.list().stream()
+                    .filter(previous::hasLost)
+                    .forEach(reward -> gap.unassignedInBackup.remove(reward.block()));
         }
         return gap;
+    }
+
+    private boolean hasLost(RecoveredRewards.Reward reward) {
+        return reward.height() <= height && !unassignedInBackup.contains(reward.block());
     }
 
     private static List<Hash256> unassigned(LedgerState state) {
@@ -108,6 +119,7 @@ public final class RestoreGap {
 
     /** Makes this restore's first sheet also do the work of a sheet that was open in the backup. */
     private void inherit(RestoreGap previous) {
+        previous.weights.forEach((end, ofPeriod) -> weights.putIfAbsent(Math.min(end, previous.height), ofPeriod));
         positions.putAll(previous.positions);
         if (previous.isApproved()) { // These amounts are part of the restored balances now.
             previous.owed.forEach((account, amount) -> {
@@ -119,7 +131,7 @@ public final class RestoreGap {
         proposed.putAll(previous.proposed);
         edited.putAll(previous.edited);
         sharedRewards.addAll(previous.sharedRewards);
-        sharedReceipts = previous.sharedReceipts;
+        sharedReceiptsByHeight.putAll(previous.sharedReceiptsByHeight);
         isReopened = true;
         hasLateWork = previous.hasLateWork;
         hasWorkOfEarlierRestore = previous.hasWorkOfEarlierRestore;
@@ -223,7 +235,7 @@ public final class RestoreGap {
             height = Math.max(height, reward.height());
         }
         for (SheetApproval.Receipt receipt : approval.receipts()) {
-            sharedReceipts = Math.addExact(sharedReceipts, receipt.paid().amount());
+            sharedReceiptsByHeight.merge(receipt.paid().height(), receipt.paid().amount(), Math::addExact);
             height = Math.max(height, receipt.paid().height());
         }
         approvals++;
@@ -292,9 +304,9 @@ public final class RestoreGap {
         return Collections.unmodifiableSet(sharedRewards);
     }
 
-    /** Returns the sum of the upstream payments that the sheets have divided. */
-    public long sharedReceipts() {
-        return sharedReceipts;
+    /** Returns the upstream payments that the sheets have divided, summed by height. */
+    public Map<Integer, Long> sharedReceipts() {
+        return Map.copyOf(sharedReceiptsByHeight);
     }
 
     public int approvals() {
@@ -320,20 +332,26 @@ public final class RestoreGap {
         return hasWorkOfEarlierRestore;
     }
 
-    BackupWeights weights() {
-        return weights;
+    /** Returns the last height of each period whose income has its own weights, in ascending order. They cover all heights. */
+    public List<Integer> periodEnds() {
+        return List.copyOf(weights.keySet());
+    }
+
+    BackupWeights weights(int periodEnd) {
+        return Objects.requireNonNull(weights.get(periodEnd));
     }
 
     void write(StateWriter out) {
         out.putLong(boundaryMillis).putLong(laterBlocksMillis).putInt(highestBlock);
-        weights.write(out);
+        out.putAll(weights, (end, ofPeriod) -> ofPeriod.write(out.putInt(end)));
         out.putInt(height).putLong(revision);
         writeAmounts(out, owed);
         writeAmounts(out, positions);
         writeAmounts(out, proposed);
         writeAmounts(out, edited);
         out.putAll(unassignedInBackup, out::putHash);
-        out.putAll(sharedRewards, out::putHash).putLong(sharedReceipts);
+        out.putAll(sharedRewards, out::putHash);
+        writeAmounts(out, sharedReceiptsByHeight);
         out.putInt(approvals).putBoolean(isReopened).putBoolean(hasLateWork).putBoolean(hasWorkOfEarlierRestore);
     }
 
@@ -342,7 +360,8 @@ public final class RestoreGap {
     }
 
     static RestoreGap read(StateReader in) {
-        RestoreGap gap = new RestoreGap(in.getLong(), in.getLong(), in.getInt(), BackupWeights.read(in));
+        RestoreGap gap = new RestoreGap(in.getLong(), in.getLong(), in.getInt());
+        gap.weights.putAll(in.getMap(in::getInt, () -> BackupWeights.read(in)));
         gap.height = in.getInt();
         gap.revision = in.getLong();
         gap.owed.putAll(in.getMap(in::getInt, in::getLong));
@@ -351,7 +370,7 @@ public final class RestoreGap {
         gap.edited.putAll(in.getMap(in::getInt, in::getLong));
         gap.unassignedInBackup.addAll(in.getList(in::getHash));
         gap.sharedRewards.addAll(in.getList(in::getHash));
-        gap.sharedReceipts = in.getLong();
+        gap.sharedReceiptsByHeight.putAll(in.getMap(in::getInt, in::getLong));
         gap.approvals = in.getInt();
         gap.isReopened = in.getBoolean();
         gap.hasLateWork = in.getBoolean();

@@ -47,11 +47,11 @@ final class BookedIncome {
         List<Item> items = new ArrayList<>();
         income.rewards()
                 .forEach(reward -> items.add(new Item(
-                        new LostIncome(List.of(reward), List.of(), 0, List.of(), 0),
+                        new LostIncome(List.of(reward), List.of(), 0, List.of(), Map.of()),
                         RecoveredRewards.spendableHeight(reward.height(), coin.chain()))));
         income.receipts()
                 .forEach(receipt -> items.add(new Item(
-                        new LostIncome(List.of(), List.of(receipt), 0, List.of(), 0),
+                        new LostIncome(List.of(), List.of(receipt), 0, List.of(), Map.of()),
                         accounting.earnings().spendableHeight(receipt.paid()))));
         items.removeIf(item -> !accounting.restoreOffsets().mayHaveSpent(item.spendableHeight));
         items.sort(Comparator.comparingInt(Item::spendableHeight).reversed());

@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.IntPredicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -31,25 +32,39 @@ final class ExpectedParts {
     }
 
     Expected of(LostIncome income) {
-        long receipts = income.receipts().stream()
-                .mapToLong(receipt -> receipt.paid().amount())
-                .reduce(income.earlierReceipts(), Math::addExact);
-        List<Reward> rewards = Stream.concat(income.earlierRewards().stream(), income.rewards().stream())
-                .toList();
+        List<Integer> periodEnds = coin.ledger()
+                .ask(accounting ->
+                        accounting.reconciliations().gap().orElseThrow().periodEnds());
+        Expected sum = new Expected(Map.of(), 0);
+        int previousEnd = Integer.MIN_VALUE;
+        for (int periodEnd : periodEnds) {
+            sum = sum.plus(ofPeriod(income, previousEnd, periodEnd));
+            previousEnd = periodEnd;
+        }
+        return sum;
+    }
+
+    private Expected ofPeriod(LostIncome income, int previousEnd, int periodEnd) {
+        IntPredicate heights = height -> height > previousEnd && height <= periodEnd;
+        long receipts = income.allReceipts(heights);
+        List<Reward> rewards = income.allRewards(heights);
         long amount = rewards.stream().mapToLong(Reward::amount).reduce(0, Math::addExact);
         boolean coinbasePays = !coin.isMerged()
                 && coin.ledger().ask(accounting -> accounting.schemes().direct()) != DirectPayment.NONE;
-        return byWeights(receipts, true)
-                .plus(coinbasePays ? leftOutOfCoinbases(rewards, amount) : byWeights(amount, false));
+        return byWeights(receipts, true, periodEnd)
+                .plus(
+                        coinbasePays
+                                ? leftOutOfCoinbases(rewards, amount, periodEnd)
+                                : byWeights(amount, false, periodEnd));
     }
 
-    private Expected byWeights(long amount, boolean isUpstream) {
-        Estimate estimate = estimate(amount, isUpstream);
+    private Expected byWeights(long amount, boolean isUpstream, int periodEnd) {
+        Estimate estimate = estimate(amount, isUpstream, periodEnd);
         return new Expected(estimate.parts(), amount - estimate.fee() - Proposal.sum(estimate.parts()));
     }
 
-    private Estimate estimate(long amount, boolean isUpstream) {
-        return coin.ledger().ask(accounting -> accounting.reconciliations().estimate(amount, isUpstream));
+    private Estimate estimate(long amount, boolean isUpstream, int periodEnd) {
+        return coin.ledger().ask(accounting -> accounting.reconciliations().estimate(amount, isUpstream, periodEnd));
     }
 
     /**
@@ -57,7 +72,7 @@ final class ExpectedParts {
      *
      * @param received the sum of the pool's outputs
      */
-    private Expected leftOutOfCoinbases(List<Reward> rewards, long received) {
+    private Expected leftOutOfCoinbases(List<Reward> rewards, long received, int periodEnd) {
         Map<ByteBuffer, List<String>> namesByScript =
                 coin.ledger().ask(accounting -> accounting.payoutScripts().list()).stream()
                         .collect(Collectors.groupingBy(
@@ -81,7 +96,7 @@ final class ExpectedParts {
                     .distinct()
                     .forEach(payee -> valueOfPayingBlocks.merge(payee, value, Math::addExact));
         }
-        Estimate estimate = estimate(total, false);
+        Estimate estimate = estimate(total, false, periodEnd);
         SortedMap<String, Long> unpaid = new TreeMap<>();
         for (Map.Entry<String, Long> part : estimate.parts().entrySet()) {
             long leftOut = total - valueOfPayingBlocks.getOrDefault(part.getKey(), 0L);

@@ -18,7 +18,9 @@ import io.otedama.spi.ChainView.State;
 import io.otedama.spi.WalletReceipt;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.IntPredicate;
 import java.util.stream.Collectors;
@@ -30,14 +32,14 @@ import java.util.stream.Stream;
  *
  * @param fromBackup how much of it the backup had left unassigned
  * @param earlierRewards the rewards that earlier sheets have divided, and whose blocks the ledger still lacks
- * @param earlierReceipts the sum of the upstream payments that they have divided
+ * @param earlierReceipts the upstream payments that they have divided, summed by height
  */
 record LostIncome(
         List<Reward> rewards,
         List<Receipt> receipts,
         long fromBackup,
         List<Reward> earlierRewards,
-        long earlierReceipts) {
+        Map<Integer, Long> earlierReceipts) {
     /** Reads the income of a coin without a wallet, or whose wallet cannot be read now. */
     static LostIncome inLedger(RestoredCoin coin) {
         return coin.ledger().ask(accounting -> of(coin, accounting, List.of(), List.of(), false));
@@ -158,6 +160,23 @@ record LostIncome(
                 .mapToLong(Income::amount)
                 .sum();
         return new LostIncome(rewards, receipts, fromBackup, earlier, gap.sharedReceipts());
+    }
+
+    /** Returns the rewards at these heights, including those of the earlier sheets. */
+    List<Reward> allRewards(IntPredicate heights) {
+        return Stream.concat(earlierRewards.stream(), rewards.stream())
+                .filter(reward -> heights.test(reward.height()))
+                .toList();
+    }
+
+    /** Returns the sum of the upstream payments at these heights, including those of the earlier sheets. */
+    long allReceipts(IntPredicate heights) {
+        Map<Integer, Long> byHeight = new HashMap<>(earlierReceipts);
+        receipts.stream()
+                .map(Receipt::paid)
+                .forEach(paid -> byHeight.merge(paid.height(), paid.amount(), Math::addExact));
+        byHeight.keySet().removeIf(height -> !heights.test(height));
+        return byHeight.values().stream().reduce(0L, Math::addExact);
     }
 
     long total() {
