@@ -90,6 +90,26 @@ class SecondSheetTest {
     }
 
     @Test
+    void aManualPaymentDuringTheHoldPaysLaterEarningsBeforeTheRepeatedCredit() {
+        rig.backUp();
+        Hash256 block = rig.loseBlock(10 * COIN, Map.of(ALICE, 9 * COIN / 2));
+        rig.approve(rig.sheet());
+        rig.pay();
+        rig.credit(ALICE, 2 * COIN);
+        rig.credit(BOB, 2 * COIN);
+        rig.matureBlock(block, LOST_HEIGHT, BlockRecord.REMOTE_JOB, 10 * COIN);
+
+        rig.send(ALICE, 2 * COIN, 0);
+        rig.send(BOB, 3 * COIN, 0);
+        rig.payouts().bookSends(List.of()).join();
+        rig.credit(BOB, COIN);
+        rig.approve(rig.sheet());
+
+        assertThat(List.of(rig.payable(ALICE), rig.payable(BOB))).containsExactly(0L, COIN);
+        rig.assertReplays();
+    }
+
+    @Test
     void aLateRewardFirstRepaysWhatThePoolHadCovered() {
         rig.backUp();
         rig.wallet.fund(10 * COIN);

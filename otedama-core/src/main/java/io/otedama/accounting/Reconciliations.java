@@ -209,6 +209,9 @@ public final class Reconciliations {
             Earnings.Receipt receipt = state.earnings.find(assignment.txid(), assignment.address());
             return work(receipt != null && !assignment.isAdditional() && open.includes(receipt.paid()));
         }
+        if (type == RecordType.PAYMENT_INTENT && open.isApproved() && open.isReopened() && bookings.isEmpty()) {
+            return Source.PAYMENT_DURING_HOLD;
+        }
         // The lines of an approval have been counted already.
         boolean isLeftOut = type == RecordType.RECONCILIATION
                 || (type == RecordType.CORRECTION && CorrectionRecord.of(record).isAdditional());
@@ -247,7 +250,7 @@ public final class Reconciliations {
                 case SHARES -> earlier.countShares(account, delta, gap);
                 case LOST_INCOME, COINBASE_DEBT, OVERPAYMENT -> 0;
             };
-            gap.onPosting(account, delta - repeated, source);
+            gap.onPosting(account, delta - repeated, state.ledger.balance(account, Bucket.PAYABLE), source);
         }
     }
 

@@ -35,7 +35,9 @@ public final class RestoreGap {
         EARLIER_WORK,
         /** Work since the boundary. No sheet touches its credits. */
         LATER_WORK,
-        /** A payment or an entry of the operator. */
+        /** A payment that is booked while a further sheet is open. */
+        PAYMENT_DURING_HOLD,
+        /** Any other payment, or an entry of the operator. */
         OTHER
     }
 
@@ -163,8 +165,16 @@ public final class RestoreGap {
         }
     }
 
-    /** Counts a posting. After an approval, only earlier work adds to what a sheet may debit. */
-    void onPosting(int account, long delta, Source source) {
+    /**
+     * Counts a posting. After an approval, only earlier work adds to what a sheet may debit.
+     *
+     * @param balance the account's payable balance after it
+     */
+    void onPosting(int account, long delta, long balance, Source source) {
+        if (source == Source.PAYMENT_DURING_HOLD) { // It pays a credit that may be a repeat only after all others.
+            addOwed(account, Math.min(0, balance - owed.getOrDefault(account, 0L)));
+            return;
+        }
         if (source == Source.LATER_WORK || (source == Source.OTHER && isApproved() && delta > 0)) {
             return;
         }
