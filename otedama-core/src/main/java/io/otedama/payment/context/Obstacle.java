@@ -22,11 +22,11 @@ public enum Obstacle {
     UNKNOWN_SENDS(
             "PAYMENTS_UNBOOKED",
             "the wallet has sent transactions that may be payments and are not in the journal",
-            "Run payout book to count them as payments, or payout ignore if they were not payouts."),
+            "Run payout book to count them as payments, or payout ignore if they were not payouts. In an old copy, follow docs/runbooks/restore.md instead."),
     UNKNOWN_PAYEES(
             "PAYMENT_PAYEES_UNKNOWN",
             "the wallet has sent a transaction that is not in the journal, and has no record of its payees",
-            "Wait until it is confirmed, or remove it as the detail says. If it paid miners, first share any rewards that a restore has lost, and book their amounts with payout paid. Then run payout ignore."),
+            "Wait until it is confirmed, or remove it as the detail says. If it paid miners, book their amounts with payout paid. Then run payout ignore. In an old copy, follow docs/runbooks/restore.md instead."),
     RESTORED_SENDS(UNKNOWN_SENDS.code, UNKNOWN_SENDS.cause, Obstacle.RECONCILE),
     RESTORED_UNKNOWN_PAYEES(UNKNOWN_PAYEES.code, UNKNOWN_PAYEES.cause, Obstacle.RECONCILE),
     SHEET_OPEN(SAFETY_HOLD.code, SAFETY_HOLD.cause, Obstacle.RECONCILE),

@@ -42,7 +42,7 @@ import org.jspecify.annotations.Nullable;
 public final class SendsNotInJournal {
     private static final String OLD_COPY_ADVICE =
             ". If this data directory is an older copy, do neither: stop the pool,"
-                    + " create the empty file journal/RESTORED in it, start the pool and run `ledger reconcile`";
+                    + " make journal/RESTORED in it an empty file, start the pool and run `ledger reconcile`";
     private static final long HOUR_MS = TimeUnit.HOURS.toMillis(1);
 
     private final PaymentContext context;

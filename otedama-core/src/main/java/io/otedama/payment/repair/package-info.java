@@ -10,6 +10,7 @@
  *     ReceiptsNotInChain       a credited upstream payment has left the chain
  *   ConfirmedPaymentCheck    a final payment has left the chain, or a manual one paid less than was booked
  *   OperatorDecisions        payout book, ignore and cancel                         PaymentCanceller
+ *   ApprovedBookings         journals the payments of an approved reconciliation sheet
  *   CancelledPaymentGuard    keeps a cancelled payment from confirming beside the next one
  * </pre>
  *
