@@ -2,7 +2,9 @@ package io.otedama.reconcile;
 
 import io.otedama.accounting.Accounting;
 import io.otedama.chain.Address;
+import io.otedama.chain.CoinUnit;
 import io.otedama.chain.Hash256;
+import io.otedama.chain.Network;
 import io.otedama.funds.AuditedCoin;
 import io.otedama.ledger.PaymentBook.Payment;
 import io.otedama.payment.WalletAccess;
@@ -22,6 +24,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 
 /**
@@ -29,13 +32,16 @@ import java.util.Set;
  *
  * @param transaction without its outputs; its fee is 0 if a manual booking has dealt with that
  * @param outputs what it paid outside the wallet, by canonical address
+ * @param total what it sent outside the wallet, without the fee; may be empty if its payees are unknown
  * @param payeesBoreFee whether the pool's settings deduct the fee from the payees, and the pool may have built it
  * @param isWithdrawn whether the ledger has a withdrawal with its id as the reference
  */
 record LostSend(
+        Network chain,
         WalletSend send,
         WalletTransaction transaction,
         Map<String, Long> outputs,
+        OptionalLong total,
         Wallet.Origin origin,
         boolean payeesBoreFee,
         boolean isWithdrawn) {
@@ -51,8 +57,8 @@ record LostSend(
             } else if (!send.payeesUnknown()
                     && found.filter(known -> !known.inputs().isEmpty()).isEmpty()) {
                 findings.waitFor("The wallet lists transaction " + send.txid() + ", but cannot return it.");
-            } else if (send.height() == WalletSend.WAITS
-                    && found.filter(known -> known.raw().length == 0).isPresent()) {
+            } else if (found.filter(known -> mayNeedLostBytes(access.wallet(), known))
+                    .isPresent()) {
                 findings.waitFor("Transaction " + send.txid() + " must confirm first, because the pool could not"
                         + " broadcast it again. If it never does, remove it as"
                         + " docs/runbooks/restore.md#payments-with-unknown-payees describes.");
@@ -84,14 +90,28 @@ record LostSend(
                     .ifPresent(address -> outputs.merge(address, output.amount(), Math::addExact));
         }
         return new LostSend(
+                coin.chain(),
                 send,
                 transaction,
                 outputs,
+                send.payeesUnknown() ? totalOfUnknownPayees(access, send) : OptionalLong.of(Proposal.sum(outputs)),
                 origin,
                 // A wallet that has forgotten the payees has also forgotten who built the transaction.
                 (origin != Wallet.Origin.OTHER || send.payeesUnknown())
                         && coin.policy().feePayer() == FeePayer.OUTPUTS,
                 coin.ledger().ask(accounting -> hasReference(accounting, send.txid())));
+    }
+
+    private static OptionalLong totalOfUnknownPayees(WalletAccess access, WalletSend send) {
+        return send.height() == WalletSend.WAITS || access.isPartlyRecorded(send)
+                ? OptionalLong.empty()
+                : access.wallet().amountSent(send.txid());
+    }
+
+    /** The node decides whether it is confirmed, because the wallet's own may be on another branch. */
+    private static boolean mayNeedLostBytes(Wallet wallet, WalletTransaction transaction) {
+        return transaction.raw().length == 0
+                && wallet.state(transaction.txid(), transaction.inputs()).status() != Status.CONFIRMED;
     }
 
     /** Returns a transaction that is booked like a manual payment. */
@@ -149,12 +169,21 @@ record LostSend(
         }
     }
 
+    /** Returns the part of the fee that the payees bore. */
+    long payeesFee() {
+        return payeesBoreFee ? transaction.fee() : 0;
+    }
+
+    String format(long amount) {
+        return CoinUnit.of(chain).format(amount, chain.rules().ticker());
+    }
+
     Hash256 txid() {
         return send.txid();
     }
 
-    /** Returns what it sent outside the wallet, without the fee. */
+    /** Returns the {@link #total}, or 0 if that is unknown. */
     long amount() {
-        return Proposal.sum(outputs);
+        return total.orElse(0);
     }
 }

@@ -17,6 +17,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -93,7 +94,10 @@ final class SheetPayments {
     }
 
     private boolean takesPaymentLines(LostSend send) {
-        return send.send().payeesUnknown() && classify(send).kind() == Kind.PAYMENT;
+        Kind kind = classify(send).kind();
+        return send.send().payeesUnknown()
+                && (kind == Kind.PAYMENT
+                        || (kind == Kind.WITHDRAWAL && send.total().isPresent()));
     }
 
     private Transaction classify(LostSend send) {
@@ -152,8 +156,14 @@ final class SheetPayments {
             return;
         }
         switch (kind) {
-            case PAYMENT -> bookPayment(send);
-            case WITHDRAWAL -> bookWithdrawal(send, line.account(), send.amount() + line.fee());
+            case PAYMENT -> bookPayment(send, line);
+            case WITHDRAWAL -> {
+                if (edits.payments.containsKey(send.txid())) {
+                    bookPaymentLines(send, line);
+                } else {
+                    bookWithdrawal(send, line.account(), send.amount() + line.fee());
+                }
+            }
             case TRANSFER -> bookWithdrawal(send, line.account(), line.fee());
             case IGNORE -> bookings.add(new SheetBooking.Ignored(send.txid()));
         }
@@ -164,7 +174,7 @@ final class SheetPayments {
             findings.waitFor("Transaction " + send.txid() + " must confirm first. To go on without it, set its kind to"
                     + " ignore, and book it later with `ledger withdraw`.");
         }
-        if (send.send().payeesUnknown()) {
+        if (send.total().isEmpty()) {
             findings.note(
                     "Only the fee of transaction " + send.txid() + " is booked, because the wallet has no record"
                             + " of its amount. If that has left the wallet, book it with `ledger withdraw` after the approval.");
@@ -176,22 +186,47 @@ final class SheetPayments {
         bookings.add(new SheetBooking.Ignored(send.txid()));
     }
 
-    private void bookPayment(LostSend send) {
-        long fee = send.payeesBoreFee() ? send.transaction().fee() : 0;
-        SortedMap<String, Long> stated = edits.payments.get(send.txid());
-        if (send.send().payeesUnknown() ? stated == null : send.outputs().isEmpty()) {
+    private void bookPayment(LostSend send, Transaction line) {
+        boolean hasLines = edits.payments.containsKey(send.txid());
+        if (send.send().payeesUnknown() ? !hasLines : send.outputs().isEmpty()) {
             findings.problem("Transaction " + send.txid() + " pays nobody that the pool can see. Change the kind in its"
                     + " transaction line" + (send.send().payeesUnknown() ? ", or add its payment lines." : "."));
-        } else if (stated != null) {
-            add(new SheetBooking.Payment(send.transaction(), send.send().epochMillis(), debits(stated, fee)));
-            bookings.add(new SheetBooking.Ignored(send.txid()));
+        } else if (hasLines) {
+            bookPaymentLines(send, line);
         } else {
-            Map<String, Long> fees = shareFee(fee, new TreeMap<>(send.outputs()));
+            Map<String, Long> fees = shareFee(send.payeesFee(), new TreeMap<>(send.outputs()));
             List<Debit> debits = new ArrayList<>();
             send.outputs()
                     .forEach((address, sent) ->
                             debits.addAll(addresses.divide(address, sent, fees.getOrDefault(address, 0L))));
             add(new SheetBooking.Payment(send.transaction(), send.send().epochMillis(), debits));
+        }
+    }
+
+    /**
+     * A payee without a line would be paid again, so the lines must add up to what the transaction sent. Only in a
+     * withdrawal may they leave a rest. The pool then bears that and the fee.
+     */
+    private void bookPaymentLines(LostSend send, Transaction line) {
+        SortedMap<String, Long> stated = Objects.requireNonNull(edits.payments.get(send.txid()));
+        boolean isWithdrawal = line.kind() == Kind.WITHDRAWAL;
+        long listed = Proposal.sum(stated);
+        long rest = send.total().orElse(listed) - listed;
+        if (rest < 0 || (rest > 0 && !isWithdrawal)) {
+            findings.problem("The payment lines of transaction " + send.txid() + " add up to " + send.format(listed)
+                    + ", but it sent " + send.format(send.amount()) + ". "
+                    + (rest < 0
+                            ? "Correct them."
+                            : "Add who received the other " + send.format(rest)
+                                    + ". To have the pool bear that instead,"
+                                    + " set the transaction's kind to withdrawal."));
+        }
+        add(new SheetBooking.Payment(
+                send.transaction(), send.send().epochMillis(), debits(stated, isWithdrawal ? 0 : send.payeesFee())));
+        if (isWithdrawal) {
+            bookWithdrawal(send, line.account(), rest);
+        } else {
+            bookings.add(new SheetBooking.Ignored(send.txid()));
         }
     }
 

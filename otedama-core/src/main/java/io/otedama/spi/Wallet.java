@@ -190,6 +190,15 @@ public interface Wallet {
     }
 
     /**
+     * Returns the base units that a transaction has paid to others, without its fee; empty if that is unknown. The pool
+     * asks only about a confirmed transaction whose {@linkplain WalletSend#payeesUnknown payees are unknown}.
+     */
+    @Internal
+    default OptionalLong amountSent(Hash256 txid) {
+        return OptionalLong.empty();
+    }
+
+    /**
      * Returns who built an outgoing transaction. The pool uses this to distinguish a payment that its journal has lost
      * from a withdrawal, even if nobody has marked the journal as restored.
      */

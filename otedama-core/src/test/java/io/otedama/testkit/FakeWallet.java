@@ -144,6 +144,12 @@ public final class FakeWallet implements Wallet {
     /** Transactions that the history lists without their payees. */
     public final Set<Hash256> payeesUnknown = new HashSet<>();
 
+    /** What {@link #amountSent} reports. */
+    public final Map<Hash256, Long> amountsSent = new HashMap<>();
+
+    /** Transactions that {@link #find} returns without their bytes. */
+    public final Set<Hash256> withoutBytes = new HashSet<>();
+
     /** Whether it lacks the keys to sign. */
     public boolean isViewOnly;
 
@@ -565,7 +571,16 @@ public final class FakeWallet implements Wallet {
     public synchronized Optional<WalletTransaction> find(Hash256 txid) {
         return Optional.ofNullable(forgotten.contains(txid) ? null : transactionsById.get(txid))
                 .map(t -> new WalletTransaction(
-                        txid, t.raw(), t.inputs(), payeesUnknown.contains(txid) ? List.of() : t.outputs(), fee(t)));
+                        txid,
+                        withoutBytes.contains(txid) ? new byte[0] : t.raw(),
+                        t.inputs(),
+                        payeesUnknown.contains(txid) ? List.of() : t.outputs(),
+                        fee(t)));
+    }
+
+    @Override
+    public synchronized OptionalLong amountSent(Hash256 txid) {
+        return amountsSent.containsKey(txid) ? OptionalLong.of(amountsSent.get(txid)) : OptionalLong.empty();
     }
 
     @Override

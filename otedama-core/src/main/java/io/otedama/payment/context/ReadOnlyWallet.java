@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
 final class ReadOnlyWallet implements InvocationHandler {
     private static final Set<String> QUERIES = Set.of(
             "abandoned",
+            "amountSent",
             "checkCanSign",
             "coinbaseData",
             "estimateFee",

@@ -430,6 +430,14 @@ public final class MoneroWallet implements Wallet, AutoCloseable {
         });
     }
 
+    /** Even a wallet that was restored from its seed knows this, from its own inputs and change. */
+    @Override
+    public OptionalLong amountSent(Hash256 txid) {
+        return execute(() -> wallet.outgoing(txid).stream()
+                .mapToLong(entry -> entry.required("amount").asLong())
+                .findFirst());
+    }
+
     private Optional<JsonNode> outgoing(Hash256 txid) {
         wallet.refresh();
         return wallet.outgoing(txid);
