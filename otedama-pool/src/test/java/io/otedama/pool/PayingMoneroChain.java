@@ -31,17 +31,29 @@ final class PayingMoneroChain implements PayingChain {
         daemon.generate(DECOYS, MoneroSamples.ALICE);
     }
 
-    /** Regtest fees are sixty times those of mainnet, which is above the default limit. */
+    Monerod daemon() {
+        return daemon;
+    }
+
+    MoneroWalletRpc wallet() {
+        return wallet;
+    }
+
     @Override
     public String settings() {
+        return settings("");
+    }
+
+    /** Regtest fees are sixty times those of mainnet, which is above the default limit. */
+    String settings(String morePaymentKeys) {
         return """
                 family: monero
                 nodes: %s
                 wallet: %s
                 address: %s
                 difficulty: 1
-                payments: { maxFee: 1000000000000 }
-                """.formatted(daemon.url(), wallet.url(), wallet.address());
+                payments: { maxFee: 1000000000000, %s }
+                """.formatted(daemon.url(), wallet.url(), wallet.address(), morePaymentKeys);
     }
 
     @Override
@@ -61,8 +73,12 @@ final class PayingMoneroChain implements PayingChain {
 
     @Override
     public long mine(Otedama pool, String login) throws IOException {
+        return mine(pool.stratumAddress().getPort(), login);
+    }
+
+    long mine(int stratumPort, String login) throws IOException {
         int height = daemon.height() + 1;
-        try (RandomXMiner miner = new RandomXMiner(pool.stratumAddress().getPort(), randomX)) {
+        try (RandomXMiner miner = new RandomXMiner(stratumPort, randomX)) {
             assertThat(miner.login(login)).isEqualTo("OK");
             miner.awaitJob(height);
             assertThat(miner.submit(miner.find(share -> true))).isEqualTo("OK");

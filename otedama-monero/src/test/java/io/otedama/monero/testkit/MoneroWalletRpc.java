@@ -17,7 +17,6 @@ import java.util.Map;
 /** A real {@code monero-wallet-rpc} with one new wallet and RPC credentials. Its files survive a restart. */
 public final class MoneroWalletRpc implements AutoCloseable {
     private static final String LOGIN = "payer:secret";
-    private static final String FILE = "wallet";
 
     private final Path directory;
     private final URI daemon;
@@ -25,6 +24,7 @@ public final class MoneroWalletRpc implements AutoCloseable {
     private final MoneroRpc rpc = new MoneroRpc("wallet", url(), Duration.ofMinutes(5));
     private final Thread shutdownHook = new Thread(this::kill, "monero-wallet-last-resort");
     private volatile Process process;
+    private String file = "wallet";
     private int ringDatabase;
 
     /** Starts the program and creates the wallet. */
@@ -33,7 +33,7 @@ public final class MoneroWalletRpc implements AutoCloseable {
         this.daemon = daemon.url();
         Runtime.getRuntime().addShutdownHook(shutdownHook); // First, because the program may start but never respond.
         launch();
-        call("create_wallet", Map.of("filename", FILE, "password", "", "language", "English"));
+        call("create_wallet", Map.of("filename", file, "password", "", "language", "English"));
         call("refresh", Map.of());
         call("store", Map.of());
     }
@@ -41,7 +41,7 @@ public final class MoneroWalletRpc implements AutoCloseable {
     /** Starts the program again after {@link #kill}, with what the wallet has stored. */
     public void start() throws IOException {
         launch();
-        call("open_wallet", Map.of("filename", FILE, "password", ""));
+        call("open_wallet", Map.of("filename", file, "password", ""));
     }
 
     /** Stores the wallet and restarts it with an empty ring database. */
@@ -50,6 +50,15 @@ public final class MoneroWalletRpc implements AutoCloseable {
         kill();
         ringDatabase++;
         start();
+    }
+
+    /** Replaces the wallet with one that has only its seed, and scans the chain. */
+    public void restoreFromSeed() {
+        String seed =
+                call("query_key", Map.of("key_type", "mnemonic")).path("key").asText();
+        file += "-restored";
+        call("restore_deterministic_wallet", Map.of("filename", file, "password", "", "seed", seed));
+        call("refresh", Map.of());
     }
 
     private void launch() throws IOException {

@@ -89,6 +89,24 @@ public final class Monerod implements AutoCloseable {
         call("generateblocks", Map.of("amount_of_blocks", blocks, "wallet_address", address));
     }
 
+    /** Returns the ids of the transactions in the mempool. */
+    public List<String> mempool() {
+        return rpc.post("get_transaction_pool_hashes", Map.of())
+                .path("tx_hashes")
+                .valueStream()
+                .map(JsonNode::asText)
+                .toList();
+    }
+
+    /** Removes a transaction from the mempool, and returns what brings it back as a peer would. */
+    public Runnable drop(String txid) {
+        String hex = rpc.post("get_transactions", Map.of("txs_hashes", List.of(txid)))
+                .requiredAt("/txs/0/as_hex")
+                .asText();
+        call("flush_txpool", Map.of("txids", List.of(txid)));
+        return () -> rpc.post("send_raw_transaction", Map.of("tx_as_hex", hex, "do_sanity_checks", false));
+    }
+
     public void popBlocks(int blocks) {
         rpc.post("pop_blocks", Map.of("nblocks", blocks));
     }
