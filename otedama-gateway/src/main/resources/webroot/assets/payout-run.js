@@ -36,7 +36,8 @@ export function payoutsPanel({ balances, coin, hasScheme, payout, unconfirmed },
       ...dialog,
     };
   }, options);
-  const manualPayment = coin && isPositive(balances.payable) && manualPaymentButton(coin, Boolean(payout), refresh);
+  // An interrupted booking, which must be repeated, may have left nothing payable.
+  const manualPayment = coin && (isPositive(balances.payable) || isPositive(balances.paying)) && manualPaymentButton(coin, Boolean(payout), refresh);
   return section(ticker + " payouts", payout
     ? [runStatus(payout, balances.nextPayout, coin), h("p", { class: "toolbar" }, runButtons(payout, balances.nextPayout, coin, commandButton, refresh), manualPayment),
       unconfirmedPayments(unconfirmed, coin, commandButton), unknownTransactions(payout, balances.restore, coin, commandButton)]
@@ -103,14 +104,15 @@ function unconfirmedPayments({ items, error }, coin, commandButton) {
 }
 
 function unknownTransactions({ status }, restore, coin, commandButton) {
-  const txidField = () => textField({ name: "txid", label: "Transaction ID", optional: true, hint: "Leave it empty for all of them." });
+  const txidField = (more = "") => textField({ name: "txid", label: "Transaction ID", optional: true, hint: "Leave it empty for all of them." + more });
   return h("details", { class: "unknown", open: status.state === "HELD" && !restore }, h("summary", null, "Wallet transactions missing from the ledger"),
     h("p", { class: "quiet" }, "If the wallet has sent coins that the ledger does not know about, payouts are held until you decide what they were. After a restore, use the reconciliation sheet under ",
       h("a", { href: "#/operator/finances" }, "Finances"), " instead."),
     h("p", { class: "toolbar" },
       commandButton("Record as payments", "book", () => ({ text: "Deducts what these transactions paid from the miners' balances.", fields: [txidField(), chargesField(coin)],
         describePreview: describeBalances, pin: pinTransactions })),
-      commandButton("Ignore", "ignore", () => ({ text: "Marks these transactions as unrelated to payouts. Balances stay as they are and will be paid.", fields: [txidField(), reasonField()] }))));
+      commandButton("Ignore", "ignore", () => ({ text: "Marks these transactions as unrelated to payouts. Balances stay as they are and will be paid.",
+        fields: [txidField(" To pay the credits of a lost block or upstream payment at the pool's expense, enter its hash."), reasonField()] }))));
 }
 
 /** Whose money an address received. The pool asks for this when the transaction does not show it. */

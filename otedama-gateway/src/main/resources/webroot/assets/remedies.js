@@ -7,11 +7,12 @@ import { selectField, textField } from "./fields.js";
 import { dateTime, encode, sanitize } from "./format.js";
 import { coinPath } from "./lists.js";
 
-/** The pages that have a form for a command. */
+/** The pages that have a form for a remedy, which names a command, its HTTP route, or the action in words. */
 const PAGES = [
-  { path: "finances", label: "Finances", commands: /\bledger (reconcile|share|deposit|withdraw|correct|reverse|assign|write-off)\b/ },
-  { path: "payouts", label: "Payouts", commands: /\bpayout (book|ignore|paid|raise|cancel|release|approve)\b/ },
-  { path: "customers", label: "Customers", commands: /\baccounts?[ /]resume\b/ },
+  { path: "finances", label: "Finances", commands: /\bledger[ /](reconcile|share|deposit|withdraw|correct|reverse|assign|write-off|earnings|close-restore)\b/ },
+  { path: "payouts", label: "Payouts", commands: /\bpayout[ /](book|ignore|paid|raise|cancel|release|approve)\b|Release the payouts/ },
+  { path: "customers", label: "Customers", commands: /\baccounts?[ /](resume|set)\b|Hold the accounts|payout addresses/ },
+  { path: "workers", label: "Workers", commands: /\bban its\b/ },
 ];
 
 /** A remedy is a fixed text that names its commands, so a new health issue needs no entry here. */

@@ -269,6 +269,15 @@ final class DashboardPage {
                 .toList();
     }
 
+    /** Saves a screenshot at a phone's width, which the page must fit, and one at a desktop's, which stays in use. */
+    void screenshots(String name) {
+        phone(false);
+        assertFitsThePhone();
+        screenshot(name + "-phone");
+        desktop(false);
+        screenshot(name);
+    }
+
     /** Saves a full-page screenshot as build output. */
     void screenshot(String name) {
         Number height = (Number) script("return document.documentElement.scrollHeight");

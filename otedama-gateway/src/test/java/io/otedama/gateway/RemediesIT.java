@@ -69,10 +69,10 @@ class RemediesIT extends BrowserSession {
         GatewayRig rig = serve();
         page.signIn(rig.uri("/").toString(), rig.adminKey, "finances");
 
-        DashboardDialog deposit = DashboardDialog.open(page, "deposit")
-                .type(Map.of("amount", "0,25", "reason", "own coins"))
-                .submit();
-        assertThat(deposit.summary()).contains("pool:fee", "from 0 BTC to 0.25 BTC");
+        DashboardDialog deposit =
+                DashboardDialog.open(page, "deposit").type(Map.of("amount", "0,25", "reason", "own coins"));
+        page.screenshots("console-deposit");
+        assertThat(deposit.submit().summary()).contains("pool:fee", "from 0 BTC to 0.25 BTC");
         page.loseNextResponse();
         assertThat(deposit.submitForError()).contains("safe to send it again");
         assertThat(deposit.submit().summary()).contains("already recorded a deposit of 0.25 BTC");
@@ -93,10 +93,12 @@ class RemediesIT extends BrowserSession {
                 .click("[name=block] [value='1']")
                 .type(Map.of("amounts", RigPool.ALICE + "=0.75", "reason", "by the log"));
         assertThat(list.submitForError()).startsWith("List: does not apply");
-        page.screenshot("console-share-phone");
+        page.screenshots("console-share");
+        page.phone(false);
         assertThat(list.click("[name=method] [value='1']").submit().summary())
                 .contains("1 BTC from 1 block", RigPool.ALICE, "0.75000000 BTC");
         assertThat(page.accessibilityViolations()).isEmpty();
+        page.screenshots("console-share-preview");
         list.finish();
         page.awaitText("main", "2 BTC from 1 block");
 
@@ -122,9 +124,30 @@ class RemediesIT extends BrowserSession {
         DashboardDialog confirmation = DashboardDialog.open(page, "confirm-new");
         assertThat(confirmation.summary()).contains("will not be paid", "waiting for your confirmation");
         assertThat(issues()).contains("LEDGER_NEW_BESIDE_USED_WALLET");
+        page.screenshots("console-confirm-new");
         confirmation.finish();
 
         await().until(() -> !issues().contains("LEDGER_NEW_BESIDE_USED_WALLET"));
+    }
+
+    @Test
+    void aRemedyLeadsToItsFormHoweverItNamesTheAction() {
+        page.open(serve().uri("/").toString());
+
+        Map.of(
+                        "Move each balance with POST admin/ledger/correct.", "Finances",
+                        "Finish the steps of the restore, then run ledger close-restore.", "Finances",
+                        "Then approve the run with POST admin/payout/approve.", "Payouts",
+                        "Release the payouts only when the difference is explained.", "Payouts",
+                        "Replace that address with account set.", "Customers",
+                        "Hold the accounts that the log names.", "Customers",
+                        "Set the account's previous payout addresses and then the new ones again.", "Customers",
+                        "Check for a client that generates worker names, and ban its network.", "Workers")
+                .forEach((remedy, label) -> assertThat(page.script(
+                                "return import('/assets/remedies.js').then(m => m.remedyButtons({}, arguments[0]).textContent)",
+                                remedy))
+                        .as(remedy)
+                        .isEqualTo("Open " + label));
     }
 
     @Test
