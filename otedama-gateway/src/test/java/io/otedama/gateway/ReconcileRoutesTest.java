@@ -8,6 +8,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The reconciliation sheet over HTTP. */
 class ReconcileRoutesTest {
@@ -67,6 +69,18 @@ class ReconcileRoutesTest {
         assertThat(repeated.path("record")).isEqualTo(record);
         assertThat(rig.treasury().openRestore().join()).isEmpty();
         assertThat(call("GET", null, 200).path("sheet").isNull()).isTrue();
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {3_000, 100_000})
+    void tooManyEditsAreRejectedWithTheCommandThatTakesThem(int lines) {
+        String edits =
+                edits().replace("'accounts': [", "'accounts': [" + "{'account': 'dave', 'part': 1},".repeat(lines));
+
+        assertThat(call("POST", "{" + edits + ", 'dryRun': true}", 413)
+                        .path("detail")
+                        .asText())
+                .contains("65536", "ledger reconcile --csv", "--edits");
     }
 
     @Test

@@ -22,6 +22,9 @@ public record ApiRoute(
     /** The body field that holds a file in Base64. A route that has it accepts a larger body; see {@link Uploads}. */
     public static final String FILE = "file";
 
+    /** The body field with the edits of a reconciliation sheet, which cannot be split among several requests. */
+    public static final String EDITS = "edits";
+
     private static final Pattern PARAMETER = Pattern.compile("\\{([a-zA-Z]+)}");
 
     /** Handles a request on a worker thread; may block on the query store. */

@@ -23,6 +23,10 @@ final class Uploads {
     static final String TOO_LARGE =
             "The file must not exceed " + MAX_FILE_BYTES / BoundedFile.MIB + " MiB. Split it, and send each part";
 
+    private static final String TOO_MANY_EDITS = "The body must not exceed " + HttpLimits.MAX_BODY_BYTES
+            + " bytes, and nothing was booked. For more edits, write the sheet with `ledger reconcile --csv FILE` on the"
+            + " pool's host, fill them in, and give that file to --edits";
+
     /** A file takes twice the size of its body, so a small heap has room for one. */
     private static final int MAX_CONCURRENT = MemoryBudget.SPARE_BYTES < 8L * MAX_BODY_BYTES ? 1 : 2;
 
@@ -45,6 +49,12 @@ final class Uploads {
         HttpServerRequest request = context.request();
         long length = Calls.parsed(() -> Long.valueOf(request.getHeader("Content-Length")))
                 .orElse(0L);
+        if (length > HttpLimits.MAX_BODY_BYTES
+                && route.keys().contains(ApiRoute.EDITS)
+                && hasListedCredential(request)) {
+            reject(context, new ProblemException(ProblemType.BODY_TOO_LARGE, TOO_MANY_EDITS));
+            return;
+        }
         boolean isSmall = length <= HttpLimits.MAX_BODY_BYTES && request.getHeader("Transfer-Encoding") == null;
         if (isSmall || !route.keys().contains(ApiRoute.FILE)) {
             admitSmall(context, isSmall ? length : HttpLimits.MAX_BODY_BYTES);

@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 /** The routes that show and approve the reconciliation sheet of a restored ledger. */
 public final class ReconcileRoutes {
     private static final String PATH = "/api/v1/admin/ledger/reconcile";
-    private static final String EDITS = "edits";
+    private static final String EDITS = ApiRoute.EDITS;
 
     private final PoolSource pool;
 

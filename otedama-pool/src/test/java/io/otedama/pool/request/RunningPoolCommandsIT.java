@@ -10,6 +10,7 @@ import io.otedama.activity.ActivityLog;
 import io.otedama.activity.Actor;
 import io.otedama.activity.Position;
 import io.otedama.chain.Network;
+import io.otedama.gateway.http.HttpLimits;
 import io.otedama.internal.LittleEndian;
 import io.otedama.internal.SafeClose;
 import io.otedama.internal.Threads;
@@ -28,6 +29,7 @@ import io.otedama.spi.CorrectionRecord;
 import io.otedama.spi.PoolClock;
 import io.otedama.storage.journal.FileJournal;
 import io.otedama.storage.journal.JournalConfig;
+import io.otedama.testkit.FakeAddresses;
 import io.otedama.testkit.FreePort;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -259,6 +261,35 @@ class RunningPoolCommandsIT {
         }
         assertThat(commands.earned()).containsEntry(ALICE, 175_000_000L);
         assertThat(commands.run("ledger", "verify").exitCode()).isZero();
+    }
+
+    /** The file has only the edits, as the console downloads them. */
+    @Test
+    void theCommandTakesMoreEditsThanAnHttpRequest() throws Exception {
+        loseAPayment();
+        Path edits = directory.resolve("edits.csv");
+        String whole = directory.resolve("sheet.csv").toString();
+        try (CommandThread pool = startPoolWithWallet()) {
+            await().untilAsserted(
+                            () -> assertThat(commands.run("ledger", "reconcile").out())
+                                    .as(pool.err())
+                                    .anyMatch(line -> line.contains("--approve")));
+            String json = String.join(
+                    "", commands.run("ledger", "reconcile", "--json").out());
+            StringBuilder csv = new StringBuilder("line,account,correction,restore\n");
+            csv.append("sheet,,,'"
+                    + new ObjectMapper().readTree(json).at("/sheet/restore").asText() + "\n");
+            for (int i = 100; i < 2_100; i++) {
+                csv.append("account,'" + FakeAddresses.of(i) + ",0.00000007,\n");
+            }
+            assertThat(Files.size(Files.writeString(edits, csv))).isGreaterThan(HttpLimits.MAX_BODY_BYTES);
+
+            commands.run("ledger", "reconcile", "--edits", edits.toString(), "--csv", whole);
+            CommandRun approved = CommandRun.of(approval(commands.run("ledger", "reconcile", "--edits", whole)));
+
+            assertThat(approved.exitCode()).as(approved.err()).isZero();
+        }
+        assertThat(commands.earned().values()).filteredOn(earned -> earned == 7).hasSize(2_000);
     }
 
     /** Returns the arguments of the command that a sheet ends with. */
