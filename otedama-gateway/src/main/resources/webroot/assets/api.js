@@ -151,8 +151,12 @@ export function remove(path) {
 
 /** Saves a response as a file. */
 export async function download(path, fileName) {
+  saveFile(await request(path, { readBody: (response) => response.blob() }), fileName);
+}
+
+export function saveFile(blob, fileName) {
   const link = document.createElement("a");
-  link.href = URL.createObjectURL(await request(path, { readBody: (response) => response.blob() }));
+  link.href = URL.createObjectURL(blob);
   link.download = fileName;
   link.click();
   setTimeout(() => URL.revokeObjectURL(link.href), TIMEOUT_MS);

@@ -10,6 +10,7 @@ import { section } from "./parts.js";
 import { rewardsPanel } from "./rewards.js";
 import { sentence, sheetPanel } from "./sheet.js";
 import { SheetDraft } from "./sheet-draft.js";
+import { downloadButton } from "./sheet-edits.js";
 
 /**
  * Returns `{node, update(balances, coin)}`. These panels are apart from the finances, whose redrawing would interrupt work on a sheet.
@@ -38,6 +39,7 @@ class RestorePanel {
   #sheet;
   #others = h("div", { class: "column" });
   #restore = null;
+  #isHeld = false;
   #rewards = { rewards: [] };
   #lastSigns;
 
@@ -53,7 +55,8 @@ class RestorePanel {
   /** A sheet reads the wallet's history and may list every account, so it is not polled. One opens with a restore or a hold on payouts. */
   async update({ restore, nextPayout }) {
     this.#restore = restore;
-    const signs = [Boolean(restore), nextPayout.state === "HELD"].join();
+    this.#isHeld = nextPayout.state === "HELD";
+    const signs = [Boolean(restore), this.#isHeld].join();
     if (signs !== this.#lastSigns) {
       this.#lastSigns = signs;
       await this.#draft.recompute();
@@ -70,7 +73,7 @@ class RestorePanel {
   /** A sheet divides the rewards itself. */
   #showOthers() {
     const { sheet, error } = this.#draft;
-    const isRejected = error && (this.#restore || this.#draft.hasEdits);
+    const isRejected = error && (this.#restore || this.#isHeld || this.#draft.hasEdits);
     redraw(this.#others, [Boolean(sheet), error, isRejected, this.#restore, this.#rewards], () => !sheet && [
       isRejected && this.#withoutSheet(error), rewardsPanel(this.#rewards, this.#coin, this.#refresh)]);
   }
@@ -79,7 +82,7 @@ class RestorePanel {
     const coin = this.#coin;
     return section(sanitize(coin.ticker) + " restore",
       h("p", { class: "trouble" }, "The reconciliation sheet is unavailable: ", sentence(reason)),
-      h("p", { class: "toolbar" }, h("button", { type: "button", click: () => this.#draft.recompute() }, "Try again"),
+      h("p", { class: "toolbar" }, h("button", { type: "button", click: () => this.#draft.recompute() }, "Try again"), downloadButton(this.#draft),
         this.#draft.hasEdits && h("button", { type: "button", click: () => this.#draft.discard() }, "Discard all edits")),
       this.#restore && [
         h("p", null, "If this restore was begun with the deprecated procedure, finish its steps and close it."),

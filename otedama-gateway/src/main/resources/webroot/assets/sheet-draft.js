@@ -1,18 +1,22 @@
 // One coin's reconciliation sheet together with the operator's edits. The pool keeps no edits, so every request carries all of them.
-import { get, post } from "./api.js";
+import { get, post, saveFile } from "./api.js";
 import { coinPath } from "./lists.js";
+import { editsAsCsv } from "./sheet-csv.js";
 
 const TIMEOUT_MS = 60_000;
+const EDITS_FILE = "edits.csv";
 const NO_EDITS = { restore: "", accounts: [], transactions: [], addresses: [], payments: [] };
 
 /** By ticker. They outlast a visit to another page of the console. */
 const keptEdits = new Map();
+addEventListener("beforeunload", (event) => keptEdits.size > 0 && event.preventDefault());
 
 export class SheetDraft {
   /** Null if there is nothing to reconcile, or it could not be computed. */
   sheet = null;
   /** Why the last recomputation failed; otherwise null. */
   error = null;
+  #coin;
   #ticker;
   #path;
   #onChange;
@@ -20,6 +24,7 @@ export class SheetDraft {
   #lastRequest = Promise.resolve();
 
   constructor(coin, onChange, onApproval) {
+    this.#coin = coin;
     this.#ticker = coin.ticker;
     this.#path = coinPath("admin/ledger/reconcile", coin);
     this.#onChange = onChange;
@@ -33,6 +38,10 @@ export class SheetDraft {
 
   get hasEdits() {
     return keptEdits.has(this.#ticker);
+  }
+
+  downloadEdits() {
+    saveFile(new Blob([editsAsCsv(this.edits, this.#coin)], { type: "text/csv" }), EDITS_FILE);
   }
 
   /** Never fails; see `error`. */
@@ -62,13 +71,23 @@ export class SheetDraft {
     const request = { approve: this.sheet.id, edits: this.edits };
     return async () => {
       try {
-        const report = await post(this.#path, request, TIMEOUT_MS);
+        const report = await this.#post(request);
         keptEdits.delete(this.#ticker);
         return report;
       } finally {
         this.recompute().then(this.#onApproval);
       }
     };
+  }
+
+  async #post(request) {
+    try {
+      return await post(this.#path, request, TIMEOUT_MS);
+    } catch (problem) {
+      throw problem.status !== 413 ? problem : new Error("The sheet has too many edits for the console, so this was not applied. Your earlier edits are kept."
+        + " Choose \"Download the edits\", and continue on the pool's host with: otedama ledger reconcile"
+        + (this.#coin.merged ? " --coin " + this.#ticker : "") + " --edits " + EDITS_FILE + " --csv sheet.csv");
+    }
   }
 
   /** One request at a time, so that a late response cannot undo an edit. */
@@ -90,7 +109,7 @@ export class SheetDraft {
 
   async #load(edits) {
     const hasEdits = Object.values(edits).some((lines) => Array.isArray(lines) && lines.length > 0);
-    const { sheet } = await (hasEdits ? post(this.#path, { edits, dryRun: true }, TIMEOUT_MS) : get(this.#path, undefined, TIMEOUT_MS));
+    const { sheet } = await (hasEdits ? this.#post({ edits, dryRun: true }) : get(this.#path, undefined, TIMEOUT_MS));
     if (hasEdits && sheet) {
       keptEdits.set(this.#ticker, edits);
     } else {

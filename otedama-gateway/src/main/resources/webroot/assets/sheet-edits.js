@@ -1,6 +1,7 @@
 // The dialogs that edit a reconciliation sheet. Each one recomputes the sheet, and books nothing.
 import { amount, coinsAsInput, parseDecimal } from "./amounts.js";
 import { actionButton } from "./ask.js";
+import { h } from "./dom.js";
 import { amountField, rowsField, selectField, textField } from "./fields.js";
 import { sanitize, shortHash } from "./format.js";
 
@@ -71,14 +72,19 @@ export function addressButton(draft, coin, { address, received, candidates }) {
   }, { subject: "address " + address });
 }
 
-export function paymentButton(draft, coin) {
-  return actionButton("Add a payment", "add-payment", () => ({
+/** With `txid`, it adds a payee to that wallet transaction. */
+export function paymentButton(draft, coin, txid) {
+  return actionButton(txid ? "Add a payee" : "Add a payment", txid ? "add-payee" : "add-payment", () => ({
     title: "Add a payment",
     text: "What one account received in the missing period from another wallet, or from a transaction whose payees the wallet does not know.",
     action: ACTION,
-    fields: [textField({ name: "txid", label: "Transaction ID" }), textField({ name: "account", label: "Account" }), amountField({ name: "amount", label: "Amount", coin })],
+    fields: [textField({ name: "txid", label: "Transaction ID", value: txid }), textField({ name: "account", label: "Account" }), amountField({ name: "amount", label: "Amount", coin })],
     run: (payment) => draft.edit("payments", () => false, [payment]),
-  }));
+  }), { subject: txid && "to transaction " + shortHash(txid) });
+}
+
+export function downloadButton(draft) {
+  return draft.hasEdits && h("button", { type: "button", "data-sheet": "download", click: () => draft.downloadEdits() }, "Download the edits");
 }
 
 /** Removes one edit from a list. */

@@ -6,7 +6,7 @@ import { factList } from "./dry-run.js";
 import { dateTime, integer, NONE, safeName, sanitize, shortHash, withFullStop } from "./format.js";
 import { copyableHash, section } from "./parts.js";
 import { remedyButtons } from "./remedies.js";
-import { accountButton, addressButton, KINDS, paymentButton, transactionButton, undoButton } from "./sheet-edits.js";
+import { accountButton, addressButton, downloadButton, KINDS, paymentButton, transactionButton, undoButton } from "./sheet-edits.js";
 import { PagedTable } from "./table.js";
 
 const PAGE_ROWS = 25;
@@ -41,7 +41,7 @@ export function sheetPanel(context, coin, draft) {
     lists.forEach((list) => list.show(sheet));
     fill(totals, h("h3", null, "Totals"), describeTotals(sheet, coin), sheet.notes.map((note) => h("p", { class: "quiet decision" }, sentence(note))));
     const hadFocus = document.activeElement === recompute;
-    fill(buttons, sheet.id && approveButton(draft, coin), recompute, accountButton(draft, coin, null), paymentButton(draft, coin));
+    fill(buttons, sheet.id && approveButton(draft, coin), recompute, accountButton(draft, coin, null), paymentButton(draft, coin), downloadButton(draft));
     if (hadFocus) {
       recompute.focus();
     }
@@ -58,15 +58,16 @@ function describeState({ id, number, fromAt, toAt, waitsFor, problems }) {
       sentences.length > MAX_SENTENCES && h("li", null, "And " + integer(sentences.length - MAX_SENTENCES) + " more.")));
   return [
     h("p", null, "The restored ledger lacks the period from " + dateTime(fromAt) + " to " + dateTime(toAt) + ". ",
-      number > 1 && "This is sheet " + integer(number) + ", for what has appeared since the last approval. ",
+      number > 1 && "This is sheet " + integer(number) + ", for what has appeared since the last approval. It lists only the accounts that this affects. "
+        + "What you have approved is booked, so do not repeat its corrections or payments. ",
       "Nothing is booked until you approve the sheet. ", id && h("strong", null, "It is ready for approval.")),
     listed("The sheet is waiting. Recompute it later.", waitsFor), listed("Edit these cells before you approve.", problems)];
 }
 
-function describeTotals({ income, rows, wallet }, coin) {
+function describeTotals({ number, income, rows, wallet }, coin) {
   const total = (items, cell) => amount(items.reduce((subtotal, item) => sum(subtotal, item[cell]), 0n), coin);
   return factList([
-    ["Lost income", total(income, "amount")], ["Restored balances", total(rows, "restored")], ["Paid since the backup", total(rows, "paid")],
+    ["Lost income", total(income, "amount")], ["Restored balances", total(rows, "restored")], [number > 1 ? "Paid on this sheet" : "Paid since the backup", total(rows, "paid")],
     ["Parts", total(rows, "part")], ["Resulting balances", total(rows, "balance")], wallet && ["Wallet", describeWallet(wallet, coin)]]);
 }
 
@@ -130,13 +131,15 @@ function incomeColumns(coin) {
 
 function transactionColumns(coin, draft) {
   const kindOf = ({ kind, account }) => (kind ? KINDS[kind] + (account ? " (" + sanitize(account) + ")" : "") : h("span", { class: "badge", "data-tone": "warn" }, "Undecided"));
+  const reasonOf = ({ reason }) => h("span", null, sentence(reason.replace(/^./, (initial) => initial.toUpperCase())));
+  const takesPayees = ({ txid, kind }) => !kind || draft.edits.payments.some((payment) => payment.txid === txid);
   return [
     { label: "Transaction", spot: "h", cell: ({ txid }) => copyableHash(txid, "transaction ID", coin, "transaction") },
     { label: "Time", spot: "c", cell: ({ at }) => dateTime(at) },
     { label: "Sent", spot: "b", number: true, cell: (transaction) => coins(transaction.amount, coin) },
     { label: "Fee", spot: "e", hint: true, number: true, cell: ({ fee }) => coins(fee, coin) },
     { label: "Kind", spot: "a", cell: kindOf },
-    { label: "Reason", spot: "g", text: true, cell: ({ reason }) => h("span", null, sentence(reason.replace(/^./, (initial) => initial.toUpperCase()))) },
+    { label: "Reason", spot: "g", text: true, cell: (transaction) => [reasonOf(transaction), takesPayees(transaction) && paymentButton(draft, coin, transaction.txid)] },
     actions("d", (transaction) => transactionButton(draft, transaction))];
 }
 

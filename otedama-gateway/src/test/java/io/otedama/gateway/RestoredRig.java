@@ -105,6 +105,17 @@ final class RestoredRig implements AutoCloseable {
                 0);
     }
 
+    /** Adds a confirmed payment of the lost period, of which the wallet knows only the amount, and holds the payouts. */
+    void revealPaymentWithoutPayees(long amount) {
+        synchronized (wallet) {
+            Hash256 txid = send(miner(0), amount);
+            wallet.payeesUnknown.add(txid);
+            wallet.amountsSent.put(txid, amount);
+            wallet.mine(1);
+        }
+        pool.pool.payouts().orElseThrow().runNow().join();
+    }
+
     Treasury treasury() {
         return pool.pool.coins().get(0).treasury();
     }
