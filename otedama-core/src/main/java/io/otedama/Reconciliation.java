@@ -73,7 +73,7 @@ public record Reconciliation(
     /**
      * A wallet transaction that the journal lacks.
      *
-     * @param amount what it sent, without the fee; 0 if the wallet does not know its payees
+     * @param amount what it sent, without the fee; 0 if the wallet does not know that
      * @param kind null until the operator has chosen one
      * @param account the pool's account that bears a withdrawal or a transfer; otherwise empty
      * @param reason why it has this kind

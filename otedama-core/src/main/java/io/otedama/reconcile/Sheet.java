@@ -123,8 +123,10 @@ final class Sheet {
                     + " backup. It is divided too, because the lost payments may have paid it out. If they have not,"
                     + " change the parts.");
         }
-        findings.note("The pool cannot see the corrections that you made since the backup, or payments from another"
-                + " wallet. Add them to the sheet, because nothing is offset after the approval.");
+        if (ledger.approvals == 0) {
+            findings.note("The pool cannot see the corrections that you made since the backup, or payments from another"
+                    + " wallet. Add them to the sheet, because nothing is offset after the approval.");
+        }
         if (wallet != null && wallet.difference() < 0) {
             findings.note("The wallet holds " + coin.format(-wallet.difference()) + " less than the ledger will"
                     + " account for. Check the kinds of the transactions.");
