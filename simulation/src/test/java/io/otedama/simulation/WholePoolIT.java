@@ -403,6 +403,16 @@ class WholePoolIT {
     }
 
     @Test
+    @Tag(Tags.LONG)
+    void chainedPaymentsThatAReorganisationReturnsToTheMempoolAreNoShortfall() {
+        Result result = Shrinker.runOrFail(Scenario.of(448219591, "family=true,backups=true")
+                .withHistory(Event.parse("45:mempool-loss,50:lost-server,80:deep-reorganisation")));
+
+        assertThat(result.notes()).anyMatch(note -> note.contains("flush_txpool"));
+        assertThat(result.notes()).noneMatch(note -> note.contains("FUNDS_SHORTFALL"));
+    }
+
+    @Test
     void customersOfAnFppsPoolArePaidOnceAndAtTheRightAddressesDespiteARestore() {
         Result result = simulate(
                 1,

@@ -138,8 +138,10 @@ final class Chain {
         return heights.containsKey(transaction.anchor());
     }
 
-    synchronized boolean hasInputsOf(Transaction transaction) {
-        return transaction.inputs().stream().allMatch(input -> mined.containsKey(input.txid()));
+    synchronized List<Mined> minedInputsOf(Transaction transaction) {
+        return transaction.inputs().stream()
+                .flatMap(input -> mined(input.txid()).stream())
+                .toList();
     }
 
     synchronized void addToMempool(Transaction transaction) {

@@ -66,13 +66,16 @@ final class FamilyWallet implements Wallet {
         return ask(() -> sum(available(Set.of())));
     }
 
-    /** Like Monero's, this includes the change of a payment that a reorganisation has left invalid in the mempool. */
+    /**
+     * Like Monero's adapter, this counts a payment in the mempool as its inputs in the chain less its cost. The sum is then
+     * right even if a reorganisation has left payments there that are invalid, or that spend each other's change.
+     */
     @Override
     public long funds() {
         return ask(() -> sum(chain.unspent())
                 + chain.mempool().stream()
-                        .filter(transaction -> transaction.isFromWallet() && chain.hasInputsOf(transaction))
-                        .mapToLong(Transaction::toWallet)
+                        .filter(Transaction::isFromWallet)
+                        .mapToLong(payment -> sum(chain.minedInputsOf(payment)) - payment.cost())
                         .sum());
     }
 

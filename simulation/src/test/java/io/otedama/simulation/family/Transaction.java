@@ -35,6 +35,11 @@ record Transaction(
         return text.getBytes(StandardCharsets.US_ASCII);
     }
 
+    /** Returns the payees' amounts and the fee. */
+    long cost() {
+        return fee + payees.stream().mapToLong(PaymentOutput::amount).sum();
+    }
+
     boolean isFromWallet() {
         return !inputs.isEmpty();
     }
