@@ -35,6 +35,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The funds check of a whole pool, and the operator's actions that resolve it. */
 class FundsOutcomeTest {
@@ -654,6 +656,58 @@ class FundsOutcomeTest {
         rig.advance(Duration.ofDays(1));
         check();
         assertThat(rig.check("funds").detail()).doesNotContain(txid.toString());
+    }
+
+    /** Starts a pool whose wallet, like one that was restored from its seed, recognises none of the pool's payments. */
+    private void startWithWalletFromSeed() {
+        InvocationHandler fromSeed = (proxy, method, arguments) ->
+                method.getName().equals("origin") ? Wallet.Origin.OTHER : method.invoke(wallet, arguments);
+        Wallet restored =
+                (Wallet) Proxy.newProxyInstance(Wallet.class.getClassLoader(), new Class<?>[] {Wallet.class}, fromSeed);
+        wallet.now = rig.clock::epochMillis;
+        wallet.fund(10 * COIN);
+        rig.start(builder -> builder.payoutAddress(POOL)
+                .payout(PayoutTerms.parse("pplns"))
+                .payments(restored, ON_REQUEST)
+                .errorHandler((where, error, fatal) -> {}));
+        rig.credit(ALICE, COIN);
+    }
+
+    private void loseUnbookedCoins() {
+        wallet.fund(5 * COIN);
+        check();
+        wallet.sweep();
+        wallet.fund(2 * COIN);
+        check();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void ownPaymentThatWalletHasForgottenIsNotNamedAsOutflow(boolean isConfirmed) {
+        startWithWalletFromSeed();
+        rig.pool.payouts().orElseThrow().runNow().join();
+        if (isConfirmed) {
+            wallet.mine(100);
+            rig.pool.payouts().orElseThrow().runNow().join();
+        }
+        Hash256 txid = wallet.sentSince(0).get(0).txid();
+        wallet.payeesUnknown.add(txid);
+
+        loseUnbookedCoins();
+
+        assertThat(rig.check("funds").detail()).startsWith("the wallet covers").doesNotContain(txid.toString());
+    }
+
+    /** It may be a payment that a restore has lost, or a theft with a copy of the seed. */
+    @Test
+    void unrecordedOutflowWithUnknownPayeesIsNamedWithoutClaimingWhoSentIt() {
+        startWithWalletFromSeed();
+        Hash256 txid = wallet.pay(List.of(), List.of(new PaymentOutput(new byte[] {0x52, 0x53}, COIN)));
+        wallet.payeesUnknown.add(txid);
+
+        loseUnbookedCoins();
+
+        assertThat(rig.check("funds").detail()).contains(txid.toString()).doesNotContain("did not make");
     }
 
     @Test

@@ -21,6 +21,9 @@ final class OutsideSends {
     private static final Logger LOG = LoggerFactory.getLogger(OutsideSends.class);
     private static final long RECENT_MS = TimeUnit.DAYS.toMillis(1);
 
+    /** A wallet may date a transaction by its block, whose time can be this far ahead of the pool's clock. */
+    private static final long BLOCK_TIME_MARGIN_MS = TimeUnit.HOURS.toMillis(2);
+
     private final AuditedCoin coin;
     private Set<Hash256> seen = Set.of();
     private long lastFunds;
@@ -38,15 +41,28 @@ final class OutsideSends {
             List<WalletSend> sends = access.recentSends().stream()
                     .filter(send -> isRecent(send.epochMillis()))
                     .toList();
-            for (WalletSend send : sends) {
-                if (!seen.contains(send.txid()) && access.wallet().origin(send.txid()) == Wallet.Origin.OTHER) {
-                    report(send);
-                }
-            }
+            List<WalletSend> foreign = sends.stream()
+                    .filter(send -> !seen.contains(send.txid()))
+                    .filter(send -> access.wallet().origin(send.txid()) == Wallet.Origin.OTHER)
+                    .toList();
+            withoutForgottenPayments(access, foreign).forEach(this::report);
             seen = sends.stream().map(WalletSend::txid).collect(Collectors.toSet());
         }
         lastFunds = funds;
         lastSurplus = surplus;
+    }
+
+    /** A wallet that was restored from its seed knows neither whom it has paid, nor that the pool made those payments. */
+    private static List<WalletSend> withoutForgottenPayments(WalletAccess access, List<WalletSend> sends) {
+        Set<Hash256> recorded = sends.stream()
+                .filter(WalletSend::payeesUnknown)
+                .map(WalletSend::epochMillis)
+                .min(Long::compare)
+                .map(oldest -> access.recordedSince(oldest - BLOCK_TIME_MARGIN_MS))
+                .orElse(Set.of());
+        return sends.stream()
+                .filter(send -> !send.payeesUnknown() || !recorded.contains(send.txid()))
+                .toList();
     }
 
     /** Describes the latest such transaction for a day; otherwise empty. */
@@ -62,7 +78,8 @@ final class OutsideSends {
         String ticker = coin.chain().rules().ticker();
         long amount = send.outputs().stream().mapToLong(PaymentOutput::amount).sum();
         latest = (amount == 0 ? "" : CoinUnit.of(coin.chain()).format(amount) + " ") + ticker
-                + " left the wallet in transaction " + send.txid() + ", which the pool did not make";
+                + " left the wallet in transaction " + send.txid()
+                + (send.payeesUnknown() ? ", which the journal lacks" : ", which the pool did not make");
         latestMillis = send.epochMillis();
         LOG.warn("{}. If you did not send it, secure the wallet", latest);
     }

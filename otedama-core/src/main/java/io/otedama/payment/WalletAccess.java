@@ -3,11 +3,14 @@ package io.otedama.payment;
 import io.otedama.annotation.Internal;
 import io.otedama.chain.Hash256;
 import io.otedama.payment.context.PaymentContext;
+import io.otedama.payment.context.PaymentJournal.KnownTransactions;
 import io.otedama.payment.repair.SendsNotInJournal;
 import io.otedama.spi.Wallet;
 import io.otedama.spi.WalletSend;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * The wallet between two rounds of the payout service, when no payment is being made. Valid only during {@link
@@ -70,6 +73,15 @@ public final class WalletAccess {
     /** Has the next comparison look for a transaction in the journal again. */
     public void onBooked(Hash256 txid) {
         sends.forget(txid);
+    }
+
+    /** Returns the transactions of the open payments, and those paid, booked or ignored since a time. Scans the journal. */
+    public Set<Hash256> recordedSince(long epochMillis) {
+        KnownTransactions known = context.ledger().history().transactionsSince(epochMillis);
+        Set<Hash256> recorded = new HashSet<>(known.accounted());
+        recorded.addAll(known.manual().keySet());
+        context.ledger().open().forEach(payment -> payment.transactions().forEach(sent -> recorded.add(sent.txid())));
+        return recorded;
     }
 
     /** Returns at least the wallet's sends since it was last compared with the journal. Reads the wallet's history. */
