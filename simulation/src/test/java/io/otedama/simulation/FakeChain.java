@@ -4,6 +4,7 @@ import io.otedama.simulation.oracle.JobValue;
 import io.otedama.simulation.oracle.ObservedChain;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
@@ -16,9 +17,14 @@ final class FakeChain implements ObservedChain {
 
     private final Map<String, Integer> confirmations = new HashMap<>();
     private final Set<String> paidInCoinbase = new HashSet<>();
+    private final Map<List<String>, Long> coinbaseOutputs = new HashMap<>();
 
     void setConfirmations(String block, int count) {
         confirmations.put(block, count);
+    }
+
+    void payInCoinbase(String block, String miner, long amount) {
+        coinbaseOutputs.put(List.of(block, miner), amount);
     }
 
     void payInEveryCoinbase(String miner) {
@@ -56,8 +62,13 @@ final class FakeChain implements ObservedChain {
     }
 
     @Override
+    public long coinbaseOutput(String block, String miner) {
+        return coinbaseOutputs.getOrDefault(List.of(block, miner), 0L);
+    }
+
+    @Override
     public boolean coinbasePays(String block, String miner) {
-        return paidInCoinbase.contains(miner);
+        return paidInCoinbase.contains(miner) || coinbaseOutput(block, miner) > 0;
     }
 
     @Override

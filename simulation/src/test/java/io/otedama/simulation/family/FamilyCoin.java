@@ -207,6 +207,11 @@ final class FamilyCoin implements Coin {
     }
 
     @Override
+    public long coinbaseOutput(String block, String miner) {
+        return 0;
+    }
+
+    @Override
     public boolean coinbasePays(String block, String miner) {
         return false;
     }

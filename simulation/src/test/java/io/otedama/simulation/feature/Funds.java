@@ -52,8 +52,8 @@ public final class Funds implements Feature {
         world.on(World.Hook.RESTORED, () -> isOldCopy = true);
         world.on(World.Hook.RESTORED, () -> world.excuses().allow("FUNDS_REWARDS", World.STEPS_PER_DAY));
 
-        world.excuses().allowIf("FUNDS_SHORTFALL", this::isExplained);
-        world.excuses().allowIf("FUNDS_OUTFLOW_UNBOOKED", this::isExplained);
+        world.excuses().allowIf("FUNDS_SHORTFALL", this::isShortfallExplained);
+        world.excuses().allowIf("FUNDS_OUTFLOW_UNBOOKED", this::isOutflowExplained);
         world.operator().onUnlessReconciling("Then book the amount with ledger withdraw", this::bookOutflow);
         world.operator().waitsOn("make sure that the wallet is loaded");
         if (world.coin() instanceof RegtestCoin coin) {
@@ -143,11 +143,18 @@ public final class Funds implements Feature {
     }
 
     /** Whether at least that much has left the wallet without a booking, or is the pool's loss after an old copy. */
-    private boolean isExplained(Issue shortfall) {
+    private boolean isShortfallExplained(Issue shortfall) {
         Coin coin = world.coinOf(shortfall);
         long redivided = isOldCopy ? world.oracle().costOfDividingAgain(coin) : 0;
-        return amountOf(shortfall) - world.oracle().rewardsWithdrawnFromSheets(coin)
+        return amountOf(shortfall) - world.oracle().costOfWithdrawnRewards(coin)
                 <= Math.max(redivided, coin.stolen() - world.outsideFunds(coin));
+    }
+
+    /** Whether at least that much has left the wallet. A loss that the ledger has charged to the pool is no outflow. */
+    private boolean isOutflowExplained(Issue outflow) {
+        Coin coin = world.coinOf(outflow);
+        return amountOf(outflow)
+                <= coin.stolen() + world.oracle().reorganisedRewardsInLedger(coin) - world.outsideFunds(coin);
     }
 
     private long amountOf(Issue issue) {

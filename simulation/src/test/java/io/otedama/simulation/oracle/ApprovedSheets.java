@@ -65,8 +65,29 @@ final class ApprovedSheets {
 
     /** See {@link Oracle#reorganisedRewardsInLedger}. */
     long reorganisedRewards() {
-        return rewardsOf(block -> chain.confirmations(block) == 0
-                && booked.stream().anyMatch(sheet -> sheet.rewards().containsKey(block)));
+        return rewardsOf(block -> isBooked(block) && isReorganised(block));
+    }
+
+    /** See {@link Oracle#costOfWithdrawnRewards}. */
+    long costOfWithdrawnRewards(Predicate<String> hasArrived) {
+        long late = rewardsOf(block -> isBooked(block) && !isReorganised(block) && hasArrived.test(block));
+        long takenBack = booked.stream()
+                .filter(sheet -> !sheet.isFirst())
+                .mapToLong(Sheet::poolPart)
+                .sum();
+        long onLostSheets = rewardsOf(block -> !isBooked(block) && (isReorganised(block) || hasArrived.test(block)));
+        long deficits = booked.stream()
+                .mapToLong(sheet -> Math.max(0, -sheet.poolPart()))
+                .sum();
+        return reorganisedRewards() + Math.max(0, late - Math.max(0, takenBack)) + Math.min(onLostSheets, deficits);
+    }
+
+    private boolean isBooked(String block) {
+        return booked.stream().anyMatch(sheet -> sheet.rewards().containsKey(block));
+    }
+
+    private boolean isReorganised(String block) {
+        return chain.confirmations(block) == 0;
     }
 
     /** Returns a miner's parts on the sheets that a restore has lost. */

@@ -2,8 +2,10 @@ package io.otedama.simulation.oracle;
 
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
@@ -106,10 +108,10 @@ final class CoinEarnings {
         sheets.add(sheet);
     }
 
-    /** See {@link Oracle#rewardsWithdrawnFromSheets}. */
-    long rewardsWithdrawnFromSheets() {
-        return sheets.rewardsOf(id -> chain.confirmations(id) == 0
-                || blocks.stream().anyMatch(block -> block.id.equals(id) && !block.isForgotten));
+    /** See {@link Oracle#costOfWithdrawnRewards}. */
+    long costOfWithdrawnRewards() {
+        return sheets.costOfWithdrawnRewards(
+                id -> blocks.stream().anyMatch(block -> block.id.equals(id) && !block.isForgotten));
     }
 
     /** Returns what a miner had earned from a sheet's rewards, and from the sheets that it replaces. */
@@ -236,6 +238,7 @@ final class CoinEarnings {
     Bounds earned(String miner) {
         Map<String, Bounds> byBlock = new HashMap<>();
         blocks.forEach(block -> byBlock.merge(block.id, earned(block, miner), Bounds::max));
+        paidAsDebts(miner).forEach((id, paid) -> byBlock.merge(id, new Bounds(0, paid), Bounds::max));
         finderOutputs.stream()
                 .filter(output -> output.miner.equals(miner) && chain.confirmations(output.block) > 0)
                 .forEach(output ->
@@ -267,7 +270,7 @@ final class CoinEarnings {
         if (block.isLost) {
             return new Bounds(0, ROUNDING);
         }
-        if (block.isReplaced && !isPaidByCoinbase(block, miner) && !isPaidAsDebt(block, miner)) {
+        if (block.isReplaced && !isPaidByCoinbase(block, miner)) {
             return Bounds.ZERO;
         }
         if (block.hasMatured) {
@@ -286,12 +289,29 @@ final class CoinEarnings {
         return termsOnCoin.apply(block.finder.terms).direct() && chain.coinbasePays(block.id, miner);
     }
 
-    /** Without a wallet no sheet divides a lost reward, but a later lost coinbase may have paid its credits as older balances. */
-    private boolean isPaidAsDebt(Block block, String miner) {
-        return block.hasMatured
-                && sheets.rewardsOf(block.id::equals) == 0
-                && blocks.subList(blocks.indexOf(block) + 1, blocks.size()).stream()
-                        .anyMatch(later -> later.isForgotten && isPaidByCoinbase(later, miner));
+    /**
+     * Returns what lost coinbases have paid of a miner's credits from each lost block that no sheet divides, as in a pool without
+     * a wallet. An output pays such older balances only as far as it exceeds the miner's part of its own block.
+     */
+    private Map<String, Long> paidAsDebts(String miner) {
+        Map<String, Long> paid = new HashMap<>();
+        Set<String> counted = new HashSet<>();
+        long laterExcess = 0;
+        for (int i = blocks.size() - 1; i >= 0; i--) {
+            Block block = blocks.get(i);
+            if (!block.isForgotten || chain.confirmations(block.id) == 0 || !counted.add(block.id)) {
+                continue;
+            }
+            if (isPaidByCoinbase(block, miner)) {
+                Bounds own = (block.hasMatured ? block.finalParts : parts(block)).getOrDefault(miner, Bounds.ZERO);
+                laterExcess += Math.max(0, chain.coinbaseOutput(block.id, miner) - own.least());
+            } else if (block.isReplaced && block.hasMatured && sheets.rewardsOf(block.id::equals) == 0) {
+                long credit = block.finalParts.getOrDefault(miner, Bounds.ZERO).most() + ROUNDING;
+                paid.put(block.id, Math.min(credit, laterExcess));
+                laterExcess -= paid.get(block.id);
+            }
+        }
+        return paid;
     }
 
     private boolean endsRound(Share share) {

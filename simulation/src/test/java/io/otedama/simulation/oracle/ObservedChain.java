@@ -22,6 +22,9 @@ public interface ObservedChain {
     /** Returns whether the coinbase of a block that is or was in the best chain has an output for a miner. */
     boolean coinbasePays(String block, String miner);
 
+    /** Returns the sum of those outputs. */
+    long coinbaseOutput(String block, String miner);
+
     /** Returns all that the best chain has paid to a miner. */
     long received(String miner);
 

@@ -301,11 +301,12 @@ public final class Oracle implements ShareLog {
     }
 
     /**
-     * Returns the rewards that a sheet has divided, and whose blocks a reorganisation has removed since, or a late regional server
-     * has sent. The pool bears the former, and what it has paid of the latter before a second sheet.
+     * Returns what the pool bears of the rewards that sheets have divided. That is all of one that a reorganisation has removed,
+     * and what no later sheet has taken back of one whose block a late regional server has sent. If another restore has lost the
+     * sheet, it is only what had been paid, which the next sheet shows as a deficit.
      */
-    public long rewardsWithdrawnFromSheets(ObservedChain chain) {
-        return coins.get(chain).rewardsWithdrawnFromSheets();
+    public long costOfWithdrawnRewards(ObservedChain chain) {
+        return coins.get(chain).costOfWithdrawnRewards();
     }
 
     /** Returns the rewards on the ledger's sheets whose blocks have left the chain. The pool does not track them. */

@@ -30,6 +30,11 @@ public record Sheet(boolean isFirst, Map<String, Long> rewards, Map<String, Long
         return RewardSplit.sum(rewards) + RewardSplit.sum(receipts);
     }
 
+    /** Returns what the miners' parts leave for the pool's own accounts; negative for a deficit. */
+    long poolPart() {
+        return income() - rows.values().stream().mapToLong(Row::part).sum();
+    }
+
     List<String> blocks() {
         return List.copyOf(rewards.keySet());
     }

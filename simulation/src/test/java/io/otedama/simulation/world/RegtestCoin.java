@@ -456,6 +456,15 @@ public final class RegtestCoin implements Coin {
     }
 
     @Override
+    public long coinbaseOutput(String block, String miner) {
+        byte[] script = scriptOf(miner);
+        return coinbaseOf(block).outputs().stream()
+                .filter(output -> Arrays.equals(output.script(), script))
+                .mapToLong(output -> output.value())
+                .sum();
+    }
+
+    @Override
     public boolean coinbasePays(String block, String miner) {
         byte[] script = scriptOf(miner);
         return coinbaseOf(block).outputs().stream().anyMatch(output -> Arrays.equals(output.script(), script));
