@@ -7,9 +7,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
 import io.otedama.simulation.oracle.Oracle;
+import io.otedama.simulation.oracle.RegionalShares;
 import io.otedama.simulation.oracle.Sheet;
 import io.otedama.simulation.oracle.Terms;
 import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -64,6 +66,32 @@ class ApprovedSheetsTest {
         assertThat(oracle.earned(chain, "alice").most()).isCloseTo(output, within(100L));
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void partOfAnEarlierRestoreMayBeTakenBackOnlyOnceItsWorkHasArrived(boolean isFirst) {
+        RegionalShares late = oracle.addRegion();
+        RegionalShares punctual = oracle.addRegion();
+        late.share("alice", WORK, FakeChain.JOB);
+        restoreAndApprove(Map.of("lost", REWARD), REWARD);
+        punctual.share("alice", WORK, FakeChain.JOB);
+        oracle.backup().run();
+        if (!isFirst) {
+            approve(true, Map.of(), 0);
+        }
+
+        punctual.book(any -> true);
+        assertThat(mayTakeBack(isFirst, 1)).isFalse();
+
+        late.book(any -> true);
+        assertThat(mayTakeBack(isFirst, REWARD)).isTrue();
+        assertThat(mayTakeBack(isFirst, REWARD + 1)).isFalse();
+    }
+
+    private boolean mayTakeBack(boolean isFirst, long amount) {
+        return oracle.findBreach(chain, sheet(isFirst, Map.of(), -amount), Set.of("alice"), 0)
+                .isEmpty();
+    }
+
     private void mine(String miner, String block) {
         oracle.share(miner, WORK, FakeChain.JOB);
         oracle.found(chain, block);
@@ -77,6 +105,10 @@ class ApprovedSheetsTest {
     }
 
     private void approve(boolean isFirst, Map<String, Long> rewards, long part) {
-        oracle.onApproved(chain, new Sheet(isFirst, rewards, Map.of(), Map.of("alice", new Sheet.Row(0, part, part))));
+        oracle.onApproved(chain, sheet(isFirst, rewards, part));
+    }
+
+    private static Sheet sheet(boolean isFirst, Map<String, Long> rewards, long part) {
+        return new Sheet(isFirst, rewards, Map.of(), Map.of("alice", new Sheet.Row(0, part, part)));
     }
 }

@@ -474,6 +474,17 @@ class WholePoolIT {
         assertThat(result.notes()).anyMatch(note -> note.contains("approves sheet 2"));
     }
 
+    @Test
+    @Tag(Tags.LONG)
+    void workThatArrivesAfterTheNextRestoreIsTakenBackOnItsSheet() {
+        Result result = simulate(
+                1559444630,
+                "scheme=tides,mainnet=true,miners=4,regions=true,maxLagHours=0,impatient=true,backups=true,backupHours=6",
+                "30:broker-outage,32:restore,58:restore");
+
+        assertThat(result.notes()).anyMatch(note -> note.matches(".*reads sheet 1.*account=sim[^]]* part=-.*"));
+    }
+
     /** The backup lists a split whose delay a later change has cut off, and the customer returns to it after the restore. */
     @Test
     @Tag(Tags.LONG)

@@ -18,6 +18,12 @@ final class ApprovedSheets {
     /** The rewards that any sheet has divided, by block. */
     private final Map<String, Long> rewards = new HashMap<>();
 
+    /** For each restore so far, how many of the booked sheets are from before it. */
+    private final List<Integer> sheetsBeforeRestore = new ArrayList<>();
+
+    /** The index of the first booked sheet whose lost work a regional server has sent after its approval. */
+    private int firstWithLateWork = Integer.MAX_VALUE;
+
     ApprovedSheets(ObservedChain chain) {
         this.chain = chain;
     }
@@ -31,7 +37,11 @@ final class ApprovedSheets {
     /** Returns the action that restores a backup taken now. */
     Runnable backup() {
         int kept = booked.size();
+        int withLateWork = firstWithLateWork;
         return () -> {
+            firstWithLateWork = withLateWork;
+            sheetsBeforeRestore.replaceAll(count -> Math.min(count, kept));
+            sheetsBeforeRestore.add(kept);
             List<Sheet> later = booked.subList(kept, booked.size());
             lost.addAll(later);
             later.clear();
@@ -44,6 +54,27 @@ final class ApprovedSheets {
             earned = earned.plus(Bounds.exactly(sheet.row(miner).part()));
         }
         return earned;
+    }
+
+    int restoreCount() {
+        return sheetsBeforeRestore.size();
+    }
+
+    /** Notes the booking of a regional share that was mined after this many restores. */
+    void onRegionalWork(int restores) {
+        if (restores < restoreCount() && sheetsBeforeRestore.get(restores) < booked.size()) {
+            firstWithLateWork = Math.min(firstWithLateWork, sheetsBeforeRestore.get(restores));
+        }
+    }
+
+    /** Returns what a miner still has of its parts on the sheets whose lost work has arrived since. */
+    long revocableParts(String miner) {
+        return Math.max(
+                0,
+                booked.stream()
+                        .skip(firstWithLateWork)
+                        .mapToLong(sheet -> sheet.row(miner).part())
+                        .sum());
     }
 
     /** Returns a miner's parts on the sheets of the latest restore that has any. */
@@ -71,10 +102,7 @@ final class ApprovedSheets {
     /** See {@link Oracle#costOfWithdrawnRewards}. */
     long costOfWithdrawnRewards(Predicate<String> hasArrived) {
         long late = rewardsOf(block -> isBooked(block) && !isReorganised(block) && hasArrived.test(block));
-        long takenBack = booked.stream()
-                .filter(sheet -> !sheet.isFirst())
-                .mapToLong(Sheet::poolPart)
-                .sum();
+        long takenBack = booked.stream().mapToLong(Sheet::takenBack).sum();
         long onLostSheets = rewardsOf(block -> !isBooked(block) && (isReorganised(block) || hasArrived.test(block)));
         long deficits = booked.stream()
                 .mapToLong(sheet -> Math.max(0, -sheet.poolPart()))

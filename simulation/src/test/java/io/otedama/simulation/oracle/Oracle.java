@@ -151,6 +151,15 @@ public final class Oracle implements ShareLog {
         return newest;
     }
 
+    int restoreCount() {
+        return coins.get(primary).sheets().restoreCount();
+    }
+
+    /** See {@link ApprovedSheets#onRegionalWork}. */
+    void onRegionalWork(int restores) {
+        coins.values().forEach(coin -> coin.sheets().onRegionalWork(restores));
+    }
+
     CoinEarnings earningsOn(ObservedChain chain) {
         return coins.get(chain);
     }
@@ -201,7 +210,7 @@ public final class Oracle implements ShareLog {
 
     /**
      * Describes a rule of the manual that a sheet's proposal breaks. A later sheet has one rule: it takes back no more
-     * than the earlier ones gave.
+     * than the earlier ones gave. Those of an earlier restore count only once their lost work has arrived.
      *
      * @param deductedFees the most that miners have borne of transaction fees
      */
@@ -209,13 +218,24 @@ public final class Oracle implements ShareLog {
         CoinEarnings coin = coins.get(chain);
         if (!sheet.isFirst()) {
             return miners.stream()
-                    .filter(miner -> sheet.row(miner).proposed() + coin.sheets().latestParts(miner) < 0)
+                    .filter(miner -> sheet.row(miner).proposed()
+                                    + Math.max(
+                                            coin.sheets().latestParts(miner),
+                                            coin.sheets().revocableParts(miner))
+                            < 0)
                     .findFirst()
                     .map(miner -> "it takes more from " + miner + " than the earlier sheets gave");
         }
         Map<String, Long> mostLost = new HashMap<>();
         miners.forEach(miner -> mostLost.put(miner, mostLost(chain, sheet, miner)));
-        return new ProposalRules(sheet, coin.onCoin(terms()), fees(), mostLost, estimate(coin, sheet), deductedFees)
+        return new ProposalRules(
+                        sheet,
+                        coin.onCoin(terms()),
+                        fees(),
+                        mostLost,
+                        coin.sheets()::revocableParts,
+                        estimate(coin, sheet),
+                        deductedFees)
                 .findBreach();
     }
 

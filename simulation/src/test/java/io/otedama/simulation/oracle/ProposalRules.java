@@ -3,6 +3,7 @@ package io.otedama.simulation.oracle;
 import java.util.Collection;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 
 /**
@@ -10,6 +11,7 @@ import java.util.stream.Stream;
  *
  * @param terms as they apply to the sheet's coin
  * @param mostLost the most that the restore can have lost of each miner's earnings
+ * @param revocable what an earlier restore gave a miner in place of work that has arrived since
  * @param estimates each miner's part of the lost income by the backup's last shares; empty if the oracle cannot tell
  * @param deductedFees the most that miners have borne of transaction fees
  */
@@ -18,6 +20,7 @@ record ProposalRules(
         Terms terms,
         Fees fees,
         Map<String, Long> mostLost,
+        ToLongFunction<String> revocable,
         Optional<Map<String, Bounds>> estimates,
         long deductedFees) {
     private static final long ROUNDING = 16;
@@ -36,7 +39,7 @@ record ProposalRules(
             return Optional.of(miner + " is said to have been paid " + row.excess()
                     + " beyond its restored balance, but has lost earnings of at most " + lost);
         }
-        Bounds allowed = allowedPart(miner, row.excess());
+        Bounds allowed = allowedPart(miner, row.excess()).plus(new Bounds(-revocable.applyAsLong(miner), 0));
         return row.proposed() >= allowed.least() && row.proposed() <= allowed.most()
                 ? Optional.empty()
                 : Optional.of(miner + " is proposed " + row.proposed() + ", but the rules allow " + allowed);

@@ -18,8 +18,14 @@ public final class RegionalShares implements ShareLog {
     /** The main pool's terms at the last contact, by which the server builds its coinbases. */
     private Terms knownTerms;
 
+    /** @param restores how often the main pool had been restored when the share was mined */
     private record Entry(
-            String miner, long work, JobValue job, Map<ObservedChain, String> blocks, List<Share> bookings) {}
+            String miner,
+            long work,
+            JobValue job,
+            int restores,
+            Map<ObservedChain, String> blocks,
+            List<Share> bookings) {}
 
     RegionalShares(Oracle oracle) {
         this.oracle = oracle;
@@ -27,7 +33,7 @@ public final class RegionalShares implements ShareLog {
 
     @Override
     public void share(String miner, long work, JobValue job) {
-        entries.add(new Entry(miner, work, job, new HashMap<>(), new ArrayList<>()));
+        entries.add(new Entry(miner, work, job, oracle.restoreCount(), new HashMap<>(), new ArrayList<>()));
     }
 
     @Override
@@ -49,6 +55,7 @@ public final class RegionalShares implements ShareLog {
         knownTerms = oracle.terms();
         for (Entry entry : unbooked()) {
             Share share = oracle.book(entry.miner, entry.work, entry.job, entry.bookings);
+            oracle.onRegionalWork(entry.restores);
             entry.blocks.forEach((chain, block) -> {
                 oracle.earningsOn(chain).found(block, share, share);
                 if (isReachable.test(chain)) {

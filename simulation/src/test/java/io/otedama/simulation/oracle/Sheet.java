@@ -35,6 +35,11 @@ public record Sheet(boolean isFirst, Map<String, Long> rewards, Map<String, Long
         return income() - rows.values().stream().mapToLong(Row::part).sum();
     }
 
+    /** Returns what it gives back to the pool's own accounts. Their part of a first sheet's income does not count. */
+    long takenBack() {
+        return isFirst ? Math.max(0, poolPart() - income()) : poolPart();
+    }
+
     List<String> blocks() {
         return List.copyOf(rewards.keySet());
     }

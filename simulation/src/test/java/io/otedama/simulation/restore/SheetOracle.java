@@ -21,12 +21,15 @@ final class SheetOracle {
         this.coin = coin;
     }
 
-    /** An operator with perfect records replaces the estimates of a first sheet with what each miner had earned. */
+    /** An operator with perfect records replaces the estimates of a first sheet with what each miner had earned, unless it takes parts back. */
     void fillParts(SheetDraft draft) {
         if (!world.choices().isChosen("perfectRecords") || draft.shown().number() > 1) {
             return;
         }
         Sheet sheet = translate(draft.shown());
+        if (sheet.rows().values().stream().anyMatch(row -> row.proposed() < 0)) {
+            return;
+        }
         for (String miner : world.payees()) {
             long part = Math.max(
                     world.oracle().lostEarnings(coin, sheet, miner), excess(draft.row(world.accountOf(coin, miner))));
