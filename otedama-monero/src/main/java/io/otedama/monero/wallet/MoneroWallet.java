@@ -1,6 +1,7 @@
 package io.otedama.monero.wallet;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.otedama.annotation.Internal;
 import io.otedama.chain.AddressFormat;
 import io.otedama.chain.Hash256;
 import io.otedama.error.ConfigurationException;
@@ -431,6 +432,7 @@ public final class MoneroWallet implements Wallet, AutoCloseable {
     }
 
     /** Even a wallet that was restored from its seed knows this, from its own inputs and change. */
+    @Internal
     @Override
     public OptionalLong amountSent(Hash256 txid) {
         return execute(() -> wallet.outgoing(txid).stream()
