@@ -492,7 +492,7 @@ class ContinuousBackupTest {
         original.close();
 
         assertThat(waiting).isCompletedExceptionally();
-        returns.complete(null);
+        returns.cancel(false); // An upload that went on would write into the directory while that is deleted.
     }
 
     @Test
