@@ -321,12 +321,12 @@ final class EngineAssembly {
         settings.frontEnds.forEach(frontEnd -> frontEnd.attach(ingress));
 
         node.templates().subscribe(update -> {
-            follower.onTemplate(update); // first, because miners are waiting for it
+            work.onTemplate(update.template()); // before the job thread wakes and asks how old the template is
+            follower.onTemplate(update); // next, because miners are waiting for it
             outcomes.onTemplate(update);
             mining.trials().onTemplate(update);
             publishing.onTemplate(update.template());
             mining.submission().onTip(update.template().previousBlock());
-            work.onTemplate(update.template());
             accounting.primary().onTip(update.template().height() - 1, update.reorg());
             if (settings.relay != null) {
                 settings.relay.onTemplate(update.template());
