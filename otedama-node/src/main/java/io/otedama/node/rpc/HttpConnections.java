@@ -1,5 +1,6 @@
 package io.otedama.node.rpc;
 
+import javax.net.ssl.SSLContext;
 import org.apache.hc.client5.http.config.ConnectionConfig;
 import org.apache.hc.client5.http.impl.classic.CloseableHttpClient;
 import org.apache.hc.client5.http.impl.classic.HttpClients;
@@ -7,6 +8,8 @@ import org.apache.hc.client5.http.impl.io.ManagedHttpClientConnectionFactory;
 import org.apache.hc.client5.http.impl.io.PoolingHttpClientConnectionManager;
 import org.apache.hc.client5.http.impl.io.PoolingHttpClientConnectionManagerBuilder;
 import org.apache.hc.client5.http.ssl.DefaultClientTlsStrategy;
+import org.apache.hc.client5.http.ssl.HostnameVerificationPolicy;
+import org.apache.hc.client5.http.ssl.NoopHostnameVerifier;
 import org.apache.hc.client5.http.ssl.TlsSocketStrategy;
 import org.apache.hc.core5.http.config.Http1Config;
 import org.apache.hc.core5.util.TimeValue;
@@ -37,8 +40,12 @@ final class HttpConnections {
     /**
      * @param warm whether a connection is used every few seconds, so that the millisecond-long validation before each
      *     use can be skipped
+     * @param signerTls see {@link NodeEndpoint#signer}; null for a daemon
      */
-    HttpConnections(RpcLimits limits, boolean warm) {
+    HttpConnections(RpcLimits limits, boolean warm, @Nullable SSLContext signerTls) {
+        if (signerTls != null) {
+            tls = new DefaultClientTlsStrategy(signerTls, HostnameVerificationPolicy.CLIENT, NoopHostnameVerifier.INSTANCE);
+        }
         ConnectionConfig connection = ConnectionConfig.custom()
                 .setConnectTimeout(Timeout.of(limits.connectTimeout()))
                 .setSocketTimeout(Timeout.of(limits.responseTimeout()))

@@ -66,8 +66,8 @@ public final class JsonRpcClient implements AutoCloseable {
         this.lowPriority = lowPriority;
         this.slots = CallSlots.of(endpoint.name());
         this.host = new HttpHost(endpoint.scheme(), endpoint.host(), endpoint.port());
-        this.connections = new HttpConnections(limits, false);
-        this.warmConnections = new HttpConnections(limits, true);
+        this.connections = new HttpConnections(limits, false, endpoint.signerTls());
+        this.warmConnections = new HttpConnections(limits, true, endpoint.signerTls());
     }
 
     /**
@@ -252,14 +252,20 @@ public final class JsonRpcClient implements AutoCloseable {
         try {
             response = exchangeWithRetry(call, authorization, body);
         } catch (IOException e) {
-            throw closed
-                    ? new BrokenOffException("the connection to " + name() + " was closed during " + call.method, e)
+            if (closed) {
+                throw new BrokenOffException("the connection to " + name() + " was closed during " + call.method, e);
+            }
+            throw endpoint.isSigner()
+                    ? SignerOutage.of(name(), e, call.method, call.timeout)
                     : Outage.of(name(), e, call.method, call.timeout);
         } finally {
             release.run();
         }
         if (response.status() == HttpStatus.SC_UNAUTHORIZED) {
             throw new UnauthorizedException(name());
+        }
+        if (endpoint.isSigner() && response.status() == HttpStatus.SC_SERVICE_UNAVAILABLE) {
+            throw SignerOutage.unavailable(name(), response);
         }
         return RpcMessage.result(name(), call.method, id, response);
     }

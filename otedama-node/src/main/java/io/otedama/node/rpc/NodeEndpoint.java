@@ -7,7 +7,10 @@ import java.net.URLDecoder;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.Objects;
 import java.util.Optional;
+import javax.net.ssl.SSLContext;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The address and credentials of a daemon's JSON-RPC server. Immutable, except that a cookie file is read again when
@@ -19,8 +22,15 @@ public final class NodeEndpoint {
     private final int port;
     private final String path;
     private final Credentials credentials;
+    private final @Nullable SSLContext signerTls;
 
     NodeEndpoint(String scheme, String host, int port, String path, Credentials credentials) {
+        this(scheme, host, port, path, credentials, null);
+    }
+
+    private NodeEndpoint(
+            String scheme, String host, int port, String path, Credentials credentials, @Nullable SSLContext signerTls) {
+        this.signerTls = signerTls;
         this.scheme = scheme;
         this.host = host;
         this.port = port;
@@ -50,6 +60,27 @@ public final class NodeEndpoint {
     }
 
     /**
+     * Creates the endpoint of a signer.
+     *
+     * @param tls authenticates both sides by the wallet key, so the host name is not verified and there is no password
+     */
+    @Internal
+    public static NodeEndpoint signer(String host, int port, SSLContext tls) {
+        return new NodeEndpoint("https", host, port, "/", new UserPassword("", "", ":"), Objects.requireNonNull(tls, "tls"));
+    }
+
+    /** Returns whether this is a {@link #signer} rather than a daemon. */
+    @Internal
+    public boolean isSigner() {
+        return signerTls != null;
+    }
+
+    @Nullable
+    SSLContext signerTls() {
+        return signerTls;
+    }
+
+    /**
      * Returns the endpoint of one of this daemon's wallets, with the path {@code /wallet/NAME}.
      *
      * @throws ConfigurationException when the name is empty
@@ -60,7 +91,7 @@ public final class NodeEndpoint {
                     "wallet", "the wallet's name is empty", "Omit the setting, or give a wallet name");
         }
         String escaped = URLEncoder.encode(walletName, StandardCharsets.UTF_8).replace("+", "%20");
-        return new NodeEndpoint(scheme, host, port, "/wallet/" + escaped, credentials);
+        return new NodeEndpoint(scheme, host, port, "/wallet/" + escaped, credentials, signerTls);
     }
 
     /**
@@ -113,6 +144,6 @@ public final class NodeEndpoint {
     /** Describes the endpoint without secrets. */
     @Override
     public String toString() {
-        return scheme + "://" + name() + path + " (" + credentials + ")";
+        return isSigner() ? "signer://" + name() : scheme + "://" + name() + path + " (" + credentials + ")";
     }
 }

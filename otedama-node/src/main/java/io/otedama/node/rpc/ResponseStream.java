@@ -11,10 +11,13 @@ import org.apache.hc.core5.http.ContentTooLongException;
  * connection open when it is closed. Not thread-safe.
  */
 final class ResponseStream extends InputStream {
+    /** Enough for a signer's reason with its remedy. */
+    private static final int HEAD_BYTES = 1_024;
+
     private final InputStream body;
     private final long maxBytes;
     private final long deadlineNs;
-    private final byte[] head = new byte[RpcMessage.MAX_EXCERPT];
+    private final byte[] head = new byte[HEAD_BYTES];
     private long length;
 
     /** @param deadlineNs the {@link System#nanoTime()} at which even a response that is still trickling in times out */
@@ -59,6 +62,15 @@ final class ResponseStream extends InputStream {
 
     /** Returns the first bytes as one line of text. */
     String excerpt() {
-        return RpcMessage.excerpt(new String(head, 0, (int) Math.min(length, head.length), StandardCharsets.UTF_8));
+        return firstBytes(RpcMessage.MAX_EXCERPT);
+    }
+
+    /** Like {@link #excerpt}, with all bytes that were kept. */
+    String longExcerpt() {
+        return firstBytes(HEAD_BYTES);
+    }
+
+    private String firstBytes(int count) {
+        return RpcMessage.oneLine(new String(head, 0, (int) Math.min(length, count), StandardCharsets.UTF_8));
     }
 }

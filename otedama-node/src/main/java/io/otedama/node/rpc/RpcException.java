@@ -1,5 +1,7 @@
 package io.otedama.node.rpc;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
 import io.otedama.annotation.Internal;
 import io.otedama.error.NodeException;
 
@@ -31,6 +33,7 @@ public class RpcException extends NodeException {
 
     private final int code;
     private final String nodeMessage;
+    private final transient JsonNode data;
 
     /**
      * Creates the exception.
@@ -40,7 +43,12 @@ public class RpcException extends NodeException {
      * @param nodeMessage the node's error message
      */
     public RpcException(String node, String method, int code, String nodeMessage) {
+        this(node, method, code, nodeMessage, MissingNode.getInstance());
+    }
+
+    RpcException(String node, String method, int code, String nodeMessage, JsonNode data) {
         super(describe(node, method, code, nodeMessage));
+        this.data = data;
         this.code = code;
         this.nodeMessage = nodeMessage;
     }
@@ -53,6 +61,11 @@ public class RpcException extends NodeException {
     /** Returns the daemon's error message. */
     public String nodeMessage() {
         return nodeMessage;
+    }
+
+    /** Returns the error's {@code data}; a missing node if it has none. */
+    public JsonNode data() {
+        return data;
     }
 
     /** Returns whether the daemon is temporarily unable to provide templates and will recover without intervention. */

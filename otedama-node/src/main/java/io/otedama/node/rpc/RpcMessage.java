@@ -121,7 +121,8 @@ final class RpcMessage {
                     node,
                     method,
                     error.path("code").asInt(),
-                    excerpt(error.path("message").asText()));
+                    excerpt(error.path("message").asText()),
+                    error.path("data"));
         }
         if (!error.isNull() && !error.isMissingNode()) {
             throw new NodeException(node + " responded to " + method + " with an error that is not an object: "
@@ -203,7 +204,11 @@ final class RpcMessage {
 
     /** At most {@link #MAX_EXCERPT} characters on one line. */
     static String excerpt(String text) {
-        String oneLine = text.replaceAll("[\\p{Cntrl}\\s]+", " ").strip();
+        String oneLine = oneLine(text);
         return oneLine.length() <= MAX_EXCERPT ? oneLine : oneLine.substring(0, MAX_EXCERPT) + "…";
+    }
+
+    static String oneLine(String text) {
+        return text.replaceAll("[\\p{Cntrl}\\s]+", " ").strip();
     }
 }

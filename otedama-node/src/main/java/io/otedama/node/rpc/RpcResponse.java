@@ -130,4 +130,9 @@ final class RpcResponse {
     String excerpt() {
         return body.excerpt();
     }
+
+    /** Like {@link #excerpt}, for a body that is written for the operator. */
+    String longExcerpt() {
+        return body.longExcerpt();
+    }
 }

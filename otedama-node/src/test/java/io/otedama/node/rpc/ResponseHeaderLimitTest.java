@@ -28,7 +28,7 @@ class ResponseHeaderLimitTest {
             exchange.close();
         });
         server.start();
-        try (CloseableHttpClient client = new HttpConnections(LIMITS, false).client()) {
+        try (CloseableHttpClient client = new HttpConnections(LIMITS, false, null).client()) {
             String url = "http://127.0.0.1:" + server.getAddress().getPort();
             return client.execute(new HttpGet(url), HttpResponse::getCode);
         } finally {
