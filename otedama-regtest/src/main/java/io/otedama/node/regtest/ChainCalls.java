@@ -120,6 +120,9 @@ final class ChainCalls {
             out.put("scriptPubKey", Hex.encode(script));
             out.put("isscript", Scripts.isScriptHash(script));
             out.put("iswitness", Scripts.isWitnessProgram(script));
+            if (state.consensus().isLegacy()) {
+                state.wallet().addOwnership(out, script);
+            }
         } catch (AddressException e) {
             out.put("isvalid", false);
             out.putArray("error_locations");

@@ -16,12 +16,13 @@ import java.util.Objects;
  *       not exist.
  *   <li>{@code lockunspent} accepts any outpoint without checking it, and a lock remains after its UTXO is spent.
  *   <li>{@code fundrawtransaction} has fewer options, and adds more wallet UTXOs if the given inputs are not enough.
+ *   <li>There are no labels. {@code validateaddress} reports {@code ismine}, and {@code getwalletinfo} the balances.
  *   <li>{@code getnetworkinfo} reports the chain's dust limits.
  * </ul>
  */
 final class LegacyCalls {
     private static final List<String> UNSUPPORTED_METHODS =
-            List.of("testmempoolaccept", "gettxspendingprevout", "getbalances");
+            List.of("testmempoolaccept", "gettxspendingprevout", "getbalances", "getaddressinfo", "setlabel");
 
     private LegacyCalls() {}
 

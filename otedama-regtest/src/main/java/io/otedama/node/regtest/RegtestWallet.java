@@ -1,23 +1,26 @@
 package io.otedama.node.regtest;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.otedama.chain.Address;
 import io.otedama.chain.Hash256;
 import io.otedama.internal.RecentMap;
 import io.otedama.node.regtest.rpc.RpcError;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The regtest chain's single wallet. It uses hash locks instead of keys and reads its UTXOs directly from the chain's
- * set. Output locks are not persisted, as in a daemon. Guarded by the chain's lock.
+ * set. Output locks are not persisted, as in a daemon, and neither are labels. Guarded by the chain's lock.
  */
 final class RegtestWallet {
-    /** The maximum number of locked outputs, and of sent transactions that the wallet remembers. */
+    /** The maximum number of locked outputs, and of sent transactions and labels that the wallet remembers. */
     static final int MAX_REMEMBERED = 10_000;
 
     private final ChainState state;
@@ -26,6 +29,8 @@ final class RegtestWallet {
 
     private final Map<OutPoint, Coin> owned;
     private final Map<Hash256, RegtestTransaction> sent = RecentMap.byAge(MAX_REMEMBERED);
+
+    private final Map<String, String> labels = RecentMap.byAge(MAX_REMEMBERED);
 
     private final WalletLock walletLock;
 
@@ -57,6 +62,24 @@ final class RegtestWallet {
         return Address.ofScript(script, state.consensus().network())
                 .map(Address::toString)
                 .orElse("");
+    }
+
+    void setLabel(byte[] script, String label) {
+        labels.put(address(script), label);
+    }
+
+    Optional<String> label(byte[] script) {
+        return Optional.ofNullable(labels.get(address(script)));
+    }
+
+    /**
+     * Adds {@code ismine} to an RPC response only if it is true. Applications test their pools with arbitrary addresses,
+     * and an explicit false would degrade such a pool's health.
+     */
+    void addOwnership(ObjectNode out, byte[] script) {
+        if (owns(script)) {
+            out.put("ismine", true);
+        }
     }
 
     boolean owns(byte[] script) {
@@ -153,6 +176,15 @@ final class RegtestWallet {
             transaction = state.best().orphaned.get(txid);
         }
         return transaction == null ? null : new FoundTransaction(transaction, null, 0);
+    }
+
+    /** Returns a new set of the transactions that {@link #find} knows, and that are not in the best chain. */
+    Set<Hash256> knownOutsideBlocks() {
+        Set<Hash256> txids = new HashSet<>(sent.keySet());
+        txids.addAll(state.best().orphaned.keySet());
+        state.mempool().entries().forEach(entry -> txids.add(entry.txid()));
+        txids.removeIf(state.best().transactions::containsKey);
+        return txids;
     }
 
     /** Returns the mined or mempool transactions that spend an input of this one, the mined ones first. */

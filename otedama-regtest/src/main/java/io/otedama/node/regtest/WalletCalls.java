@@ -16,6 +16,7 @@ import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 
 /**
@@ -44,6 +45,12 @@ final class WalletCalls {
         methods.put("listunspent", this::listUnspent);
         methods.put("gettransaction", this::getTransaction);
         methods.put("listtransactions", this::listTransactions);
+        methods.put("listsinceblock", this::listSinceBlock);
+        methods.put("getaddressinfo", this::addressInfo);
+        methods.put("setlabel", a -> {
+            state.wallet().setLabel(script(a), a.text(1, "label"));
+            return null;
+        });
         methods.put("lockunspent", this::lockUnspent);
         methods.put(
                 "listlockunspent",
@@ -178,6 +185,71 @@ final class WalletCalls {
     }
 
     /**
+     * Lists what is unconfirmed, or was mined or conflicted after a block; for an orphaned block, after the fork. As in
+     * Bitcoin Core, the target confirmations only select {@code lastblock}, and the order is unrelated to the chain's.
+     */
+    private ObjectNode listSinceBlock(RpcArguments arguments) {
+        List<ChainEntry> detached = List.of();
+        int sinceHeight = -1;
+        if (arguments.has(0) && !arguments.text(0, "blockhash").isEmpty()) {
+            ChainEntry since = RpcError.requireFound(
+                    state.tree().find(arguments.hash(0, "blockhash")), RpcError.UNKNOWN_KEY, "Block not found");
+            detached = List.copyOf(state.best().inactiveBranch(since));
+            sinceHeight = since.height() - detached.size();
+        }
+        int target = arguments.integer(1, "target_confirmations", 1);
+        badParameterIf(target < 1, "Invalid parameter");
+
+        Set<Hash256> txids = state.wallet().knownOutsideBlocks();
+        for (ChainEntry block = state.tip(); block != null && block.height() > sinceHeight; block = block.parent()) {
+            block.requireBlock().transactions().forEach(transaction -> txids.add(transaction.txid()));
+        }
+        ObjectNode out = Json.object();
+        ArrayNode listed = out.putArray("transactions");
+        int maxDepth = state.tip().height() - sinceHeight;
+        for (Hash256 txid : txids) {
+            for (ObjectNode entry : currentEntries(txid)) {
+                int depth = entry.path("confirmations").intValue();
+                if (Math.abs(depth) <= maxDepth && (depth >= 0 || entry.has("fee"))) { // no conflicted receipts
+                    listed.add(entry);
+                }
+            }
+        }
+        if (!state.consensus().isLegacy() && arguments.flag(3, "include_removed", true)) {
+            ArrayNode removed = out.putArray("removed");
+            detached.stream()
+                    .flatMap(block -> block.requireBlock().transactions().stream())
+                    .forEach(transaction -> removed.addAll(currentEntries(transaction.txid())));
+        }
+        ChainEntry last = state.tip();
+        for (int confirmations = 1; confirmations < target && last.height() > 0; confirmations++) {
+            last = Objects.requireNonNull(last.parent());
+        }
+        return out.put("lastblock", last.hash().toString());
+    }
+
+    /** Returns a transaction's history entries with its conflicts, the fee of a send and the state of a coinbase. */
+    private List<ObjectNode> currentEntries(Hash256 txid) {
+        List<ObjectNode> entries = new ArrayList<>();
+        FoundTransaction found = state.wallet().find(txid);
+        if (found == null) {
+            return entries;
+        }
+        addHistoryEntries(entries, found);
+        long debit = sum(state.wallet().spentOutputs(found.transaction()));
+        int depth = found.confirmations(state);
+        for (ObjectNode entry : entries) {
+            addConflicts(entry, found);
+            if (debit > 0) {
+                entry.put("fee", Json.coins(found.transaction().outputValue() - debit));
+            } else if (found.transaction().isCoinbase() && depth < state.consensus().coinbaseMaturity()) {
+                entry.put("category", depth == 0 ? "orphan" : "immature");
+            }
+        }
+        return entries;
+    }
+
+    /**
      * Adds a transaction's history entries, last output first: the outputs to others if the wallet sent it, otherwise
      * the outputs to the wallet.
      */
@@ -236,11 +308,31 @@ final class WalletCalls {
 
     // ---- wallet information
 
+    private byte[] script(RpcArguments arguments) {
+        return RpcArguments.script(
+                arguments.text(0, "address"), state.consensus().network(), RpcError.UNKNOWN_KEY, "Invalid address");
+    }
+
+    private ObjectNode addressInfo(RpcArguments arguments) {
+        byte[] script = script(arguments);
+        ObjectNode out = Json.object();
+        out.put("address", state.wallet().address(script));
+        out.put("scriptPubKey", Hex.encode(script));
+        state.wallet().addOwnership(out, script);
+        ArrayNode labels = out.putArray("labels");
+        state.wallet().label(script).ifPresent(labels::add);
+        return out;
+    }
+
     private ObjectNode walletInfo() {
         ObjectNode out = Json.object();
         out.put("walletname", "");
         out.put("walletversion", WALLET_VERSION);
         out.put("format", "memory");
+        if (state.consensus().isLegacy()) {
+            out.put("balance", Json.coins(balance(0)));
+            out.put("immature_balance", Json.coins(state.wallet().immatureBalance()));
+        }
         out.put("keypoolsize", HashLockRing.MAX_LOCKS - state.walletLocks().size());
         WalletLock keys = state.wallet().walletLock();
         if (keys.isEncrypted()) {
