@@ -52,6 +52,7 @@ public enum OptionalLibrary {
     MAIL(
             "a mail client",
             library("org.eclipse.angus:jakarta.mail:2.0.5", "org.eclipse.angus.mail.smtp.SMTPSendFailedException")),
+    SIGNER_TLS("Bouncy Castle", Artifact.BOUNCY_CASTLE),
     /** The cluster's certificates are issued with Bouncy Castle. */
     RAFT(
             "Apache Ratis",

@@ -39,6 +39,12 @@ public final class MergedOptions extends SectionOptions {
         return this;
     }
 
+    /** Names a copy of the {@code wallet.key} of this chain's signer. Required with a {@code signer://} wallet. */
+    public MergedOptions walletKey(Path file) {
+        put("walletKey", file);
+        return this;
+    }
+
     /** Sets when and how miners are paid. The values that you do not set come from the settings file or the chain. */
     public MergedOptions payments(PaymentPolicy policy) {
         put("payments", CodeSettings.overlay("payments", policy));

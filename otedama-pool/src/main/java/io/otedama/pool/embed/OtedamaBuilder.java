@@ -389,7 +389,7 @@ public final class OtedamaBuilder implements PoolLauncher {
 
     /**
      * Pays miners from the node's wallet at this RPC URL, such as {@code
-     * http://user:password@127.0.0.1:8332/wallet/pool}. By default no payments are sent.
+     * http://user:password@127.0.0.1:8332/wallet/pool}, or through the signer at {@code signer://HOST:PORT}. By default no payments are sent.
      */
     public OtedamaBuilder wallet(String url) {
         wallet = null;
@@ -406,6 +406,11 @@ public final class OtedamaBuilder implements PoolLauncher {
     /** Sets the passphrase of the node's wallet, if it is encrypted. */
     public OtedamaBuilder walletPassphrase(String passphrase) {
         return set("walletPassphrase", passphrase);
+    }
+
+    /** Names a copy of the signer's {@code wallet.key}. Required with a {@code signer://} wallet. */
+    public OtedamaBuilder walletKey(Path file) {
+        return set("walletKey", file);
     }
 
     /**

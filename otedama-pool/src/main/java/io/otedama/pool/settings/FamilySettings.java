@@ -43,6 +43,7 @@ public record FamilySettings(
     static final String KEY = "family";
 
     private static final String WALLET = "wallet";
+    private static final String NO_SIGNER = "the signer reads only Bitcoin-style transactions";
     private static final Logger LOG = LoggerFactory.getLogger(FamilySettings.class);
 
     /** Keys that only Bitcoin-like chains support, each with the reason. */
@@ -56,6 +57,7 @@ public record FamilySettings(
             Map.entry("emptyBlocks", "only the daemon can build the family's blocks"),
             Map.entry("coinbaseTag", "the daemon builds the coinbase"),
             Map.entry("algorithm", "the family determines the proof of work"),
+            Map.entry(SignerUrl.KEY_FILE, NO_SIGNER),
             Map.entry("walletPassphrase", "the wallet must already be open"));
 
     public FamilySettings {
@@ -122,6 +124,12 @@ public record FamilySettings(
         if (!root.has(WALLET)) {
             root.rejectWithout("a wallet", "Set wallet", "payments");
             return this;
+        }
+        if (SignerUrl.isSigner(root.exact(WALLET))) {
+            root.forbid(
+                    "cannot be a signer with family " + family.name() + ": " + NO_SIGNER,
+                    "Name the wallet itself, as " + FamilyUrl.FORM,
+                    WALLET);
         }
         URI url = FamilyUrl.read(root, WALLET, root.exact(WALLET));
         PaymentPolicy defaults = PaymentPolicy.defaults(chainOf(family, root.text("address")));

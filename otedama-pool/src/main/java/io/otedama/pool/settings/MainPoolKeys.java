@@ -39,6 +39,6 @@ final class MainPoolKeys {
     /** Checks the keys that the top level shares with an entry of {@code merged}. */
     static void rejectInCoin(Section coin) {
         coin.forbid(TAKEN, REMEDY, "address");
-        coin.forbid(NO_LEDGER, REMEDY, "wallet", "walletPassphrase", "payments");
+        coin.forbid(NO_LEDGER, REMEDY, "wallet", "walletPassphrase", SignerUrl.KEY_FILE, "payments");
     }
 }

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The wallet of a Bitcoin-like coin that pays miners, with its payment policy. Its {@code toString} reveals no secret.
  *
- * @param endpoint the daemon, with the wallet's path
+ * @param endpoint the daemon, with the wallet's path, or the signer in front of it
  * @param policy as configured; {@link #policyOn} gives the effective one
  * @param passphrase supplies the passphrase of an encrypted wallet, in a new array on each call; null if the wallet is
  *     not encrypted
@@ -70,13 +70,14 @@ public record PayingWallet(
 
     @Override
     public String identity() {
-        return "'" + endpoint.walletName() + "'";
+        return endpoint.isSigner() ? "a signer" : "'" + endpoint.walletName() + "'";
     }
 
     /** Reads the policy for a wallet that the application supplies as an object. */
     static Function<Network, PaymentPolicy> readForCustom(Section root) {
         root.skip(WALLET);
         root.rejectWithout("a wallet URL", "Unlock your Wallet yourself", PASSPHRASE);
+        SignerUrl.rejectKey(root);
         return readChecked(root, PaymentPolicy.defaults())::forChain;
     }
 
@@ -94,6 +95,9 @@ public record PayingWallet(
      * @return null after recording a problem
      */
     static @Nullable NodeEndpoint endpoint(Section coin, String url) {
+        if (SignerUrl.isSigner(url)) {
+            return SignerUrl.endpoint(coin, coin.key(WALLET), url);
+        }
         if (url.indexOf('@') >= 0 || coin.elements("nodes", "url").isEmpty()) {
             return endpoint(coin.key(WALLET), url, coin.problems());
         }
@@ -140,6 +144,11 @@ public record PayingWallet(
     static @Nullable PayingWallet read(Section section, PaymentPolicy defaults) {
         PaymentPolicy policy = readPolicy(section, defaults);
         String url = section.exact(WALLET);
+        if (SignerUrl.isSigner(url)) {
+            section.forbid(SignerUrl.HOLDS_PASSPHRASE, SignerUrl.MOVE_PASSPHRASE, PASSPHRASE);
+        } else {
+            SignerUrl.rejectKey(section);
+        }
         String passphrase = section.exact(PASSPHRASE);
         if (url == null) {
             section.rejectWithout("a wallet", "Set wallet", PASSPHRASE, PAYMENTS);

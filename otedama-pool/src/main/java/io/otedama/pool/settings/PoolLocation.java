@@ -207,8 +207,14 @@ public final class PoolLocation {
 
     private Optional<WalletSettings> bitcoinWallet(
             OfflineCoin coin, @Nullable String url, @Nullable String passphrase) {
-        return (url == null ? configuredEndpoint(coin) : Optional.of(endpointOption(url)))
-                .map(endpoint -> new PayingWallet(
+        Optional<NodeEndpoint> found = url == null ? configuredEndpoint(coin) : Optional.of(endpointOption(coin, url));
+        if (passphrase != null && found.filter(NodeEndpoint::isSigner).isPresent()) {
+            throw new ConfigurationException(
+                    passphrase(coin).isPresent() ? "walletPassphrase" : "--passphrase",
+                    SignerUrl.HOLDS_PASSPHRASE,
+                    SignerUrl.MOVE_PASSPHRASE);
+        }
+        return found.map(endpoint -> new PayingWallet(
                         endpoint, PaymentPolicy.defaults(), passphrase == null ? null : passphrase::toCharArray));
     }
 
@@ -219,7 +225,12 @@ public final class PoolLocation {
         });
     }
 
-    private static NodeEndpoint endpointOption(String url) {
+    private NodeEndpoint endpointOption(OfflineCoin coin, String url) {
+        if (SignerUrl.isSigner(url)) {
+            return readCoin(coin, section -> SignerUrl.endpoint(section, "--wallet", url))
+                    .orElseThrow(() -> new ConfigurationException(
+                            "--config", "is needed to reach a signer", "Name the settings that have this coin's walletKey"));
+        }
         Problems problems = new Problems(key -> "--" + key);
         NodeEndpoint endpoint = PayingWallet.endpoint("wallet", url, problems);
         problems.throwIfAny();

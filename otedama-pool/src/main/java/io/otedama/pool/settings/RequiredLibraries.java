@@ -9,6 +9,7 @@ import static io.otedama.internal.OptionalLibrary.MONERO;
 import static io.otedama.internal.OptionalLibrary.POSTGRESQL;
 import static io.otedama.internal.OptionalLibrary.RAFT;
 import static io.otedama.internal.OptionalLibrary.S3;
+import static io.otedama.internal.OptionalLibrary.SIGNER_TLS;
 import static io.otedama.internal.OptionalLibrary.SQLITE;
 import static io.otedama.internal.OptionalLibrary.STRATUM_V2;
 import static io.otedama.internal.OptionalLibrary.YAML;
@@ -88,6 +89,8 @@ public final class RequiredLibraries {
         needIf(BackupSettings.isS3(text(root.section("backup"), "to")), S3, "backup.to");
         needIf(text(root, "sessionStore").equalsIgnoreCase("chronicle"), CHRONICLE, "sessionStore");
         needIf(root.text("store") != null, POSTGRESQL, "store");
+        checkSigner(root);
+        root.sections("merged", "chain", "").forEach(this::checkSigner);
         checkMail();
         checkHistory();
         HttpPort.firstKeySet(root).ifPresent(key -> forDashboard().forEach(library -> need(library, key)));
@@ -107,6 +110,10 @@ public final class RequiredLibraries {
     private boolean isMonero() {
         PluginChoice.Spec family = root.has(FamilySettings.KEY) ? PluginChoice.single(root, FamilySettings.KEY) : null;
         return family != null && family.name().strip().equalsIgnoreCase("monero");
+    }
+
+    private void checkSigner(Section coin) {
+        needIf(SignerUrl.isSigner(coin.exact("wallet")), SIGNER_TLS, coin.key("wallet"));
     }
 
     private void checkMail() {
