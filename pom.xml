@@ -20,6 +20,7 @@
     <module>otedama-core</module>
     <module>otedama-regtest</module>
     <module>otedama-node</module>
+    <module>otedama-signer</module>
     <module>otedama-storage</module>
     <module>otedama-stratum</module>
     <module>otedama-p2p</module>

@@ -135,6 +135,11 @@
       </dependency>
       <dependency>
         <groupId>io.otedama</groupId>
+        <artifactId>otedama-signer</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.otedama</groupId>
         <artifactId>otedama-gateway</artifactId>
         <version>${project.version}</version>
       </dependency>

@@ -128,6 +128,10 @@
       <artifactId>otedama-kafka</artifactId>
       <optional>true</optional>
     </dependency>
+    <dependency>
+      <groupId>io.otedama</groupId>
+      <artifactId>otedama-signer</artifactId>
+    </dependency>
     <!-- for a continuous backup to S3 -->
     <dependency>
       <groupId>io.otedama</groupId>

@@ -78,6 +78,7 @@ module io.otedama.core {
             io.otedama.p2p,
             io.otedama.pool,
             io.otedama.s3,
+            io.otedama.signer,
             io.otedama.storage,
             io.otedama.stratum;
 

@@ -1,0 +1,73 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance" xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+  <parent>
+    <groupId>io.otedama</groupId>
+    <artifactId>otedama-parent</artifactId>
+    <version>0.1.0-SNAPSHOT</version>
+  </parent>
+  <artifactId>otedama-signer</artifactId>
+  <name>Otedama Signer</name>
+  <description>Guards a pool's wallet on a second host, and limits what the pool can spend.</description>
+
+  <properties>
+    <!-- the JDK's HTTP server reads this once per JVM; without it every response of a test server waits 40 ms.
+         Fuzz tests replay their seeds here; fuzzing itself (JAZZER_FUZZ=1) needs jazzer.hooks=true -->
+    <test.jvm.args>-Dsun.net.httpserver.nodelay=true -Djazzer.hooks=false</test.jvm.args>
+  </properties>
+
+  <dependencies>
+    <dependency>
+      <groupId>io.otedama</groupId>
+      <artifactId>otedama-core</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.otedama</groupId>
+      <artifactId>otedama-node</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.apache.httpcomponents.client5</groupId>
+      <artifactId>httpclient5</artifactId>
+    </dependency>
+  </dependencies>
+
+  <build>
+    <plugins>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-jar-plugin</artifactId>
+        <configuration>
+          <archive>
+            <manifestEntries>
+              <Automatic-Module-Name>io.otedama.signer</Automatic-Module-Name>
+            </manifestEntries>
+          </archive>
+        </configuration>
+      </plugin>
+    </plugins>
+  </build>
+
+  <profiles>
+    <profile>
+      <id>test-dependencies</id>
+      <activation>
+        <property>
+          <name>!pool-only</name>
+        </property>
+      </activation>
+      <dependencies>
+        <dependency>
+          <groupId>io.otedama</groupId>
+          <artifactId>otedama-core</artifactId>
+          <type>test-jar</type>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>com.code-intelligence</groupId>
+          <artifactId>jazzer-junit</artifactId>
+          <scope>test</scope>
+        </dependency>
+      </dependencies>
+    </profile>
+  </profiles>
+</project>

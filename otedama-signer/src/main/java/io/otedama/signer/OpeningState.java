@@ -1,0 +1,70 @@
+package io.otedama.signer;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.otedama.chain.Address;
+import io.otedama.chain.Network;
+import io.otedama.error.PoolException;
+import io.otedama.node.rpc.RpcException;
+import io.otedama.signer.policy.Event;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+
+/** Reads from the wallet what a new signer starts with. */
+final class OpeningState {
+    private OpeningState() {}
+
+    static Event.Created read(WalletDaemon daemon, SignerConfig config) {
+        Network network = config.network();
+        if (!daemon.call("getblockhash", 0).asText().equals(network.genesis().toString())) {
+            throw new PoolException("the wallet is not on " + network.name() + ". Correct the setting wallet");
+        }
+        JsonNode chain = daemon.call("getblockchaininfo");
+        JsonNode wallet = daemon.call("getwalletinfo");
+        // Old rewards that the wallet found later could be divided, although they were paid out long ago.
+        if ((chain.path("initialblockdownload").asBoolean() && !network.isRegtest())
+                || chain.path("headers").asInt() > chain.path("blocks").asInt()
+                || wallet.path("scanning").isObject()) {
+            throw new PoolException("the wallet is still syncing or rescanning. Run signer init when it has finished");
+        }
+        for (Address address : config.income()) {
+            if (!daemon.owns(address.toString())) {
+                throw new PoolException(
+                        "the income address " + address + " does not belong to the wallet. Use one from getnewaddress");
+            }
+        }
+        String tip = daemon.tip();
+        String finalBlock = WalletHistory.after(tip, daemon, config).finalBlock();
+        List<String> known = new ArrayList<>();
+        for (WalletHistory.Transaction transaction :
+                WalletHistory.after(finalBlock, daemon, config).transactions()) {
+            if (transaction.confirmations() > 0) {
+                known.add(transaction.txid());
+            } else if ((transaction.isSend() || transaction.received() > config.dailyLimit())
+                    && daemon.callUnless(RpcException.NOT_FOUND, "getmempoolentry", transaction.txid())
+                            .isPresent()) {
+                throw new PoolException("the wallet's transaction " + transaction.txid()
+                        + " is unconfirmed, so the opening balance is not known. Run signer init when it has confirmed");
+            }
+        }
+        long balance = balance(daemon);
+        if (!daemon.tip().equals(tip)) {
+            throw new PoolException("a block arrived while the wallet was read. Run signer init again");
+        }
+        Object[] type = network.rules().segwit() ? new Object[] {"bech32"} : new Object[0]; // never an MWEB address
+        Address change = Address.parse(daemon.call("getrawchangeaddress", type).asText(), network);
+        return new Event.Created(UUID.randomUUID().toString(), network.name(), change.toString(), balance, finalBlock, known);
+    }
+
+    /** Includes immature coins. */
+    private static long balance(WalletDaemon daemon) {
+        Optional<JsonNode> balances = daemon.callUnless(RpcException.UNKNOWN_METHOD, "getbalances");
+        if (balances.isPresent()) {
+            JsonNode own = balances.get().path("mine");
+            return Math.addExact(daemon.units(own.path("trusted")), daemon.units(own.path("immature")));
+        }
+        JsonNode wallet = daemon.call("getwalletinfo");
+        return Math.addExact(daemon.units(wallet.path("balance")), daemon.units(wallet.path("immature_balance")));
+    }
+}

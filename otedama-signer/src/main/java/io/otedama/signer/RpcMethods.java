@@ -1,0 +1,132 @@
+package io.otedama.signer;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.otedama.chain.Address;
+import io.otedama.chain.Hex;
+import io.otedama.chain.Network;
+import io.otedama.error.AddressException;
+import io.otedama.node.rpc.ForbiddenException;
+import io.otedama.node.rpc.RpcException;
+import io.otedama.signer.policy.OverBudgetException;
+import io.otedama.signer.policy.RejectedRequestException;
+import io.otedama.signer.policy.Reward;
+import io.otedama.spi.TxOutPoint;
+import java.util.List;
+import java.util.Map;
+import org.apache.hc.core5.http.HttpStatus;
+
+/** Carries out the pool's requests, and responds as a daemon would. Thread-safe. */
+final class RpcMethods {
+    private static final JsonNodeFactory JSON = JsonNodeFactory.instance;
+
+    private final WalletGuard guard;
+    private final WalletDaemon daemon;
+    private final Network network;
+    private final SignerAlerts alerts;
+
+    record Response(int status, String body) {}
+
+    RpcMethods(WalletGuard guard, WalletDaemon daemon, Network network, SignerAlerts alerts) {
+        this.guard = guard;
+        this.daemon = daemon;
+        this.network = network;
+        this.alerts = alerts;
+    }
+
+    Response respond(byte[] body) {
+        alerts.onRequest();
+        ObjectNode response = JSON.objectNode().putNull("result").putNull("error").putNull("id");
+        try {
+            RpcRequest request = RpcRequest.parse(body);
+            response.put("id", request.id());
+            response.set("result", execute(request.method(), request.params()));
+            return new Response(HttpStatus.SC_OK, response.toString());
+        } catch (RejectedRequestException e) {
+            ObjectNode error = response.putObject("error").put("code", e.code()).put("message", e.getMessage());
+            if (e instanceof OverBudgetException refusal) {
+                alerts.onRefused(refusal);
+                ArrayNode payees = error.putObject("data").put("fees", refusal.isForFees()).putArray("payees");
+                refusal.payees().forEach((script, excess) -> payees.addObject().put("script", script).put("excess", excess));
+            }
+        } catch (RpcException e) {
+            response.putObject("error").put("code", e.code()).put("message", e.nodeMessage());
+        } catch (ForbiddenException e) {
+            return new Response(HttpStatus.SC_FORBIDDEN, String.valueOf(e.getMessage()));
+        } catch (RuntimeException e) {
+            // The pool would take an RPC error for the daemon's verdict on its request.
+            alerts.onFailure(e);
+            return new Response(HttpStatus.SC_SERVICE_UNAVAILABLE, String.valueOf(e.getMessage()));
+        }
+        return new Response(HttpStatus.SC_INTERNAL_SERVER_ERROR, response.toString());
+    }
+
+    private JsonNode execute(String method, List<JsonNode> params) {
+        return switch (method) {
+            case "getsignerinfo" -> overview();
+            case "dividereward" -> divide(params.get(0).asText(), params.get(1));
+            case "signrawtransactionwithwallet", "signrawtransaction" ->
+                JSON.objectNode().put("hex", guard.sign(method, bytes(params.get(0)))).put("complete", true);
+            case "fundrawtransaction" -> fund(params.get(0), params.get(1));
+            case "getrawchangeaddress" -> JSON.textNode(guard.changeAddress().toString());
+            case "getwalletinfo" -> ((ObjectNode) daemon.call(method)).without("unlocked_until");
+            default -> daemon.call(method, params.toArray());
+        };
+    }
+
+    private JsonNode overview() {
+        WalletGuard.Overview overview = guard.overview();
+        ObjectNode result = JSON.objectNode()
+                .put("changeaddress", guard.changeAddress().toString())
+                .put("budget", overview.budget());
+        ArrayNode rewards = result.putArray("rewards");
+        for (Reward reward : overview.undivided()) {
+            ObjectNode listed = rewards.addObject()
+                    .put("id", reward.id())
+                    .put("amount", reward.amount())
+                    .put("coinbase", reward.coinbase());
+            if (!reward.block().isEmpty()) {
+                listed.put("blockhash", reward.block());
+            }
+        }
+        ArrayNode anchors = result.putArray("anchors");
+        for (TxOutPoint anchor : overview.unbroadcastAnchors()) {
+            anchors.addObject().put("txid", anchor.txid().toString()).put("vout", anchor.index());
+        }
+        return result;
+    }
+
+    private JsonNode divide(String reward, JsonNode amounts) {
+        guard.divide(
+                reward,
+                PolicyKeys.byScript(amounts.valueStream()
+                        .map(pair -> Map.entry(address(pair.get(0)), pair.get(1).asLong()))
+                        .toList()));
+        return JSON.nullNode();
+    }
+
+    private Address address(JsonNode text) {
+        try {
+            return Address.parse(text.asText(), network);
+        } catch (AddressException e) {
+            throw new RejectedRequestException(String.valueOf(e.getMessage()));
+        }
+    }
+
+    private JsonNode fund(JsonNode transaction, JsonNode options) {
+        RejectedRequestException.require(
+                options.path("changeAddress").asText().equals(guard.changeAddress().toString()),
+                "fundrawtransaction must name the change address " + guard.changeAddress());
+        var unusedRequest = UnsignedTransaction.parse(bytes(transaction));
+        JsonNode funded = daemon.call("fundrawtransaction", transaction, options);
+        // An MWEB spend is signed while it is built, so one that Litecoin Core has added must not leave this host.
+        var unusedResult = UnsignedTransaction.parse(bytes(funded.path("hex")));
+        return funded;
+    }
+
+    private static byte[] bytes(JsonNode hex) {
+        return Hex.decode(hex.asText());
+    }
+}

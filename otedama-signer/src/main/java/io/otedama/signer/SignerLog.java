@@ -1,0 +1,182 @@
+package io.otedama.signer;
+
+import io.otedama.error.PoolException;
+import io.otedama.internal.ByteArrays;
+import io.otedama.internal.WholeFile;
+import io.otedama.signer.policy.Event;
+import io.otedama.signer.policy.SignerPolicy;
+import io.otedama.spi.PoolClock;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.time.Instant;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+/**
+ * The signer's append-only file, and the policy state that results from it.
+ *
+ * <p>The running signer and the operator's commands share the file, so the signer needs no administrative port. Each
+ * works inside {@link #locked}, which first applies what the others have appended.
+ */
+final class SignerLog {
+    private static final Logger LOG = LoggerFactory.getLogger(SignerLog.class);
+    private static final String NAME = "signer.log";
+
+    /** A file lock excludes only other processes. There is one entry for each data directory that this one has used. */
+    private static final Map<Path, Object> MONITORS = new ConcurrentHashMap<>();
+
+    private final Path file;
+    private final PoolClock clock;
+
+    private @Nullable FileChannel channel;
+    private @Nullable SignerPolicy policy;
+    private String checksum = LogLine.HEADER;
+    private Instant lastWritten = Instant.EPOCH;
+    private long endBytes;
+    private long lines;
+
+    SignerLog(Path data, PoolClock clock) {
+        this.file = data.resolve(NAME);
+        this.clock = clock;
+    }
+
+    /** Creates the file, unless one exists. The caller must hold the data directory's run lock. */
+    void create(Supplier<Event.Created> origin) throws IOException {
+        if (Files.exists(file, LinkOption.NOFOLLOW_LINKS)) {
+            throw new PoolException(file + " exists, and signer init never overwrites it. Start it with signer run");
+        }
+        String text = LogLine.HEADER + "\n" + LogLine.format(checksum, now(), origin.get()) + "\n";
+        WholeFile.writeSecret(file, text.getBytes(UTF_8));
+        WholeFile.fsyncDirectory(file.toAbsolutePath().resolveSibling(""));
+    }
+
+    /** Runs an action on the current state, while no other thread or process can use the file. */
+    <T> T locked(Function<SignerPolicy, T> action) {
+        try {
+            synchronized (MONITORS.computeIfAbsent(file.toRealPath(), unused -> new Object())) {
+                // It is opened each time, so that nothing is written to a file that has been deleted or replaced.
+                try (FileChannel opened = FileChannel.open(file, StandardOpenOption.READ, StandardOpenOption.WRITE)) {
+                    opened.lock();
+                    channel = opened;
+                    readNewLines(opened);
+                    return action.apply(policy());
+                } finally {
+                    channel = null;
+                }
+            }
+        } catch (NoSuchFileException e) {
+            throw new PoolException(
+                    file + " does not exist. Check the setting data and that its disk is mounted. For a new signer,"
+                            + " or if the file is lost, run signer init while the pool is known to be clean",
+                    e);
+        } catch (IOException e) {
+            throw failure(e);
+        }
+    }
+
+    private void readNewLines(FileChannel in) throws IOException {
+        if (in.size() < endBytes) {
+            throw unusable("is outdated: it has become shorter");
+        }
+        if (in.size() == endBytes) {
+            return;
+        }
+        in.force(true); // The writer may have been killed before its own fsync.
+        ByteArrayOutputStream line = new ByteArrayOutputStream();
+        ByteBuffer buffer = ByteBuffer.allocate(1 << 16);
+        for (in.position(endBytes); in.read(buffer) >= 0; buffer.clear()) {
+            int start = 0;
+            for (int i = 0; i < buffer.position(); i++) {
+                if (buffer.get(i) == '\n') {
+                    line.write(buffer.array(), start, i - start);
+                    applyLine(line.toByteArray());
+                    line.reset();
+                    start = i + 1;
+                }
+            }
+            line.write(buffer.array(), start, buffer.position() - start);
+        }
+        if (line.size() > 0 && policy != null) {
+            // If a response had depended on it, the wallet's DecisionMark would be ahead of the file.
+            LOG.warn("Discarding the incomplete last line of {}, which an interrupted write has left", file);
+            in.truncate(endBytes);
+        }
+    }
+
+    private void applyLine(byte[] bytes) throws IOException {
+        String text = new String(bytes, UTF_8);
+        if (lines > 0) {
+            LogLine line =
+                    LogLine.parse(checksum, text).orElseThrow(() -> unusable("is damaged in line " + (lines + 1)));
+            if (policy == null && line.event() instanceof Event.Created origin) {
+                policy = new SignerPolicy(origin);
+            } else {
+                policy().apply(line.event());
+            }
+            checksum = line.checksum();
+            lastWritten = line.time();
+        } else if (!text.equals(LogLine.HEADER)) {
+            throw unusable("is damaged in line 1, or was written by a newer version");
+        }
+        lines++;
+        endBytes += bytes.length + 1;
+    }
+
+    /** Makes an event durable, and then applies it as a restart would. Only inside {@link #locked}. */
+    void append(Event event) {
+        FileChannel out = Objects.requireNonNull(channel, "the file is not locked");
+        try {
+            byte[] line = LogLine.format(checksum, now(), event).getBytes(UTF_8);
+            try {
+                WholeFile.contentOf(ByteArrays.concat(line, new byte[] {'\n'})).writeTo(out.position(endBytes));
+                out.force(true);
+            } catch (IOException e) {
+                out.truncate(endBytes); // After a failed fsync, the line could be read without being on the disk.
+                throw e;
+            }
+            applyLine(line);
+        } catch (IOException e) {
+            throw failure(e);
+        }
+    }
+
+    /** Only inside {@link #locked}. */
+    SignerPolicy policy() {
+        if (policy == null) {
+            throw unusable("is damaged: it lacks its first event");
+        }
+        return policy;
+    }
+
+    Instant lastWritten() {
+        return lastWritten;
+    }
+
+    PoolException unusable(String problem) {
+        return new PoolException(file + " " + problem + ". Nothing is signed. Put the current file back and restart,"
+                + " or move this one away and run signer init while the pool is known to be clean");
+    }
+
+    private PoolException failure(IOException e) {
+        return new PoolException(
+                file + " cannot be read or written, so nothing is signed. Check its permissions and disk space: " + e, e);
+    }
+
+    private Instant now() {
+        return Instant.ofEpochSecond(clock.epochMillis() / 1_000);
+    }
+}

@@ -1,0 +1,147 @@
+package io.otedama.signer;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.otedama.chain.Hex;
+import io.otedama.chain.Network;
+import io.otedama.error.NodeException;
+import io.otedama.node.rpc.JsonRpcClient;
+import io.otedama.node.rpc.RpcException;
+import io.otedama.node.rpc.RpcLimits;
+import io.otedama.signer.policy.Amounts;
+import io.otedama.spi.TxOutPoint;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import static io.otedama.signer.policy.RejectedRequestException.require;
+
+/** The signer's own node and its wallet, which are trusted. A failed call throws a {@link NodeException}. Thread-safe. */
+final class WalletDaemon implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(WalletDaemon.class);
+
+    /** Listing the history can take minutes while a large payment is unconfirmed. */
+    private static final Duration HISTORY_TIMEOUT = Duration.ofMinutes(5);
+
+    /** The wallet locks itself after this time if the signer dies while signing. */
+    private static final int UNLOCK_SECONDS = 10;
+
+    private static final int NOT_ENCRYPTED = -15;
+
+    private final JsonRpcClient client;
+    private final SignerConfig config;
+
+    WalletDaemon(SignerConfig config) {
+        this.config = config;
+        this.client = new JsonRpcClient(config.wallet(), RpcLimits.DEFAULT);
+    }
+
+    JsonNode call(String method, Object... params) {
+        return switch (method) {
+            case "listsinceblock", "listtransactions" -> client.call(HISTORY_TIMEOUT, method, List.of(params));
+            // After a repeated call, the pool would take its own lock for that of another program.
+            case "lockunspent" -> client.callOnce(method, params);
+            default -> client.call(method, params);
+        };
+    }
+
+    /** Like {@link #call}, but returns empty if the daemon responds with this error code. */
+    Optional<JsonNode> callUnless(int code, String method, Object... params) {
+        try {
+            return Optional.of(call(method, params));
+        } catch (RpcException e) {
+            if (e.code() != code) {
+                throw e;
+            }
+            return Optional.empty();
+        }
+    }
+
+    String tip() {
+        return call("getbestblockhash").asText();
+    }
+
+    /** Converts an amount in a response to base units. A missing amount is an error, never zero. */
+    long units(JsonNode coins) {
+        if (!coins.isNumber()) {
+            throw new NodeException(client.name() + " responded without an amount; check that the daemon is supported");
+        }
+        return coins.decimalValue()
+                .movePointRight(config.network().rules().decimals())
+                .longValueExact();
+    }
+
+    boolean owns(String address) {
+        return callUnless(RpcException.UNKNOWN_METHOD, "getaddressinfo", address)
+                .orElseGet(() -> call("validateaddress", address))
+                .path("ismine")
+                .asBoolean();
+    }
+
+    /** Returns whether neither the chain nor the mempool has spent the UTXO. */
+    boolean isUnspent(TxOutPoint outPoint) {
+        return utxo(outPoint, true).isObject();
+    }
+
+    private JsonNode utxo(TxOutPoint outPoint, boolean withMempool) {
+        return call("gettxout", outPoint.txid().toString(), Integer.toUnsignedLong(outPoint.index()), withMempool);
+    }
+
+    /** Returns the value of confirmed, mature UTXOs of the wallet, and rejects the request for any other input. */
+    long valueOf(List<TxOutPoint> inputs) {
+        Network network = config.network();
+        Map<String, Boolean> isOwnScript = new HashMap<>();
+        long value = 0;
+        for (TxOutPoint input : inputs) {
+            JsonNode utxo = utxo(input, false); // A fee bump has inputs that the mempool has spent.
+            require(utxo.isObject(), "input " + input + " is not a confirmed UTXO");
+            require(
+                    !utxo.path("coinbase").asBoolean()
+                            || utxo.path("confirmations").asInt() >= network.rules().coinbaseMaturity(),
+                    "input " + input + " is immature");
+            boolean isOwn = isOwnScript.computeIfAbsent(
+                    utxo.at("/scriptPubKey/hex").asText(),
+                    script -> PolicyKeys.address(script, network)
+                            .filter(address -> owns(address.toString()))
+                            .isPresent());
+            require(isOwn, "input " + input + " does not belong to the wallet");
+            value = Amounts.add(value, units(utxo.path("value")));
+        }
+        return value;
+    }
+
+    /** Signs all inputs, and returns the transaction in hex. An encrypted wallet is unlocked only meanwhile. */
+    String sign(String method, byte[] transaction) {
+        Supplier<char[]> passphrase = config.passphrase();
+        try {
+            if (passphrase != null) {
+                var unused = callUnless(NOT_ENCRYPTED, "walletpassphrase", new String(passphrase.get()), UNLOCK_SECONDS);
+            }
+            JsonNode signed = call(method, Hex.encode(transaction));
+            require(
+                    signed.path("complete").asBoolean(),
+                    "the wallet cannot sign all inputs: " + signed.at("/errors/0/error").asText());
+            return signed.required("hex").asText();
+        } finally {
+            if (passphrase != null) {
+                lock();
+            }
+        }
+    }
+
+    private void lock() {
+        try {
+            var unused = callUnless(NOT_ENCRYPTED, "walletlock");
+        } catch (NodeException e) {
+            LOG.warn("walletlock failed; the wallet will lock itself within {} s: {}", UNLOCK_SECONDS, e.getMessage());
+        }
+    }
+
+    @Override
+    public void close() {
+        client.close();
+    }
+}

@@ -1,0 +1,290 @@
+package io.otedama.signer.policy;
+
+import io.otedama.chain.Hex;
+import io.otedama.internal.Sha256;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.ToLongFunction;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import static io.otedama.signer.policy.RejectedRequestException.require;
+
+/**
+ * Each reward is divided once, and an address is paid only what was divided to it. Everything else shares one budget.
+ *
+ * <p>A signature never expires, and its holder may broadcast it at any time. It is therefore <em>open</em> until a
+ * final transaction has spent one of its inputs, and the <em>exposure</em> of all open signatures must fit the budget.
+ * The budget itself is charged only when a transaction becomes final. Charging it at signing would let the holder
+ * collect each day's refill and spend all of it at once. After {@code t} days, fees and payments beyond allowances
+ * thus total at most {@code dailyLimit × (1 + t)}.
+ *
+ * <p>{@link #divide}, {@link #sign} and {@link #allow} only decide. They return the event to store, or nothing for a
+ * repeated request, or throw a {@link RejectedRequestException}. Only {@link #apply} changes the state. Not thread-safe.
+ */
+public final class SignerPolicy {
+    /** The confirmations at which a transaction is final. */
+    public static final int FINAL_DEPTH = 6;
+
+    public static final int MAX_OPEN_ANCHORS = 256;
+
+    private final Event.Created origin;
+    private final Map<String, Long> allowances = new HashMap<>();
+    private final Set<Spend> open = new LinkedHashSet<>();
+    private final Set<String> allAnchors = new HashSet<>();
+    private final Set<String> appliedTxids = new HashSet<>();
+    private final Map<String, Reward> undivided = new LinkedHashMap<>();
+    private final Map<String, Event.Divided> maturing = new LinkedHashMap<>();
+    private final Map<String, String> divisionDigests = new HashMap<>();
+    private final Map<String, Event.Allowed> allowedByReference = new HashMap<>();
+
+    private String followedBlock;
+    private long dailyLimit;
+    private long budget;
+    private long decisions;
+
+    public SignerPolicy(Event.Created origin) {
+        this.origin = origin;
+        followedBlock = origin.block();
+        appliedTxids.addAll(origin.known());
+        undivided.put(Reward.OPENING, new Reward(Reward.OPENING, origin.opening(), "", false, false));
+    }
+
+    /**
+     * Decides on a division.
+     *
+     * @param recent the confirmed rewards that are not final yet
+     */
+    public Optional<Event> divide(String id, Map<String, Long> amounts, List<Reward> recent) {
+        String earlier = divisionDigests.get(id);
+        if (earlier != null) {
+            if (!earlier.equals(digest(amounts))) {
+                throw new RejectedRequestException(
+                        RejectedRequestException.DIVIDED_DIFFERENTLY,
+                        "reward " + id + " was divided differently before, and the first division is final");
+            }
+            return Optional.empty();
+        }
+        Reward reward = undivided(recent).stream()
+                .filter(candidate -> candidate.id().equals(id))
+                .findAny()
+                .orElseThrow(() -> new RejectedRequestException(
+                        id + " is not a reward: a confirmed coinbase or payment to an income address since signer init"));
+        long total = Amounts.total(amounts);
+        require(total <= reward.amount(), "the amounts total " + total + ", but the reward is " + reward.amount());
+        return Optional.of(new Event.Divided(reward, amounts));
+    }
+
+    private static String digest(Map<String, Long> amounts) {
+        return Hex.encode(Sha256.of(new TreeMap<>(amounts).toString().getBytes(StandardCharsets.UTF_8)));
+    }
+
+    /**
+     * Decides on a signature.
+     *
+     * @throws OverBudgetException if the exposure would exceed the budget
+     */
+    public Optional<Event> sign(Spend spend) {
+        Set<String> anchors = openAnchors();
+        require(
+                anchors.contains(spend.anchor()) || anchors.size() < MAX_OPEN_ANCHORS,
+                MAX_OPEN_ANCHORS + " signed payments are not final, which is the limit; wait for their confirmations");
+        List<Spend> all = new ArrayList<>(open);
+        all.add(spend);
+        Outflow outflow = Outflow.of(all);
+        if (outflow.exposure(allowances) > budget) {
+            throw refusal(spend, outflow);
+        }
+        return open.contains(spend) ? Optional.empty() : Optional.of(new Event.Signed(spend));
+    }
+
+    /** Names the payees that add most to the exposure, until the rest of the transaction fits. */
+    private OverBudgetException refusal(Spend spend, Outflow outflow) {
+        Map<String, Long> before = excess();
+        Map<String, Long> after = outflow.excess(allowances);
+        ToLongFunction<String> added = payee -> after.getOrDefault(payee, 0L) - before.getOrDefault(payee, 0L);
+        Iterator<String> largestFirst = spend.payees().keySet().stream()
+                .sorted(Comparator.comparingLong(added).reversed().thenComparing(Comparator.naturalOrder()))
+                .iterator();
+        Map<String, Long> omitted = new LinkedHashMap<>();
+        long exposure = outflow.exposure(allowances);
+        while (exposure > budget && largestFirst.hasNext()) {
+            String payee = largestFirst.next();
+            omitted.put(payee, after.getOrDefault(payee, 0L));
+            exposure -= added.applyAsLong(payee);
+        }
+        return new OverBudgetException(omitted, exposure > budget, budget);
+    }
+
+    /** Decides on the operator's change of allowances. */
+    public Optional<Event> allow(Event.Allowed change) {
+        Event.Allowed earlier = allowedByReference.get(change.reference());
+        if (earlier != null) {
+            require(earlier.equals(change), "the reference was used for a different change; choose another one");
+            return Optional.empty();
+        }
+        long total = Amounts.total(change.amounts());
+        String from = change.from();
+        if (from != null) {
+            long unused =
+                    allowances.getOrDefault(from, 0L) - Outflow.of(open).payees().getOrDefault(from, 0L);
+            require(
+                    total <= unused,
+                    "the old address has an unused allowance of " + Math.max(0, unused) + " base units, less than "
+                            + total + "; move at most that amount");
+        }
+        return Optional.of(change);
+    }
+
+    /** Applies a stored event. */
+    public void apply(Event event) {
+        if (event instanceof Event.LimitSet limit) {
+            long increase = Math.max(0, limit.dailyLimit() - dailyLimit);
+            dailyLimit = limit.dailyLimit();
+            refill(increase);
+        } else if (event instanceof Event.Refilled refilled) {
+            refill(refilled.amount());
+        } else if (event instanceof Event.Received received) {
+            receive(received.reward());
+        } else if (event instanceof Event.Matured matured) {
+            mature(matured.reward());
+        } else if (event instanceof Event.Settled settled) {
+            appliedTxids.add(settled.txid());
+            settle(settled.spend());
+        } else if (event instanceof Event.Followed followed) {
+            followedBlock = followed.block();
+        } else {
+            applyDecision(event);
+            decisions++;
+        }
+    }
+
+    private void applyDecision(Event event) {
+        if (event instanceof Event.Divided divided) {
+            String id = divided.reward().id();
+            undivided.remove(id);
+            divisionDigests.put(id, digest(divided.amounts()));
+            maturing.put(id, divided);
+            if (id.equals(Reward.OPENING)) {
+                mature(id);
+            }
+        } else if (event instanceof Event.Signed signed) {
+            open.add(signed.spend());
+            allAnchors.add(signed.spend().anchor());
+        } else if (event instanceof Event.Allowed allowed) {
+            allowedByReference.put(allowed.reference(), allowed);
+            if (allowed.from() != null) {
+                lowerAllowance(allowed.from(), Amounts.total(allowed.amounts()));
+            }
+            allowed.amounts().forEach(this::raiseAllowance);
+        } else {
+            throw new IllegalArgumentException(event + " can only be the first event");
+        }
+    }
+
+    private void refill(long amount) {
+        budget = Math.min(dailyLimit, Amounts.addCapped(budget, amount));
+    }
+
+    private void receive(Reward reward) {
+        appliedTxids.add(reward.id());
+        if (!divisionDigests.containsKey(reward.id())) {
+            undivided.put(reward.id(), reward);
+        }
+    }
+
+    private void mature(String reward) {
+        Objects.requireNonNull(maturing.remove(reward), reward).amounts().forEach(this::raiseAllowance);
+    }
+
+    private void settle(Spend spend) {
+        Set<String> spent = new HashSet<>(spend.inputs());
+        if (!Collections.disjoint(spent, openAnchors())) {
+            // Only the operator's own sends, or a lowered limit, can make the charge exceed the budget.
+            budget = Math.max(0, budget - new Outflow(spend.payees(), spend.fee()).exposure(allowances));
+        }
+        spend.payees().forEach(this::lowerAllowance);
+        open.removeIf(signature -> !Collections.disjoint(spent, signature.inputs()));
+    }
+
+    private void raiseAllowance(String address, long amount) {
+        allowances.merge(address, amount, Amounts::addCapped);
+    }
+
+    private void lowerAllowance(String address, long amount) {
+        allowances.computeIfPresent(address, (unused, allowance) -> allowance > amount ? allowance - amount : null);
+    }
+
+    /** Returns the final rewards that are not divided, followed by those among the recent ones. */
+    public List<Reward> undivided(List<Reward> recent) {
+        return Stream.concat(
+                        undivided.values().stream(),
+                        recent.stream().filter(reward -> !divisionDigests.containsKey(reward.id())))
+                .toList();
+    }
+
+    /** Returns the divisions that do not count yet. */
+    public List<Event.Divided> maturing() {
+        return List.copyOf(maturing.values());
+    }
+
+    public Set<String> openAnchors() {
+        return open.stream().map(Spend::anchor).collect(Collectors.toCollection(LinkedHashSet::new));
+    }
+
+    /** Returns whether a transaction spends an anchor that was ever signed. */
+    public boolean recognises(Spend spend) {
+        return !Collections.disjoint(allAnchors, spend.inputs());
+    }
+
+    /** Returns whether a transaction has been accounted for, as a final one or in the opening balance. */
+    public boolean hasApplied(String txid) {
+        return appliedTxids.contains(txid);
+    }
+
+    /** Returns what the open signatures pay each address beyond its allowance. */
+    public Map<String, Long> excess() {
+        return Outflow.of(open).excess(allowances);
+    }
+
+    public long exposure() {
+        return Outflow.of(open).exposure(allowances);
+    }
+
+    public Map<String, Long> allowances() {
+        return Collections.unmodifiableMap(allowances);
+    }
+
+    public long budget() {
+        return budget;
+    }
+
+    public long dailyLimit() {
+        return dailyLimit;
+    }
+
+    /** Returns the number of events that the chain cannot restore: divisions, signatures and the operator's changes. */
+    public long decisions() {
+        return decisions;
+    }
+
+    public String followedBlock() {
+        return followedBlock;
+    }
+
+    public Event.Created origin() {
+        return origin;
+    }
+}
