@@ -23,7 +23,7 @@ import org.agrona.collections.IntArrayList;
  * block holds one such map with an entry for each account in its payout window.
  */
 public final class AccountAmounts {
-    static final AccountAmounts NONE = new AccountAmounts(new int[0], new long[0]);
+    public static final AccountAmounts NONE = new AccountAmounts(new int[0], new long[0]);
 
     /** Receives one account's amount during iteration. */
     @FunctionalInterface
@@ -138,7 +138,7 @@ public final class AccountAmounts {
     }
 
     /** Returns the sums of both maps. */
-    AccountAmounts plus(AccountAmounts other) {
+    public AccountAmounts plus(AccountAmounts other) {
         Builder sums = new Builder();
         int mine = 0;
         int theirs = 0;

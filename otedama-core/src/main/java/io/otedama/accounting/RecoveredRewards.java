@@ -246,6 +246,11 @@ public final class RecoveredRewards {
         return state.blocks.find(block) != null || byBlock.containsKey(block);
     }
 
+    boolean isShared(Hash256 block) {
+        Reward reward = byBlock.get(block);
+        return reward != null && !reward.isUnassigned();
+    }
+
     /** Returns all recovered rewards, in the order in which they were booked. */
     public List<Reward> list() {
         return List.copyOf(byBlock.values());

@@ -146,6 +146,9 @@ public final class CoinAccounting implements BlockStatusListener, AutoCloseable 
                         coin.chain(),
                         clock,
                         coinErrors);
+        if (payouts != null) {
+            payouts.replayFrom(context.history()::stateBefore);
+        }
         this.holds = new PayoutHolds(gate, coin.chain(), clock, payouts);
         this.fundsAudit = payouts == null ? null : new FundsAudit(auditedCoin(), payouts);
     }

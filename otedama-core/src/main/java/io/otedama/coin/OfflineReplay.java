@@ -60,6 +60,11 @@ public final class OfflineReplay {
         return new StoredSnapshots(store, journal, notices).oldest().map(LedgerSnapshot::state);
     }
 
+    /** Returns the ledger state of the newest valid snapshot from before an event. */
+    Optional<byte[]> stateBefore(Predicate<Accounting> hasHappened) {
+        return newestBefore(hasHappened).map(LedgerSnapshot::state);
+    }
+
     /** Returns the current ledger, starting from the newest snapshot if there is one. */
     public Accounting latest() {
         boolean isComplete = isComplete();

@@ -99,6 +99,11 @@ public final class PastLedger {
                 .flatMap(start -> replay.runTo(Math.min(sequence, start.lastSequence()), shouldStop));
     }
 
+    /** Returns the ledger state of the newest valid snapshot from before an event. */
+    public Optional<byte[]> stateBefore(Predicate<Accounting> hasHappened) {
+        return new OfflineReplay(journal, snapshots).stateBefore(hasHappened);
+    }
+
     /** Returns the ledger state of the oldest snapshot from which the journal can be replayed. */
     public Optional<byte[]> oldestState() {
         return new OfflineReplay(journal, snapshots).oldestState();

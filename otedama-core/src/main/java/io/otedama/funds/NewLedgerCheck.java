@@ -1,15 +1,12 @@
 package io.otedama.funds;
 
-import io.otedama.accounting.Accounting;
 import io.otedama.accounting.LedgerOrigin;
 import io.otedama.chain.Hash256;
+import io.otedama.payment.context.EarlierLedger;
 import io.otedama.spi.ComponentHealth;
 import io.otedama.spi.FundsRecord;
 import io.otedama.spi.Wallet;
-import io.otedama.spi.WalletSend;
-import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -26,9 +23,6 @@ public final class NewLedgerCheck {
 
     private static final Logger LOG = LoggerFactory.getLogger(NewLedgerCheck.class);
 
-    /** How many of the wallet's latest transactions are examined. Each takes a wallet call. */
-    private static final int MAX_SENDS = 200;
-
     private final AuditedCoin coin;
     private boolean arePaymentsChecked;
 
@@ -38,40 +32,22 @@ public final class NewLedgerCheck {
 
     /** Returns the latest transaction before a time that a pool has built in this wallet. */
     public static Optional<Hash256> earlierPayment(Wallet wallet, long beforeMillis) {
-        // A wallet may stop at the first known transaction, and the latest ones may be the operator's own.
-        AtomicInteger listed = new AtomicInteger();
-        List<WalletSend> sends = wallet.sentSince(txid -> listed.incrementAndGet() >= MAX_SENDS);
-        for (int i = sends.size() - 1; i >= Math.max(0, sends.size() - MAX_SENDS); i--) {
-            WalletSend send = sends.get(i);
-            if (send.epochMillis() < beforeMillis && wallet.origin(send.txid()) == Wallet.Origin.POOL) {
-                return Optional.of(send.txid());
-            }
-        }
-        return Optional.empty();
+        return EarlierLedger.payment(wallet, beforeMillis);
     }
 
     /** Looks for earlier payments, once in each run of a ledger that has made none itself. */
     void checkPayments(Wallet wallet) {
-        if (!arePaymentsChecked && coin.ledger().ask(NewLedgerCheck::isInDoubt)) {
-            // Later runs may be of an old copy, whose own lost payments are newer than its first start.
-            long beforeMillis = coin.ledger()
-                    .ask(accounting ->
-                            accounting.bootNumber() == accounting.origin().firstBoot()
-                                    ? Long.MAX_VALUE
-                                    : accounting.origin().firstBoot());
+        if (!arePaymentsChecked && coin.ledger().ask(EarlierLedger::isInDoubt)) {
+            long beforeMillis = coin.ledger().ask(EarlierLedger::beforeMillis);
             earlierPayment(wallet, beforeMillis).ifPresent(txid -> record("payment " + txid));
         }
         arePaymentsChecked = true;
     }
 
     void onEarlierReward(Hash256 block) {
-        if (coin.ledger().ask(NewLedgerCheck::isInDoubt)) {
+        if (coin.ledger().ask(EarlierLedger::isInDoubt)) {
             record("the reward of block " + block);
         }
-    }
-
-    private static boolean isInDoubt(Accounting accounting) {
-        return accounting.origin().isUnverified() && accounting.payments().lastId() == 0;
     }
 
     private void record(String evidence) {

@@ -58,6 +58,7 @@ public record StoppedPoolPayouts(
                 PoolClock.system(),
                 errors);
         errors.run = run;
+        run.replayFrom(history::stateBefore);
         run.start();
         AccountScope noAccounts = new AccountScope(List.of(), Duration.ZERO);
         CoinLedger coin = new CoinLedger(

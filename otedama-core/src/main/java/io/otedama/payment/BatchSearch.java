@@ -2,6 +2,7 @@ package io.otedama.payment;
 
 import io.otedama.error.PaymentRefusedException;
 import io.otedama.error.PaymentTooLargeException;
+import io.otedama.error.SignerRefusedException;
 import io.otedama.payment.PayoutPlan.Batch;
 import io.otedama.payment.PayoutPlan.Payee;
 import java.util.ArrayDeque;
@@ -27,6 +28,7 @@ import java.util.stream.Collectors;
  *   <li>If funds are insufficient, they go to the longest-waiting payees that they cover, smallest amounts first. If
  *       they cover nobody, a payee that an earlier run left unpaid gets a part.
  *   <li>A batch above a fee limit is deferred whole, because its parts would cost more in total.
+ *   <li>The payees that a signer refuses are deferred, and the rest of their batch is paid next.
  * </ul>
  *
  * <p>Not thread-safe.
@@ -41,6 +43,7 @@ final class BatchSearch {
     private final List<Batch> made = new ArrayList<>();
     private final Map<Payee, String> rejected = new LinkedHashMap<>();
     private final Map<Payee, String> deferred = new LinkedHashMap<>();
+    private final Map<Integer, Refusal> refused = new HashMap<>();
     private final List<Payee> uncovered = new ArrayList<>();
 
     /** What this search has yet to pay to each account, in base units. */
@@ -141,6 +144,23 @@ final class BatchSearch {
         batch.payees().forEach(payee -> deferred.put(payee, reason));
     }
 
+    /** Defers the payees that the signer has named. Scarce funds that were set aside for them go to the others. */
+    void onRefused(Batch batch, SignerRefusedException e) {
+        for (Refusal refusal : Refusal.of(batch.payees(), e)) {
+            refused.put(refusal.account(), refusal);
+            owed.remove(refusal.account());
+        }
+        putFirst(planner.batches(withoutRefused(batch.payees())));
+        waiting.addAll(queue.batches(withoutRefused(uncovered), planner));
+        uncovered.clear();
+        isUnderfunded = false;
+        isWalletEmptied = false;
+    }
+
+    private List<Payee> withoutRefused(List<Payee> payees) {
+        return payees.stream().filter(payee -> !refused.containsKey(payee.account())).toList();
+    }
+
     /**
      * Shrinks the run after the wallet could not fund this batch.
      *
@@ -216,6 +236,11 @@ final class BatchSearch {
     /** Returns the payees whose batch is above a fee limit, with the reason. */
     Map<Payee, String> deferred() {
         return deferred;
+    }
+
+    /** Returns the signer's refusals by account. */
+    Map<Integer, Refusal> refused() {
+        return refused;
     }
 
     /** Returns the number of payees that the wallet cannot fund. */

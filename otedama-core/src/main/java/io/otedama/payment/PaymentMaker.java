@@ -5,6 +5,7 @@ import io.otedama.error.PaymentRefusedException;
 import io.otedama.error.PaymentTooDearException;
 import io.otedama.error.PaymentTooLargeException;
 import io.otedama.error.PoolException;
+import io.otedama.error.SignerRefusedException;
 import io.otedama.error.WalletException;
 import io.otedama.error.WalletException.Reason;
 import io.otedama.ledger.Bucket;
@@ -171,6 +172,8 @@ final class PaymentMaker {
                 broadcastCheck.comparison().cancelledPayments().inputsToSpend(open);
         try {
             return wallet.prepare(plan(batch), spendFirst);
+        } catch (SignerRefusedException e) {
+            search.onRefused(batch, e);
         } catch (PaymentTooDearException e) {
             search.defer(batch, String.valueOf(e.getMessage()));
         } catch (PaymentRefusedException e) {

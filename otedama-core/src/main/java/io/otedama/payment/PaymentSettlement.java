@@ -184,8 +184,8 @@ final class PaymentSettlement {
         } else if (versions.isBumpDue(payment)) {
             versions.bumpAutomatically(payment, open)
                     .ifPresent(reason -> addProblem(
-                            Obstacle.UNCONFIRMED,
-                            "payment " + payment.id() + " has been unconfirmed for a long time; " + reason));
+                            reason.obstacle(),
+                            "payment " + payment.id() + " has been unconfirmed for a long time; " + reason.detail()));
         }
     }
 
@@ -229,9 +229,9 @@ final class PaymentSettlement {
         } else {
             versions.bumpAutomatically(payment, open)
                     .ifPresent(reason -> addProblem(
-                            Obstacle.UNCONFIRMED,
+                            reason.obstacle(),
                             "payment " + payment.id() + " (transaction " + transaction.txid()
-                                    + ") is refused by the node: " + result.reason() + "; " + reason));
+                                    + ") is refused by the node: " + result.reason() + "; " + reason.detail()));
         }
     }
 

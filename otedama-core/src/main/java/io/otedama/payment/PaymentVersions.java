@@ -5,9 +5,14 @@ import io.otedama.chain.Hash256;
 import io.otedama.error.JournalException;
 import io.otedama.error.PaymentTooDearException;
 import io.otedama.error.PoolException;
+import io.otedama.error.SignerRefusedException;
 import io.otedama.ledger.PaymentBook.Payment;
 import io.otedama.ledger.PaymentBook.Transaction;
+import io.otedama.payment.PayoutPlan.Payee;
 import io.otedama.payment.ReservedUtxos.Reservation;
+import io.otedama.payment.context.Obstacle;
+import io.otedama.payment.context.Obstacle.Occurrence;
+import io.otedama.payment.context.ObstacleException;
 import io.otedama.payment.context.PaymentContext;
 import io.otedama.payment.context.PaymentLedger;
 import io.otedama.payment.context.PaymentLedger.WriteResult;
@@ -30,6 +35,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.stream.IntStream;
 
 /**
  * Manages the replace-by-fee (RBF) versions of a payment, of which only one can confirm. It creates fee bumps, and
@@ -53,7 +59,7 @@ final class PaymentVersions {
     private final Map<Long, Attempt> attempts = new HashMap<>();
 
     /** The last automatic bump of a payment, and what to report until the next. */
-    private record Attempt(long atNs, String outcome) {}
+    private record Attempt(long atNs, Occurrence outcome) {}
 
     PaymentVersions(PaymentContext context, PaymentPolicy policy, BroadcastCheck broadcastCheck) {
         this.context = context;
@@ -129,10 +135,10 @@ final class PaymentVersions {
      * @param openPayments all open payments, including this one
      * @return why it was not bumped; empty on success
      */
-    Optional<String> bumpAutomatically(Payment payment, List<Payment> openPayments) {
+    Optional<Occurrence> bumpAutomatically(Payment payment, List<Payment> openPayments) {
         if (payment.transactions().size() >= PaymentTransactions.MAX_VERSIONS) {
-            return Optional.of("its fee was already bumped " + (PaymentTransactions.MAX_VERSIONS - 1)
-                    + " times; use `payout raise` to bump it again");
+            return Optional.of(Obstacle.UNCONFIRMED.withDetail("its fee was already bumped " + (PaymentTransactions.MAX_VERSIONS - 1)
+                    + " times; use `payout raise` to bump it again"));
         }
         Attempt last = attempts.get(payment.id());
         long now = context.clock().nanoTime();
@@ -140,12 +146,13 @@ final class PaymentVersions {
             return Optional.of(last.outcome);
         }
         attempts.keySet().retainAll(openPayments.stream().map(Payment::id).toList());
-        attempts.put(payment.id(), new Attempt(now, "the last fee bump failed and will be retried"));
+        attempts.put(payment.id(), new Attempt(now, Obstacle.UNCONFIRMED.withDetail("the last fee bump failed and will be retried")));
         try {
             bumpWithinLimit(payment, openPayments);
             return Optional.empty();
         } catch (PoolException e) {
-            String reason = "its fee cannot be bumped: " + e.getMessage();
+            Obstacle cause = Obstacle.of(e) == Obstacle.SIGNER_REFUSES ? Obstacle.SIGNER_REFUSES : Obstacle.UNCONFIRMED;
+            Occurrence reason = cause.withDetail("its fee cannot be bumped: " + e.getMessage());
             attempts.put(payment.id(), new Attempt(now, reason));
             return Optional.of(reason);
         }
@@ -196,8 +203,7 @@ final class PaymentVersions {
         Transaction last = payment.newest();
         checkOutputs(last.txid(), plan.outputs());
         WriteAhead.awaitJournal(ledger.journal());
-        PreparedTransaction replacement =
-                context.wallet().raise(plan, last.raw().clone(), last.fee());
+        PreparedTransaction replacement = prepareReplacement(payment, plan);
         Set<TxOutPoint> added = new HashSet<>(replacement.inputs());
         added.removeAll(PaymentTransactions.inputs(List.of(payment)));
         BroadcastResult result;
@@ -222,6 +228,23 @@ final class PaymentVersions {
                     + ", whose earlier versions remain valid: " + result.reason());
         }
         ledger.recordStatus(payment.id(), Status.BROADCAST, 0, replacement.txid());
+    }
+
+    private PreparedTransaction prepareReplacement(Payment payment, TransactionPlan plan) {
+        Transaction last = payment.newest();
+        try {
+            return context.wallet().raise(plan, last.raw().clone(), last.fee());
+        } catch (SignerRefusedException e) {
+            List<Payee> payees = ledger.query(accounting -> IntStream.range(0, plan.outputs().size())
+                    .mapToObj(i -> {
+                        int account = payment.outputs().get(i).account();
+                        return new Payee(account, accounting.accounts().name(account), plan.outputs().get(i));
+                    })
+                    .toList());
+            RefusalAdvice advice = RefusalAdvice.of(Refusal.of(payees, e), ledger);
+            advice.logFurtherCommands();
+            throw new ObstacleException(Obstacle.SIGNER_REFUSES, advice.detail());
+        }
     }
 
     /** Makes the checks of {@link #bumpFee} that need no signed replacement, and returns what that would cost. */

@@ -13,6 +13,7 @@ import io.otedama.payment.context.ObstacleException.PaymentsHeldException;
 import io.otedama.payment.context.ObstacleException.PaymentsWaitException;
 import io.otedama.payment.context.PaymentContext;
 import io.otedama.payment.context.PaymentLedger;
+import io.otedama.payment.repair.SendsNotInJournal;
 import io.otedama.spi.ComponentHealth;
 import java.util.List;
 import java.util.Optional;
@@ -59,6 +60,10 @@ final class PayoutRounds {
     private final FailureReports reports;
     private final SkipWarnings skipWarnings;
     private final PayoutPreviews previews;
+    private final SignerRefusals refusals;
+
+    /** Empty if the wallet has no signer. */
+    private final Optional<RewardDivider> divider;
 
     private volatile PayoutStatus status = new PayoutStatus(State.IDLE, "", 0, 0, 0);
     private volatile PayoutPlan lastMade = new PayoutPlan(List.of(), List.of());
@@ -99,8 +104,10 @@ final class PayoutRounds {
         this.operatorHold = new OperatorHold(ledger);
         this.ownAddresses = new OwnAddresses(context.wallet());
         this.maker = new PaymentMaker(context, policy, broadcastCheck, operatorHold);
-        this.receipts =
-                new UpstreamReceipts(context, broadcastCheck.comparison().sends());
+        SendsNotInJournal sends = broadcastCheck.comparison().sends();
+        this.refusals = new SignerRefusals(ledger);
+        this.divider = context.wallet().signer().map(signer -> new RewardDivider(context, signer, sends, refusals::retryNow));
+        this.receipts = new UpstreamReceipts(context, sends, divider.isPresent());
         this.schedule = new RunSchedule(context, policy);
         this.readiness = new WalletReadiness(context.wallet(), broadcastCheck.comparison());
         this.reports = new FailureReports(context.clock(), errors);
@@ -119,6 +126,7 @@ final class PayoutRounds {
             schedule.advance();
             logHold();
             recordReceipts();
+            divider.ifPresent(RewardDivider::divideAll);
             broadcastCheck.reservedUtxos().unlockLeftovers();
             Optional<Occurrence> conflict = settlement.settle();
             paymentProblems = settlement.problems().stream().reduce(Occurrence::and);
@@ -250,6 +258,14 @@ final class PayoutRounds {
             return;
         }
         pay(plan);
+        Optional<Occurrence> refusal = refusals.problem();
+        if (refusal.isPresent()) { // The refused accounts stay in the queue.
+            if (unapproved.isEmpty()) {
+                throw new ObstacleException(Obstacle.SIGNER_REFUSES, refusal.get().detail());
+            }
+            setStatus(State.AWAITING_APPROVAL, describeUnapproved());
+            return;
+        }
         unpaid.clear();
         status = new PayoutStatus(
                 State.IDLE,
@@ -287,6 +303,7 @@ final class PayoutRounds {
         }
         var unused = startRun(due, approval.approvedOf(due.transfers()), RunLimit.of(approval.previewed()));
         approval.onStarted();
+        refusals.retryNow();
         return true;
     }
 
@@ -323,12 +340,16 @@ final class PayoutRounds {
     }
 
     private void pay(PayoutPlan plan) {
-        BatchSearch search = new BatchSearch(plan.allPayees(), unpaid, planner);
+        if (!plan.isEmpty()) {
+            divider.ifPresent(RewardDivider::divideBeforePaying);
+        }
+        BatchSearch search = new BatchSearch(refusals.toTry(plan), unpaid, planner);
         try {
             maker.pay(search, limit);
         } finally {
             lastMade = new PayoutPlan(search.made(), plan.skipped());
             skipWarnings.onRun(plan, search);
+            refusals.onRun(plan, search);
         }
     }
 
@@ -403,11 +424,13 @@ final class PayoutRounds {
     /** Makes a run due in the next round. */
     void makeDue() {
         schedule.makeDue();
+        refusals.retryNow();
     }
 
     /** Makes a run due and approves it. */
     void approve() {
         schedule.approve();
+        refusals.retryNow();
     }
 
     PayoutPreviews previews() {
@@ -437,12 +460,29 @@ final class PayoutRounds {
     }
 
     ComponentHealth health(String name) {
-        ComponentHealth health = runHealth(name);
+        ComponentHealth health = withSignerProblems(runHealth(name));
         return unverifiedReceipts
                 .lasting()
                 .filter(reason -> health.status() == ComponentHealth.Status.UP)
                 .map(reason -> Obstacle.UNVERIFIED_RECEIPTS.explain(ComponentHealth.degraded(name, reason)))
                 .orElse(health);
+    }
+
+    /** A missing division comes before a refusal, which it may have caused and which would then need no command. */
+    private ComponentHealth withSignerProblems(ComponentHealth health) {
+        Optional<Occurrence> undivided = divider.flatMap(RewardDivider::lastingFailure);
+        Optional<Occurrence> refusal = refusals.problem().filter(found -> !health.detail().contains(found.detail()));
+        return Stream.concat(undivided.stream(), refusal.stream())
+                .reduce(Occurrence::and)
+                .map(problem -> health.status() == ComponentHealth.Status.UP
+                        ? explain(problem.obstacle(), ComponentHealth.degraded(health.component(), join(problem.detail(), health.detail())))
+                        : health.saying(health.status(), join(describe(undivided), health.detail(), describe(refusal))))
+                .orElse(health);
+    }
+
+    /** Adds an obstacle's cause, and the remedy that suits this wallet. */
+    ComponentHealth explain(Obstacle cause, ComponentHealth health) {
+        return (divider.isPresent() ? cause.behindSigner() : cause).explain(health);
     }
 
     private ComponentHealth runHealth(String name) {
@@ -453,7 +493,7 @@ final class PayoutRounds {
             case HELD, RETRYING ->
                 cause == Obstacle.CHANGE_PENDING || cause == Obstacle.LISTENING
                         ? healthWhileWorking(name, detail)
-                        : cause.explain(ComponentHealth.degraded(name, current.reason()));
+                        : explain(cause, ComponentHealth.degraded(name, current.reason()));
             case AWAITING_APPROVAL ->
                 stuck.map(problem -> problem.obstacle()
                                 .explain(ComponentHealth.degraded(name, join(problem.detail(), current.reason()))))

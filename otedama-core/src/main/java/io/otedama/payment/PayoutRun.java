@@ -1,5 +1,6 @@
 package io.otedama.payment;
 
+import io.otedama.accounting.Accounting;
 import io.otedama.accounting.SafetyHold;
 import io.otedama.activity.ActivityLog;
 import io.otedama.activity.Change;
@@ -43,6 +44,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import java.util.function.IntSupplier;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -202,6 +204,13 @@ public final class PayoutRun implements PoolComponent {
     @SuppressWarnings("exports") // only the engine calls it
     public void recordTo(ActivityLog log) {
         activity = log;
+    }
+
+    /** Supplies the newest ledger state from before an event, which shortens replays. Call it before {@link #start}. */
+    @Internal
+    @SuppressWarnings("exports") // only this module calls it
+    public void replayFrom(Function<Predicate<Accounting>, Optional<byte[]>> stateBefore) {
+        context.ledger().history().replayFrom(stateBefore);
     }
 
     /** Returns whether the wallet has reported that it cannot sign payments. Does not block. */
@@ -629,7 +638,7 @@ public final class PayoutRun implements PoolComponent {
         ComponentHealth walletHealth = context.wallet().health();
         boolean isExplained = walletHealth.status() == ComponentHealth.Status.UP
                 || !walletHealth.cause().isEmpty();
-        return loopHealth().with(isExplained ? walletHealth : Obstacle.WALLET_UNREACHABLE.explain(walletHealth));
+        return loopHealth().with(isExplained ? walletHealth : rounds.explain(Obstacle.WALLET_UNREACHABLE, walletHealth));
     }
 
     /**

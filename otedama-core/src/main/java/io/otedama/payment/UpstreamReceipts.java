@@ -12,6 +12,7 @@ import io.otedama.spi.ChainView.BlockPosition;
 import io.otedama.spi.ChainView.State;
 import io.otedama.spi.ReceiptRecord;
 import io.otedama.spi.WalletReceipt;
+import io.otedama.spi.WalletSigner;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.Comparator;
@@ -42,9 +43,11 @@ final class UpstreamReceipts {
     private final PaymentContext context;
     private final PaymentLedger ledger;
     private final SendsNotInJournal sends;
+    private final boolean hasSigner;
     private long nextRescanNs;
 
-    UpstreamReceipts(PaymentContext context, SendsNotInJournal sends) {
+    UpstreamReceipts(PaymentContext context, SendsNotInJournal sends, boolean hasSigner) {
+        this.hasSigner = hasSigner;
         this.sends = sends;
         this.context = context;
         this.ledger = context.ledger();
@@ -113,7 +116,8 @@ final class UpstreamReceipts {
 
     private int requiredConfirmations(WalletReceipt receipt, Map<String, Integer> maturities) {
         int maturity = receipt.coinbase() ? maturities.getOrDefault(receipt.address(), 0) : 0;
-        return Math.max(maturity, context.confirmations());
+        // A signer would refuse to pay out a receipt that it does not count yet.
+        return Math.max(Math.max(maturity, context.confirmations()), hasSigner ? WalletSigner.CONFIRMATIONS : 0);
     }
 
     /**

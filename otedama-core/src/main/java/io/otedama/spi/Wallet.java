@@ -376,6 +376,12 @@ public interface Wallet {
         return Optional.empty();
     }
 
+    /** Returns the signer that guards this wallet, if there is one. Does no I/O. A wrapper must forward this call. */
+    @Internal
+    default Optional<WalletSigner> signer() {
+        return Optional.empty();
+    }
+
     /** Returns the health of the connection to the wallet. Thread-safe; does no I/O. */
     default ComponentHealth health() {
         return ComponentHealth.up("wallet", "contacted only when a payment is due");

@@ -1,8 +1,12 @@
 package io.otedama.payment.context;
 
+import io.otedama.accounting.AccountAmounts;
+import io.otedama.accounting.Accounting;
 import io.otedama.accounting.LastJobSearch;
 import io.otedama.accounting.LedgerReplay;
 import io.otedama.accounting.MinerScripts;
+import io.otedama.accounting.RewardCredits;
+import io.otedama.accounting.RewardCredits.Income;
 import io.otedama.chain.Hash256;
 import io.otedama.ledger.BlockBook;
 import io.otedama.ledger.HistoryGap;
@@ -23,6 +27,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -46,6 +51,7 @@ public final class LedgerHistory {
     private final BooksGate pipeline;
     private final Supplier<Optional<byte[]>> oldestState;
     private final LastJobSearch lastJob = new LastJobSearch();
+    private volatile Function<Predicate<Accounting>, Optional<byte[]>> stateBefore = event -> Optional.empty();
 
     /** @param oldestState loads the oldest ledger state from which a pruned journal can be replayed */
     LedgerHistory(PaymentLedger ledger, BooksGate pipeline, Supplier<Optional<byte[]>> oldestState) {
@@ -179,6 +185,19 @@ public final class LedgerHistory {
             replay.advanceUntil(accounting -> accounting.blocks().hasMatured(block));
             return Optional.of(replay.accounting().coinbasePayments(block));
         }
+    }
+
+    /** Supplies the newest ledger state from before an event. Without one, {@link #credits} replays all history. */
+    public void replayFrom(Function<Predicate<Accounting>, Optional<byte[]>> states) {
+        stateBefore = states;
+    }
+
+    /** See {@link RewardCredits#replay}. */
+    public Map<Income, Optional<AccountAmounts>> credits(Set<Income> wanted) {
+        Optional<byte[]> start = stateBefore
+                .apply(past -> wanted.stream().anyMatch(income -> income.isPayable(past)))
+                .or(() -> isPruned() ? oldestState.get() : Optional.empty());
+        return RewardCredits.replay(pipeline.journal(), start.orElse(null), wanted);
     }
 
     public JournalSource source() {

@@ -121,6 +121,23 @@ public enum Obstacle {
             "WALLET_UNREACHABLE",
             "the wallet is unreachable",
             "Check that its daemon is running and that the wallet URL is correct."),
+    SIGNER_LOCKED(
+            WALLET_LOCKED.code,
+            WALLET_LOCKED.cause,
+            "Give the signer the right passphrase in its settings, and restart it."),
+    SIGNER_UNREACHABLE(
+            WALLET_UNREACHABLE.code,
+            WALLET_UNREACHABLE.cause,
+            "Check that the signer and its daemon are running, and that wallet and walletKey are correct. The detail has the reason."),
+    SIGNER_REFUSES(
+            "SIGNER_REFUSES",
+            "the signer refuses some payments",
+            "Check that the amounts in the detail are really owed, because a break-in looks the same. Then follow the"
+                    + " detail on the signer's host."),
+    UNDIVIDED(
+            "REWARD_UNDIVIDED",
+            "a reward cannot be divided at the signer, so it is not protected yet",
+            "Resolve the reason in the detail. The pool retries automatically."),
     WALLET_REJECTS("WALLET_REJECTS_PAYMENT", "the wallet rejects the payment", "See the daemon's error in the detail."),
     PAYEE_REJECTED(
             "PAYEE_REJECTED",
@@ -189,6 +206,15 @@ public enum Obstacle {
 
     public ComponentHealth explain(ComponentHealth health) {
         return health.because(code, cause, remedy);
+    }
+
+    /** Returns this obstacle with the remedy for a wallet behind a signer. */
+    public Obstacle behindSigner() {
+        return switch (this) {
+            case WALLET_LOCKED -> SIGNER_LOCKED;
+            case WALLET_UNREACHABLE -> SIGNER_UNREACHABLE;
+            default -> this;
+        };
     }
 
     public static Obstacle of(Throwable failure) {

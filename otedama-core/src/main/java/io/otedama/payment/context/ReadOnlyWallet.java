@@ -6,6 +6,7 @@ import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
+import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -65,6 +66,9 @@ final class ReadOnlyWallet implements InvocationHandler {
     public @Nullable Object invoke(Object proxy, Method method, Object @Nullable [] arguments) throws Throwable {
         if (SKIPPED.contains(method.getName())) {
             return null;
+        }
+        if (method.getName().equals("signer")) {
+            return Optional.empty(); // A division is final, so a preview must not make one.
         }
         if (!QUERIES.contains(method.getName()) && method.getDeclaringClass() != Object.class) {
             throw new PoolException("there is no preview yet, because the wallet must first " + method.getName()

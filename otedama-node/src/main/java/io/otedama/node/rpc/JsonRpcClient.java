@@ -84,6 +84,11 @@ public final class JsonRpcClient implements AutoCloseable {
         return endpoint.name();
     }
 
+    /** See {@link NodeEndpoint#isSigner}. */
+    public boolean isSigner() {
+        return endpoint.isSigner();
+    }
+
     /** Returns the longest time to wait without receiving data. */
     @Internal
     public Duration responseTimeout() {

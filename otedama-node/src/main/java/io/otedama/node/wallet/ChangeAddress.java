@@ -51,6 +51,10 @@ final class ChangeAddress {
      * @return empty if the daemon will not issue one; let it choose while funding, and pass the result to {@link #adopt}
      */
     Optional<Address> get() {
+        if (rpc.isSigner()) { // It takes any other address for a payee, even one that it issued before its last init.
+            return Optional.of(Address.tryParse(rpc.call("getrawchangeaddress").asText(), network)
+                    .orElseThrow(() -> rpc.invalidResponse("getrawchangeaddress", "a value that is not an address")));
+        }
         Address current = reserved();
         if (current != null && rpc.isMine(current.toString()).orElse(isFromThisConnection)) {
             return Optional.of(current);

@@ -29,19 +29,21 @@ final class CoinSelection {
     private long value;
 
     /**
+     * @param anchors like {@code spendFirst}, but ahead of those. A signer counts signatures once if their first input is the same
      * @param spendFirst UTXOs to select whether or not they are needed
      * @param inCoins formats base units for a message
      */
-    CoinSelection(List<UnspentCoin> coins, Set<TxOutPoint> spendFirst, LongFunction<String> inCoins) {
+    CoinSelection(List<UnspentCoin> coins, Set<TxOutPoint> anchors, Set<TxOutPoint> spendFirst, LongFunction<String> inCoins) {
         this.inCoins = inCoins;
         remaining = new ArrayList<>(coins);
-        remaining.sort(Comparator.comparing((UnspentCoin coin) -> !spendFirst.contains(coin.outPoint()))
+        remaining.sort(Comparator.comparing((UnspentCoin coin) -> !anchors.contains(coin.outPoint()))
+                .thenComparing(coin -> !spendFirst.contains(coin.outPoint()))
                 .thenComparing(Comparator.comparingLong(UnspentCoin::amount).reversed())
                 .thenComparing(coin -> coin.outPoint().txid())
                 .thenComparingInt(coin -> coin.outPoint().index()));
         while (!remaining.isEmpty()
                 && selected.size() < MAX_INPUTS
-                && spendFirst.contains(remaining.get(0).outPoint())) {
+                && (anchors.contains(remaining.get(0).outPoint()) || spendFirst.contains(remaining.get(0).outPoint()))) {
             selectNext();
         }
     }

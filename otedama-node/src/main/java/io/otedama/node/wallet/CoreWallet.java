@@ -33,6 +33,7 @@ import io.otedama.spi.TxOutPoint;
 import io.otedama.spi.Wallet;
 import io.otedama.spi.WalletReceipt;
 import io.otedama.spi.WalletSend;
+import io.otedama.spi.WalletSigner;
 import io.otedama.spi.WalletTransaction;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -73,6 +74,7 @@ public final class CoreWallet implements Wallet, AutoCloseable {
     private final ReceiptHistory receipts;
     private final WalletLag lag;
     private final TransactionTracker tracker;
+    private final Optional<SignerRpc> signerRpc;
 
     private boolean verified;
     private volatile @Nullable DaemonAge age;
@@ -98,12 +100,13 @@ public final class CoreWallet implements Wallet, AutoCloseable {
                 rpc,
                 locks,
                 changeAddress,
-                passphrase,
+                endpoint.isSigner() ? null : passphrase, // A signer unlocks the wallet itself.
                 amount -> CoinUnit.of(network).format(amount, network.rules().ticker()));
         this.history = new SendHistory(rpc, network);
         this.receipts = new ReceiptHistory(rpc, network);
         this.lag = new WalletLag(rpc);
         this.tracker = new TransactionTracker(rpc, lag);
+        this.signerRpc = endpoint.isSigner() ? Optional.of(new SignerRpc(rpc)) : Optional.empty();
     }
 
     /** Returns a builder, which needs at least an endpoint and a network. */
@@ -175,7 +178,7 @@ public final class CoreWallet implements Wallet, AutoCloseable {
         return execute(() -> {
             Set<TxOutPoint> inputsToSpendFirst = history.abandonedInputs();
             inputsToSpendFirst.addAll(spendFirst);
-            return transactionBuilder.make(plan, inputsToSpendFirst);
+            return transactionBuilder.make(plan, signerRpc.map(SignerRpc::anchors).orElse(Set.of()), inputsToSpendFirst);
         });
     }
 
@@ -326,6 +329,22 @@ public final class CoreWallet implements Wallet, AutoCloseable {
         return execute(rpc::settledBlock);
     }
 
+    @Internal
+    @Override
+    public Optional<WalletSigner> signer() {
+        return signerRpc.map(signer -> new WalletSigner() {
+            @Override
+            public List<Reward> undivided() {
+                return execute(signer::undivided);
+            }
+
+            @Override
+            public void divide(Reward reward, Map<String, Long> amounts) {
+                execute(() -> signer.divide(reward, amounts));
+            }
+        });
+    }
+
     private <T> T execute(Supplier<T> call) {
         try {
             return circuit.pass(Kind.USUAL, () -> {
@@ -336,7 +355,7 @@ public final class CoreWallet implements Wallet, AutoCloseable {
         } catch (CircuitOpenException e) {
             throw new WalletException(Reason.NOT_ASKED, "nothing was sent: " + e.getMessage(), e);
         } catch (RpcException e) {
-            throw recordFailure(WalletErrors.translate(e));
+            throw recordFailure(rpc.isSigner() ? WalletErrors.translateFromSigner(e) : WalletErrors.translate(e));
         } catch (WalletException e) {
             throw recordFailure(e);
         }

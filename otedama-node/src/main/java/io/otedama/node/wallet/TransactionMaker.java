@@ -82,7 +82,7 @@ final class TransactionMaker {
         this.fees = new FeeRules(rpc);
     }
 
-    PreparedTransaction make(TransactionPlan plan, Set<TxOutPoint> spendFirst) {
+    PreparedTransaction make(TransactionPlan plan, Set<TxOutPoint> anchors, Set<TxOutPoint> spendFirst) {
         long rate = feeRate(plan.feeRate());
         if (!plan.allowsFeeRate(rate)) {
             throw new PaymentTooDearException(
@@ -90,8 +90,8 @@ final class TransactionMaker {
                             + "; wait for lower fees or raise maxFeeRate");
         }
         for (int attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
-            FundedPlan funded = selectAndFund(plan, spendFirst, rate);
-            Optional<PreparedTransaction> signed = lockAndSign(funded, funded.inputs());
+            FundedPlan funded = selectAndFund(plan, anchors, spendFirst, rate);
+            Optional<PreparedTransaction> signed = lockAndSign(plan, funded, funded.inputs());
             if (signed.isPresent()) {
                 return signed.get();
             }
@@ -127,8 +127,8 @@ final class TransactionMaker {
         return total;
     }
 
-    private FundedPlan selectAndFund(TransactionPlan plan, Set<TxOutPoint> spendFirst, long rate) {
-        CoinSelection coins = new CoinSelection(rpc.unspent(), spendFirst, inCoins);
+    private FundedPlan selectAndFund(TransactionPlan plan, Set<TxOutPoint> anchors, Set<TxOutPoint> spendFirst, long rate) {
+        CoinSelection coins = new CoinSelection(rpc.unspent(), anchors, spendFirst, inCoins);
         boolean walletPays = plan.feePayer() == FeePayer.WALLET;
         int bytesWithoutInputs = PaymentTransaction.serialise(List.of(), plan.outputs()).length;
         coins.cover(
@@ -218,7 +218,7 @@ final class TransactionMaker {
                 .toList();
         List<TxOutPoint> inputs = new ArrayList<>(replacement.original.inputs());
         inputs.addAll(replacement.added);
-        return lockAndSign(new FundedPlan(inputs, plan.outputs(), change, replacement.fee), replacement.added)
+        return lockAndSign(plan, new FundedPlan(inputs, plan.outputs(), change, replacement.fee), replacement.added)
                 .orElseThrow(TransactionMaker::inputsLockedError);
     }
 
@@ -278,7 +278,7 @@ final class TransactionMaker {
                         ? new Replacement(original, change, added, OptionalLong.empty(), newFee + changeAmount)
                         : new Replacement(original, change, added, OptionalLong.of(changeAmount), newFee);
             }
-            extraCoins = extraCoins == null ? new CoinSelection(rpc.unspent(), Set.of(), inCoins) : extraCoins;
+            extraCoins = extraCoins == null ? new CoinSelection(rpc.unspent(), Set.of(), Set.of(), inCoins) : extraCoins;
             extraCoins.selectNext();
             added = extraCoins.inputs();
             value = original.outputValue() + fee + extraCoins.value();
@@ -297,7 +297,8 @@ final class TransactionMaker {
     }
 
     private PaymentOutput changeOutput(List<PaymentOutput> previousChange, long amount) {
-        byte[] script = previousChange.isEmpty()
+        // A signer may have been initialised since, and would take the earlier change for a payee.
+        byte[] script = previousChange.isEmpty() || rpc.isSigner()
                 ? changeAddress.get().orElseThrow(this::noChangeAddress).script()
                 : previousChange.get(0).script();
         return new PaymentOutput(script, amount);
@@ -316,7 +317,7 @@ final class TransactionMaker {
      * @param added the inputs that are not locked yet
      * @return empty if another program has locked or spent one of them
      */
-    private Optional<PreparedTransaction> lockAndSign(FundedPlan funded, List<TxOutPoint> added) {
+    private Optional<PreparedTransaction> lockAndSign(TransactionPlan plan, FundedPlan funded, List<TxOutPoint> added) {
         boolean areLocked = false;
         try {
             areLocked = locks.tryLock(added);
@@ -324,6 +325,9 @@ final class TransactionMaker {
         } catch (RuntimeException | Error e) {
             if (areLocked || e instanceof WalletException) { // If there was no response, the inputs may be locked.
                 release(added, e);
+            }
+            if (e instanceof RpcException error && rpc.isSigner() && error.code() == SignerRpc.REFUSED) {
+                throw SignerRpc.refusal(error, plan.outputs(), funded.payments());
             }
             throw e;
         }

@@ -56,6 +56,19 @@ final class WalletErrors {
         };
     }
 
+    /** Like {@link #translate}, for a wallet whose passphrase and URL are the signer's settings. */
+    static WalletException translateFromSigner(RpcException e) {
+        return switch (e.code()) {
+            case UNLOCK_NEEDED, WRONG_PASSPHRASE ->
+                exception(Reason.LOCKED, e, "set the right walletPassphrase in signer.yaml, and restart the signer");
+            case WALLET_NOT_SPECIFIED ->
+                exception(Reason.REFUSED, e, "add the wallet's name to the URL in signer.yaml: /wallet/NAME");
+            case RpcException.UNKNOWN_METHOD ->
+                exception(Reason.REFUSED, e, "the signer does not allow this call, or its daemon lacks it");
+            default -> translate(e);
+        };
+    }
+
     /** Translates an error that {@link #isPaymentSpecific is specific to the payment}. */
     static PaymentRefusedException toPaymentRejection(RpcException e) {
         String message = String.valueOf(translate(e).getMessage());

@@ -79,6 +79,10 @@ final class WalletRpc {
         return client.name();
     }
 
+    boolean isSigner() {
+        return client.isSigner();
+    }
+
     JsonNode call(String method, Object... params) {
         return translateErrors(() -> client.call(method, params));
     }

@@ -23,9 +23,9 @@ class OversizedPaymentTest {
                 .mapToObj(index -> new UnspentCoin(new TxOutPoint(Hash256.ZERO, index), 1))
                 .toList();
 
-        new CoinSelection(coins, Set.of(), Long::toString).cover(CoinSelection.MAX_INPUTS, 0);
+        new CoinSelection(coins, Set.of(), Set.of(), Long::toString).cover(CoinSelection.MAX_INPUTS, 0);
         assertThatThrownBy(
-                        () -> new CoinSelection(coins, Set.of(), Long::toString).cover(CoinSelection.MAX_INPUTS + 1, 0))
+                        () -> new CoinSelection(coins, Set.of(), Set.of(), Long::toString).cover(CoinSelection.MAX_INPUTS + 1, 0))
                 .isInstanceOf(PaymentTooLargeException.class);
     }
 

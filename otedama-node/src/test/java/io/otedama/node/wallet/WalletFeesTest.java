@@ -65,7 +65,7 @@ class WalletFeesTest {
     void droppedChangeThatExceedsTheFeeIsLeftAsFee() {
         TransactionPlan plan = plan(FeeRate.fixed(1_000), FeePayer.OUTPUTS);
         CoinSelection coins = new CoinSelection(
-                List.of(new UnspentCoin(new TxOutPoint(Hash256.ZERO, 0), 700_250)), Set.of(), Long::toString);
+                List.of(new UnspentCoin(new TxOutPoint(Hash256.ZERO, 0), 700_250)), Set.of(), Set.of(), Long::toString);
         coins.selectNext();
         PaymentOutput overpaid = new PaymentOutput(plan.outputs().get(0).script(), 700_140);
 

@@ -1,0 +1,41 @@
+package io.otedama.spi;
+
+import io.otedama.annotation.Internal;
+import io.otedama.chain.Hash256;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The signer in front of a {@link Wallet}, which pays an address only what rewards were divided to it. Calls block, fail
+ * and are confined to one thread like the wallet's own. Amounts are in base units.
+ */
+@Internal
+public interface WalletSigner {
+    /** A division counts once its reward has this many confirmations, and is mature if it is a coinbase. */
+    int CONFIRMATIONS = 6;
+
+    /**
+     * What one transaction has paid to the wallet, or the wallet's balance when the signer was initialised.
+     *
+     * @param id the txid, or {@code opening}
+     * @param coinbaseOf the block, if the transaction is a coinbase
+     */
+    @Internal
+    record Reward(String id, long amount, @Nullable Hash256 coinbaseOf) {
+        /** Returns whether this is the balance at initialisation. */
+        public boolean isOpening() {
+            return id.equals("opening");
+        }
+    }
+
+    /** Returns the rewards that have not been divided yet. */
+    List<Reward> undivided();
+
+    /**
+     * Divides a reward. The first division is final, even if it is empty.
+     *
+     * @param amounts by address, each script once; their sum must not exceed the reward
+     */
+    void divide(Reward reward, Map<String, Long> amounts);
+}
