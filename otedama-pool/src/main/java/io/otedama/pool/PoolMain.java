@@ -50,6 +50,7 @@ import io.otedama.pool.input.Problems;
 import io.otedama.pool.input.TypedPath;
 import io.otedama.pool.input.WrittenNumber;
 import io.otedama.pool.replica.ReplicaCommands;
+import io.otedama.pool.signer.command.SignerCommands;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
@@ -245,6 +246,7 @@ public final class PoolMain extends CommandGroup {
                 FederationCommands.class,
                 ReplicaCommands.class,
                 RegionCommands.class,
+                SignerCommands.class,
                 DrillCommand.class,
                 Notify.class,
                 ProfileCommand.class);

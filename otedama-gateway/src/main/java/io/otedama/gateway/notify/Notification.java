@@ -33,6 +33,9 @@ record Notification(Kind kind, long epochMillis, String text, Map<String, Object
         WORKER_SILENT("workers", "worker offline", "workers offline"),
         WORKER_RESUMED("workers", "worker back online", "workers back online"),
         ADDRESS_CHANGED("accounts", "payout address changed", "payout addresses changed"),
+        SIGNER_ALARM("alarms", "signer alarm", "signer alarms"),
+        SIGNER_REFUSED("alarms", "signature refused", "signatures refused"),
+        SIGNER_REPORT("payments", "signer report", "signer reports"),
         EVENTS_LOST("", "event lost", "events lost"),
         TEST("", "test notification", "test notifications");
 

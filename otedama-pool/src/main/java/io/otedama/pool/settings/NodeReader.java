@@ -87,7 +87,7 @@ public final class NodeReader {
         return url == null ? null : root.attempt(key, () -> NodeEndpoint.parse(EnvironmentText.unquoted(url)));
     }
 
-    private static @Nullable NodeEndpoint fromSection(Section section) {
+    static @Nullable NodeEndpoint fromSection(Section section) {
         section.require(URL, "Write it as http://127.0.0.1:8332");
         String rawUrl = section.exact(URL);
         String url = rawUrl == null ? null : EnvironmentText.unquoted(rawUrl);
@@ -161,6 +161,14 @@ public final class NodeReader {
         nodes.forEach(builder::endpoint);
         zmq.forEach(builder::zmqBlocks);
         return builder;
+    }
+
+    /** Loads the chain definitions that the {@code chains} key names. */
+    static void loadNamedChains(Section root) {
+        Path file = root.inputFile("chains");
+        if (file != null) {
+            root.problems().attempt(fileAndLine -> fileAndLine, () -> CoreNode.builder().chains(file));
+        }
     }
 
     /**

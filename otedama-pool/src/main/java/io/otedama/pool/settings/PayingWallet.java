@@ -32,7 +32,7 @@ public record PayingWallet(
         NodeEndpoint endpoint,
         PaymentPolicy policy,
         @Nullable Supplier<char[]> passphrase) implements WalletSettings {
-    private static final String URL_FORM = "Write it as http://user:password@127.0.0.1:8332/wallet/NAME";
+    static final String URL_FORM = "Write it as http://user:password@127.0.0.1:8332/wallet/NAME";
 
     private static final String WALLET = "wallet";
     private static final String PASSPHRASE = "walletPassphrase";

@@ -5,7 +5,6 @@ import io.otedama.account.AccountPolicy;
 import io.otedama.chain.Network;
 import io.otedama.error.ConfigurationException;
 import io.otedama.family.CoinFamilies;
-import io.otedama.node.CoreNode;
 import io.otedama.node.rpc.NodeEndpoint;
 import io.otedama.offline.AccountSetup;
 import io.otedama.payment.PaymentPolicy;
@@ -105,12 +104,7 @@ public final class PoolLocation {
         if (file != null) {
             NodeReader.loadNewerChains(file, root.problems());
         }
-        Path chains = root.path("chains");
-        if (chains != null) {
-            root.problems()
-                    .attempt(
-                            fileAndLine -> fileAndLine, () -> CoreNode.builder().chains(chains));
-        }
+        NodeReader.loadNamedChains(root);
     }
 
     private static @Nullable Path configuredData(Section root) {

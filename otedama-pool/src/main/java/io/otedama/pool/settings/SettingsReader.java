@@ -5,7 +5,6 @@ import io.otedama.chain.Address;
 import io.otedama.family.CoinFamilies;
 import io.otedama.gateway.notify.NotifyTarget;
 import io.otedama.internal.RecordCopy;
-import io.otedama.node.CoreNode;
 import io.otedama.payout.PayoutTerms;
 import io.otedama.pool.input.ListenAddress;
 import io.otedama.pool.input.Problems;
@@ -124,11 +123,7 @@ public final class SettingsReader {
 
     private void loadChains() {
         problems.attempt(key -> key, CoinFamilies::load);
-        Path file = root.inputFile("chains");
-        if (file != null) {
-            problems.attempt(
-                    fileAndLine -> fileAndLine, () -> CoreNode.builder().chains(file));
-        }
+        NodeReader.loadNamedChains(root);
     }
 
     /**
@@ -255,6 +250,17 @@ public final class SettingsReader {
      * @param hasData whether the pool keeps a journal on disk, from which notifications are generated
      */
     private List<NotifyTarget> notifyTargets(boolean hasData) {
+        List<NotifyTarget> targets = readNotify(root);
+        if (!targets.isEmpty() && !hasData) {
+            problems.add(
+                    "notify",
+                    "needs a journal on disk, from which notifications are generated",
+                    "Set data to a directory");
+        }
+        return targets;
+    }
+
+    static List<NotifyTarget> readNotify(Section root) {
         List<NotifyTarget> targets = new ArrayList<>();
         List<?> elements = root.elements("notify", "to");
         for (int i = 0; i < elements.size(); i++) {
@@ -267,12 +273,6 @@ public final class SettingsReader {
             Section section = root.element("notify", i, written);
             section.require("to", "Give the recipient: a URL, Telegram chat ID or e-mail address");
             targets.add(section.record(NotifyTarget.webhook("http://localhost", "")));
-        }
-        if (!targets.isEmpty() && !hasData) {
-            problems.add(
-                    "notify",
-                    "needs a journal on disk, from which notifications are generated",
-                    "Set data to a directory");
         }
         return targets;
     }

@@ -58,12 +58,14 @@ public final class PaidAmounts {
     }
 
     /**
-     * Escapes the {@code @FILE} arguments of {@code payout paid} and {@code ledger share}, which picocli would otherwise
+     * Escapes the {@code @FILE} arguments of {@code payout paid}, {@code ledger share} and {@code signer allow}, which picocli would otherwise
      * expand as argument files.
      */
     public static String[] escapeListArguments(String[] args) {
-        int command = Math.max(
-                Arrays.asList(args).indexOf("paid"), Arrays.asList(args).indexOf("share"));
+        List<String> words = Arrays.asList(args);
+        int command = words.contains("signer") && words.contains("allow")
+                ? words.indexOf("allow")
+                : Math.max(words.indexOf("paid"), words.indexOf("share"));
         String[] escaped = args.clone();
         for (int i = command + 1; command > 0 && i < escaped.length; i++) {
             escaped[i] = escaped[i].startsWith(LIST_PREFIX) ? LIST_PREFIX + escaped[i] : escaped[i];
