@@ -106,6 +106,8 @@
     <jib.plugin.version>3.5.2</jib.plugin.version>
     <nullaway.version>0.14.3</nullaway.version>
     <palantir.version>2.103.0</palantir.version>
+    <pitest.junit.version>1.2.3</pitest.junit.version>
+    <pitest.version>1.30.0</pitest.version>
     <resources.plugin.version>3.3.1</resources.plugin.version>
     <shade.plugin.version>3.6.0</shade.plugin.version>
     <source.plugin.version>3.4.0</source.plugin.version>

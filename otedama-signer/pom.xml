@@ -67,7 +67,46 @@
           <artifactId>jazzer-junit</artifactId>
           <scope>test</scope>
         </dependency>
+        <dependency>
+          <groupId>org.bouncycastle</groupId>
+          <artifactId>bcpkix-jdk18on</artifactId>
+          <scope>test</scope>
+        </dependency>
       </dependencies>
+    </profile>
+    <profile>
+      <id>signer-mutations</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.pitest</groupId>
+            <artifactId>pitest-maven</artifactId>
+            <version>${pitest.version}</version>
+            <configuration>
+              <targetClasses>io.otedama.signer.policy.*,io.otedama.signer.UnsignedTransaction</targetClasses>
+              <targetTests>io.otedama.signer.policy.*,io.otedama.signer.UnsignedTransactionTest</targetTests>
+              <mutators>REMOVE_CONDITIONALS,CONDITIONALS_BOUNDARY,VOID_METHOD_CALLS,MATH,TRUE_RETURNS,FALSE_RETURNS</mutators>
+              <mutationThreshold>100</mutationThreshold>
+              <outputFormats>HTML,CSV</outputFormats>
+            </configuration>
+            <dependencies>
+              <dependency>
+                <groupId>org.pitest</groupId>
+                <artifactId>pitest-junit5-plugin</artifactId>
+                <version>${pitest.junit.version}</version>
+              </dependency>
+            </dependencies>
+            <executions>
+              <execution>
+                <goals>
+                  <goal>mutationCoverage</goal>
+                </goals>
+                <phase>test</phase>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
     </profile>
   </profiles>
 </project>

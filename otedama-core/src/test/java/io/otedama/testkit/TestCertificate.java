@@ -165,7 +165,7 @@ public final class TestCertificate {
         Files.setPosixFilePermissions(file, PosixFilePermissions.fromString(permissions));
     }
 
-    /** Returns a server context that presents this certificate. */
+    /** Returns a server context that presents this certificate. It trusts only that, so it also serves both ends of mutual TLS. */
     public SSLContext serverContext() throws GeneralSecurityException, IOException {
         KeyStore store = KeyStore.getInstance(KeyStore.getDefaultType());
         store.load(null, null);
@@ -173,7 +173,9 @@ public final class TestCertificate {
         KeyManagerFactory keyManagers = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
         keyManagers.init(store, new char[0]);
         SSLContext context = SSLContext.getInstance("TLS");
-        context.init(keyManagers.getKeyManagers(), null, null);
+        TrustManagerFactory trust = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
+        trust.init(store);
+        context.init(keyManagers.getKeyManagers(), trust.getTrustManagers(), null);
         return context;
     }
 }

@@ -74,6 +74,8 @@ class ModuleArchitectureTest {
             "io.otedama.p2p.service",
             "io.otedama.p2p.wire",
             "io.otedama.s3",
+            "io.otedama.signer",
+            "io.otedama.signer.policy",
             "io.otedama.storage.backup",
             "io.otedama.storage.chronicle",
             "io.otedama.storage.guard",
@@ -118,7 +120,10 @@ class ModuleArchitectureTest {
             "io.otedama.pool.replica",
             "io.otedama.pool.request",
             "io.otedama.pool.settings",
-            "io.otedama.pool.store");
+            "io.otedama.pool.signer",
+            "io.otedama.pool.signer.command",
+            "io.otedama.pool.store",
+            "io.otedama.pool.tls");
 
     /** Classes that create an unbounded queue, each with the reason why it stays short. */
     private static final Map<String, String> UNBOUNDED_ALLOWED = Map.of(
@@ -152,6 +157,32 @@ class ModuleArchitectureTest {
                 .dependOnClassesThat(DescribedPredicate.describe(
                         "are of another module",
                         type -> isOtedamaClass(type) && !belongsTo(module, type) && !belongsTo(CORE, type)))
+                .check(CLASSES);
+    }
+
+    /** The signer must not repeat the pool's bugs, and its rules must be readable on their own. */
+    @Test
+    void signerUsesNoneOfThePoolAndItsPolicyDoesNoIo() {
+        noClasses()
+                .that()
+                .resideInAPackage("io.otedama.signer..")
+                .should()
+                .dependOnClassesThat(JavaClass.Predicates.resideInAPackage("io.otedama..")
+                        .and(JavaClass.Predicates.resideOutsideOfPackages(
+                                "io.otedama.signer..",
+                                "io.otedama.chain",
+                                "io.otedama.error",
+                                "io.otedama.internal",
+                                "io.otedama.node.rpc",
+                                "io.otedama.spi")))
+                .check(CLASSES);
+        noClasses()
+                .that()
+                .resideInAPackage("io.otedama.signer.policy")
+                .should()
+                .dependOnClassesThat()
+                .resideInAnyPackage(
+                        "java.io..", "java.net..", "java.nio.file..", "java.time..", "com..", "org.slf4j..", "io.otedama.node..", "io.otedama.spi")
                 .check(CLASSES);
     }
 
@@ -251,7 +282,7 @@ class ModuleArchitectureTest {
             return false;
         }
         Set<String> named = new HashSet<>(ADAPTERS);
-        named.addAll(List.of(POOL, "test", "contract", "jmh"));
+        named.addAll(List.of(POOL, "signer", "test", "contract", "jmh"));
         String name = packageName(type);
         String first =
                 name.equals(ROOT) ? "" : name.substring(ROOT.length() + 1).replaceFirst("\\..*", "");

@@ -110,8 +110,7 @@ final class WalletFollower {
             }
         }
         boolean paysChange = payees.remove(changeScript) != null;
-        // The fee is reported as a negative amount, and is meaningless if some inputs are not the wallet's.
-        Spend spend = new Spend(inputs, payees, Math.max(0, -daemon.units(transaction.path("fee"))));
+        Spend spend = new Spend(inputs, payees, Math.abs(daemon.units(transaction.path("fee"))));
         if (!log.policy().recognises(spend)) {
             if (paysChange) {
                 throw log.unusable("is outdated: it lacks the signature of payment " + txid);

@@ -1,0 +1,100 @@
+package io.otedama.signer;
+
+import io.otedama.error.NodeException;
+import io.otedama.signer.SignerNotice.Kind;
+import io.otedama.signer.policy.Reward;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+class SignerAlertsTest {
+    private GuardedWallet wallet;
+
+    @BeforeEach
+    void start(@TempDir Path data) {
+        wallet = new GuardedWallet(data).init();
+        wallet.divide(Reward.OPENING, wallet.stranger(1), 100_000_000);
+    }
+
+    @AfterEach
+    void stop() {
+        wallet.close();
+    }
+
+    @Test
+    void refusalIsReportedOncePerAddressAndDay() {
+        refuse(2);
+        refuse(2);
+        refuse(3);
+        assertThat(messages(Kind.REFUSED)).hasSize(2).first().asString().contains(wallet.stranger(2) + "=5000000");
+
+        wallet.clock.advance(Duration.ofDays(1));
+        refuse(2);
+        assertThat(messages(Kind.REFUSED)).hasSize(3);
+    }
+
+    @Test
+    void undividedRewardAndAbsentPoolAreReportedAfterAnHour() {
+        String own = wallet.findBlock().txid().toString();
+        String upstreams = wallet.mineTo(PolicyKeys.script(wallet.income)).txid().toString();
+        wallet.mine(6);
+        pass(0);
+        pass(59);
+        assertThat(wallet.notices).isEmpty();
+
+        pass(1);
+        pass(1);
+        assertThat(messages(Kind.POOL_OFFLINE)).hasSize(1);
+        assertThat(messages(Kind.UNDIVIDED)).singleElement().asString().contains(own).doesNotContain(upstreams);
+
+        wallet.mine(GuardedWallet.MATURITY);
+        pass(0);
+        pass(60);
+        assertThat(messages(Kind.UNDIVIDED)).last().asString().contains(upstreams);
+    }
+
+    @Test
+    void dailyReportHasThatDaysTotals() {
+        wallet.pay(wallet.utxos.get(0), wallet.stranger(1), 101_000_000);
+        wallet.mine(6);
+
+        pass(24 * 60);
+        pass(24 * 60);
+
+        assertThat(messages(Kind.DAILY_REPORT)).hasSize(2);
+        assertThat(messages(Kind.DAILY_REPORT).get(0)).contains("divided 1", "from 1 reward", "sent 1.01", "used 0.0101");
+        assertThat(messages(Kind.DAILY_REPORT).get(1)).contains("from 0 reward");
+    }
+
+    @Test
+    void nodeOutageIsReportedOnlyIfItLasts() {
+        wallet.alerts.onFailure(new NodeException("down"));
+        assertThat(wallet.notices).isEmpty();
+
+        wallet.clock.advance(Duration.ofHours(1));
+        wallet.alerts.onFailure(new NodeException("down"));
+        wallet.alerts.onFailure(new NodeException("still down"));
+        assertThat(messages(Kind.FAILING)).hasSize(1);
+    }
+
+    private void refuse(int payee) {
+        assertThatThrownBy(() -> wallet.sign(wallet.utxos.get(0), wallet.stranger(payee), 5_000_000))
+                .hasMessageContaining("does not cover");
+    }
+
+    private void pass(int minutes) {
+        wallet.clock.advance(Duration.ofMinutes(minutes));
+        wallet.alerts.onRewardsDue(wallet.guard.rewardsDue());
+        wallet.alerts.onTick();
+    }
+
+    private List<String> messages(Kind kind) {
+        return wallet.notices.stream().filter(notice -> notice.kind() == kind).map(SignerNotice::message).toList();
+    }
+}

@@ -1,0 +1,182 @@
+package io.otedama.signer;
+
+import io.otedama.chain.Address;
+import io.otedama.signer.SignerNotice.Kind;
+import io.otedama.signer.policy.Reward;
+import io.otedama.signer.policy.SignerPolicy;
+import io.otedama.testkit.Tags;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import static java.util.Map.entry;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+/** A lost, damaged or outdated file never leads to a signature in silence. */
+class SignerLogTest {
+    @TempDir
+    Path data;
+
+    private GuardedWallet wallet;
+    private Address eve;
+
+    @BeforeEach
+    void start() {
+        wallet = new GuardedWallet(data);
+        eve = wallet.stranger(1);
+    }
+
+    @AfterEach
+    void stop() {
+        wallet.close();
+    }
+
+    @Test
+    void openingBalanceIncludesImmatureCoinsWhichAreNoRewardsOfTheirOwn() {
+        wallet.findBlock();
+        wallet.init().mine(GuardedWallet.MATURITY);
+
+        assertThat(wallet.status().undivided()).containsOnly(entry(Reward.OPENING, 4 * wallet.reward()));
+    }
+
+    @Test
+    void initWaitsForPendingSendsAndNeverOverwrites() {
+        String pending = wallet.sendManually(wallet.utxos.get(1), eve);
+        assertThatThrownBy(wallet::init).hasMessageContaining(pending);
+        wallet.mine(1);
+        wallet.init();
+
+        assertThatThrownBy(wallet::init).hasMessageContaining("never overwrites");
+        assertThat(sign()).isNotEmpty();
+    }
+
+    @Test
+    void lostFileStopsTheRunningSignerAndItsRestart() throws IOException {
+        Files.delete(wallet.init().file());
+
+        assertSignsNothing("does not exist");
+        assertThatThrownBy(wallet::restart).hasMessageContaining("does not exist");
+    }
+
+    @Test
+    void olderCopyIsDetectedWhileRunningAndAfterARestart() throws IOException {
+        byte[] copy = Files.readAllBytes(wallet.init().file());
+        wallet.divide(Reward.OPENING, wallet.stranger(2), 1);
+
+        Files.write(wallet.file(), copy);
+
+        assertSignsNothing("shorter");
+        wallet.restart();
+        assertSignsNothing("0 of the signer's 1 decisions");
+        assertThatThrownBy(() -> wallet.divide(Reward.OPENING, eve, 1)).hasMessageContaining("outdated");
+        assertThatThrownBy(() -> Signer.allow(wallet.config, "x", List.of(entry(eve, 1L)), null))
+                .hasMessageContaining("outdated");
+    }
+
+    @Test
+    void fileOfAnEarlierInitIsOutdated() throws IOException {
+        Path earlier = Files.move(wallet.init().file(), data.resolve("earlier"));
+        wallet.init();
+
+        Files.move(earlier, wallet.file(), StandardCopyOption.REPLACE_EXISTING);
+        wallet.restart();
+
+        assertSignsNothing("another signer init");
+    }
+
+    @Test
+    void olderCopyOfTheWholeHostIsDetectedByAForgottenPayment() throws IOException {
+        byte[] copy = Files.readAllBytes(wallet.init().file());
+        String txid = wallet.pay(wallet.utxos.get(1), eve, 1_000);
+
+        Files.write(wallet.file(), copy);
+        String id = new SignerLog(data, wallet.clock).locked(SignerPolicy::origin).id();
+        new DecisionMark(wallet.daemon, wallet.config.network()).set(id, 0);
+        wallet.restart();
+
+        assertSignsNothing("lacks the signature of payment " + txid);
+    }
+
+    @Test
+    void signatureIsWithheldUntilTheWalletHasMarkedIt() {
+        wallet.init().server.failCalls("setlabel", 2, -4, "disk full");
+
+        assertThatThrownBy(this::sign).hasMessageContaining("disk full");
+        assertThatThrownBy(this::sign).hasMessageContaining("disk full");
+        assertThat(sign()).isNotEmpty();
+    }
+
+    @Test
+    @Tag(Tags.SLOW)
+    void everyFlippedByteTruncationAndMissingLineIsDetected() throws IOException {
+        wallet.init();
+        sign();
+        byte[] intact = Files.readAllBytes(wallet.file());
+        String text = Files.readString(wallet.file());
+        List<byte[]> damaged = new ArrayList<>();
+        text.lines().forEach(line -> damaged.add(text.replace(line + "\n", "").getBytes(StandardCharsets.UTF_8)));
+        for (int i = 0; i < intact.length; i++) {
+            byte[] flipped = intact.clone();
+            flipped[i] ^= (byte) (1 << (i % 8));
+            damaged.add(flipped);
+            damaged.add(Arrays.copyOf(intact, i));
+        }
+
+        for (byte[] content : damaged) {
+            Files.write(wallet.file(), content);
+            assertThatThrownBy(() -> {
+                        wallet.restart();
+                        sign();
+                    })
+                    .hasMessageContaining("Nothing is signed");
+        }
+    }
+
+    @Test
+    void interruptedWriteIsDiscarded() throws IOException {
+        Files.writeString(wallet.init().file(), "0badc0de " + "x".repeat(100_000), StandardOpenOption.APPEND);
+
+        wallet.restart();
+        sign();
+
+        assertThat(wallet.status().openAnchors()).containsExactly(wallet.utxos.get(0));
+        assertThat(wallet.file()).content().endsWith("}\n");
+    }
+
+    /** The file has every event, and must open in all later releases. */
+    @Test
+    void opensFormat1() throws IOException {
+        try (InputStream stored = getClass().getResourceAsStream("format-1.txt")) {
+            Files.copy(stored, wallet.file());
+        }
+
+        SignerStatus status = Signer.status(wallet.config);
+
+        assertThat(status.allowances())
+                .containsOnly(entry(eve.toString(), 50_000L), entry(wallet.stranger(2).toString(), 10_000L));
+        assertThat(status.budget()).isEqualTo(GuardedWallet.LIMIT - 9_000);
+        assertThat(status.exposure()).isEqualTo(GuardedWallet.FEE);
+        assertThat(status.undivided()).containsOnlyKeys(Reward.OPENING);
+    }
+
+    private String sign() {
+        return wallet.sign(wallet.utxos.get(0), eve, 1_000);
+    }
+
+    private void assertSignsNothing(String reason) {
+        assertThatThrownBy(this::sign).hasMessageStartingWith("503").hasMessageContaining(reason);
+        assertThat(wallet.notices).anyMatch(notice -> notice.kind() == Kind.FAILING && notice.message().contains(reason));
+    }
+}

@@ -1,0 +1,283 @@
+package io.otedama.signer;
+
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.ParameterizedTest;
+import io.otedama.chain.Address;
+import io.otedama.chain.Hash256;
+import io.otedama.chain.Hex;
+import io.otedama.chain.Network;
+import io.otedama.node.regtest.RegtestTransaction;
+import io.otedama.signer.SignerNotice.Kind;
+import io.otedama.signer.UnsignedTransaction.Output;
+import io.otedama.signer.policy.RejectedRequestException;
+import io.otedama.signer.policy.Reward;
+import io.otedama.spi.TxOutPoint;
+import io.otedama.testkit.Tags;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import static io.otedama.signer.GuardedWallet.FEE;
+import static io.otedama.signer.GuardedWallet.LIMIT;
+import static io.otedama.signer.GuardedWallet.MATURITY;
+import static java.util.Map.entry;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+/** The rules that depend on the wallet and the chain. */
+class WalletGuardTest {
+    private static final long COIN = 100_000_000;
+    private static final String OVER_BUDGET = String.valueOf(RejectedRequestException.OVER_BUDGET);
+
+    @TempDir
+    Path directory;
+
+    private GuardedWallet wallet;
+    private Address alice;
+    private TxOutPoint utxo;
+
+    @BeforeEach
+    void start() {
+        wallet = new GuardedWallet(directory.resolve("signer")).init();
+        alice = wallet.stranger(1);
+        utxo = wallet.utxos.get(0);
+    }
+
+    @AfterEach
+    void stop() {
+        wallet.close();
+    }
+
+    @Test
+    void blockIsPaidOnceAndOnlyWhenItIsMature() {
+        TxOutPoint block = wallet.findBlock();
+        assertThatThrownBy(() -> wallet.divide(block.txid(), alice, wallet.reward() + 1)).hasMessageContaining("total");
+        wallet.divide(block.txid(), alice, COIN);
+        wallet.mine(MATURITY - 2);
+        assertThatThrownBy(() -> wallet.sign(utxo, alice, COIN)).hasMessageContaining(OVER_BUDGET);
+        assertThatThrownBy(() -> wallet.sign(block, alice, 1_000)).hasMessageContaining("immature");
+
+        wallet.mine(1);
+        wallet.divide(block.txid(), alice, COIN);
+        wallet.sign(block, alice, COIN);
+        assertThat(wallet.guard.overview().unbroadcastAnchors()).containsExactly(block);
+        wallet.pay(block, alice, COIN);
+        assertThat(wallet.guard.overview().unbroadcastAnchors()).isEmpty();
+        wallet.mine(5);
+        assertThat(wallet.status().openAnchors()).containsExactly(block);
+        wallet.mine(1);
+
+        assertThat(wallet.status().openAnchors()).isEmpty();
+        assertThat(wallet.status().budget()).isEqualTo(LIMIT - FEE);
+        assertThatThrownBy(() -> wallet.sign(utxo, alice, COIN)).hasMessageContaining("\"excess\":" + COIN);
+        assertThat(wallet.notices).extracting(SignerNotice::kind).containsExactly(Kind.REFUSED);
+    }
+
+    @Test
+    void lateDivisionCountsAtOnce() {
+        TxOutPoint block = wallet.findBlock();
+        wallet.mine(MATURITY);
+        assertThat(wallet.status().undivided()).containsEntry(block.txid().toString(), wallet.reward());
+        wallet.restart();
+
+        wallet.divide(block.txid(), alice, COIN);
+
+        assertThat(wallet.status().allowances()).containsOnly(entry(alice.toString(), COIN));
+    }
+
+    @Test
+    void orphanedBlocksAreNeitherListedNorCounted() {
+        wallet.divide(wallet.findBlock().txid(), alice, COIN);
+        String undivided = wallet.mineTo(PolicyKeys.script(wallet.income)).txid().toString();
+        assertThat(wallet.listedRewards()).contains(undivided);
+
+        wallet.chain.reorg(2);
+        wallet.mine(2 * MATURITY);
+
+        assertThat(wallet.listedRewards()).doesNotContain(undivided);
+        assertThat(wallet.status().allowances()).isEmpty();
+    }
+
+    @Test
+    void paymentToAnIncomeAddressIsARewardButADepositIsNot() {
+        String deposit = receive(wallet.ownAddress(), wallet.ownAddress());
+        String incomeLast = receive(wallet.ownAddress(), wallet.income);
+        String receipt = receive(wallet.income, wallet.ownAddress());
+        assertThat(wallet.listedRewards()).containsExactlyInAnyOrder(Reward.OPENING, incomeLast, receipt);
+        assertThatThrownBy(() -> wallet.divide(deposit, alice, 1)).hasMessageContaining("not a reward");
+
+        wallet.divide(receipt, alice, 2 * COIN);
+        wallet.mine(4);
+        assertThat(wallet.status().allowances()).isEmpty();
+        wallet.mine(1);
+        assertThat(wallet.status().allowances()).containsOnly(entry(alice.toString(), 2 * COIN));
+    }
+
+    /** Confirms a stranger's payment of one coin to each address. */
+    private String receive(Address... addresses) {
+        TxOutPoint foreign = wallet.mineTo(GuardedWallet.OTHER_MINER);
+        wallet.mine(MATURITY);
+        RegtestTransaction payment = RegtestTransaction.parse(Hex.decode(Transactions.unsigned(
+                List.of(foreign),
+                Stream.of(addresses).map(address -> new Output(PolicyKeys.script(address), COIN)).toList())));
+        wallet.daemon.call("sendrawtransaction", Hex.encode(payment.toBytes()), 0);
+        wallet.mine(1);
+        return payment.txid().toString();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"send, receive", "receive, send"})
+    void ownCoinsDoNotBecomeARewardByPayingAnIncomeAddress(String first, String second) {
+        assertThatThrownBy(() -> wallet.sign(utxo, wallet.income, COIN)).hasMessageContaining(OVER_BUDGET);
+        wallet.divide(Reward.OPENING, wallet.income, COIN);
+
+        String txid = wallet.pay(utxo, wallet.income, COIN);
+        wallet.mine(6);
+        // Real wallets list such an output twice. The simulated one takes it for change.
+        String entry = "{'txid':'" + txid + "','confirmations':6,'amount':1,'address':'" + wallet.income + "','category':'%s'}";
+        String history = "{'transactions':[%s,%s],'lastblock':'%s'}"
+                .formatted(entry.formatted(first), entry.formatted(second), wallet.daemon.tip());
+        wallet.server.fakeAnswers("listsinceblock", 1, history.replace('\'', '"'));
+
+        assertThat(wallet.listedRewards()).isEmpty();
+        assertThat(wallet.status().allowances()).isEmpty();
+    }
+
+    @Test
+    void onlyConfirmedUtxosOfTheWalletAreSigned() {
+        TxOutPoint foreign = wallet.mineTo(PolicyKeys.script(alice));
+        wallet.mine(MATURITY);
+        TxOutPoint change = new TxOutPoint(Hash256.ofDisplay(wallet.pay(utxo, alice, 1_000)), 1);
+
+        assertThatThrownBy(() -> wallet.sign(foreign, alice, 1_000)).hasMessageContaining("does not belong");
+        assertThatThrownBy(() -> wallet.sign(change, alice, 1_000)).hasMessageContaining("not a confirmed UTXO");
+        assertThat(wallet.sign(utxo, alice, 2_000)).as("a replacement").isNotEmpty();
+        wallet.mine(1);
+        assertThatThrownBy(() -> wallet.sign(utxo, alice, 1_000)).hasMessageContaining("not a confirmed UTXO");
+        assertThat(wallet.daemon.valueOf(List.of(change))).isEqualTo(wallet.reward() - 1_000 - FEE);
+    }
+
+    @Test
+    void missingChangeCountsAsFee() {
+        String burning = Transactions.unsigned(List.of(utxo), List.of(new Output(PolicyKeys.script(alice), 1_000)));
+
+        assertThatThrownBy(() -> wallet.call("signrawtransactionwithwallet", burning)).hasMessageContaining("\"fees\":true");
+    }
+
+    @Test
+    void budgetRefillsOnlyWhileTheSignerRunsAndHasRoom() {
+        wallet.pay(utxo, alice, LIMIT - FEE);
+        wallet.clock.advance(Duration.ofDays(30));
+        wallet.mine(6);
+        assertThat(wallet.status().budget()).isZero();
+        wallet.clock.shiftWallClock(Duration.ofDays(30));
+        wallet.mine(1);
+        assertThat(wallet.status().budget()).isZero();
+        wallet.clock.advance(Duration.ofDays(30));
+        wallet.restart();
+        assertThat(wallet.status().budget()).isZero();
+
+        wallet.clock.advance(Duration.ofHours(1));
+
+        TxOutPoint next = wallet.utxos.get(1);
+        assertThat(wallet.sign(next, alice, LIMIT / 24 - FEE)).isNotEmpty();
+        assertThatThrownBy(() -> wallet.sign(next, alice, LIMIT / 24 - FEE + 1)).hasMessageContaining(OVER_BUDGET);
+    }
+
+    @Test
+    void manualSendIsReportedAndLowersTheAllowanceOnce() {
+        wallet.divide(Reward.OPENING, alice, 3 * wallet.reward());
+        wallet.sendManually(utxo, alice);
+        wallet.mine(6);
+        Map<String, Long> allowances = wallet.status().allowances();
+
+        wallet.chain.reorg(6);
+        wallet.mine(6);
+
+        assertThat(wallet.status().allowances())
+                .isEqualTo(allowances)
+                .containsOnly(entry(alice.toString(), 2 * wallet.reward() + FEE));
+        assertThat(wallet.notices).extracting(SignerNotice::kind).containsExactly(Kind.UNSIGNED_SEND);
+    }
+
+    @Test
+    void operatorsAllowanceReachesTheRunningSigner() {
+        assertThat(Signer.allow(wallet.config, "refund ☃\n7", List.of(entry(alice, COIN)), null)).isTrue();
+        assertThat(Signer.allow(wallet.config, "refund ☃\n7", List.of(entry(alice, COIN)), null)).isFalse();
+
+        assertThat(wallet.sign(utxo, alice, COIN)).isNotEmpty();
+        assertThatThrownBy(() -> wallet.sign(utxo, alice, 2 * COIN)).hasMessageContaining(OVER_BUDGET);
+    }
+
+    @Test
+    void divisionRejectsOneScriptInTwoSpellingsAndAnotherChainsAddress() {
+        String address = wallet.income.toString();
+        List<?> twice = List.of(List.of(address, 1), List.of(address.toUpperCase(Locale.ROOT), 1));
+        Address mainnet = Address.ofScript(alice.script(), Network.BITCOIN).orElseThrow();
+
+        assertThatThrownBy(() -> wallet.call("dividereward", Reward.OPENING, twice)).hasMessageContaining("twice");
+        assertThatThrownBy(() -> wallet.divide(Reward.OPENING, mainnet, 1)).hasMessageContaining("-32602");
+        assertThat(wallet.listedRewards()).containsExactly(Reward.OPENING);
+    }
+
+    @Test
+    void fundingMustNameTheChangeAddressAndReturnsNothingSigned() {
+        String payment = wallet.payment(utxo, alice, COIN);
+        Map<String, ?> options = Map.of("changeAddress", wallet.call("getrawchangeaddress"));
+        assertThatThrownBy(() -> wallet.call("fundrawtransaction", payment, Map.of())).hasMessageContaining("must name");
+
+        wallet.server.fakeAnswers("fundrawtransaction", 1, "{\"hex\":\"020000000008" + payment.substring(8) + "\"}");
+
+        assertThatThrownBy(() -> wallet.call("fundrawtransaction", payment, options)).hasMessageContaining("MWEB");
+    }
+
+    @Test
+    void incompleteSignatureIsNeitherReturnedNorCounted() {
+        wallet.server.fakeAnswers("signrawtransactionwithwallet", 1, "{\"hex\":\"abcdef\",\"complete\":false}");
+
+        assertThatThrownBy(() -> wallet.sign(utxo, alice, 1_000))
+                .hasMessageContaining("cannot sign")
+                .hasMessageNotContaining("abcdef");
+        assertThat(wallet.status().exposure()).isZero();
+    }
+
+    @Test
+    void unreachableOrReplacedWalletIsAnOutage() {
+        wallet.server.fakeAnswers("getaddressinfo", 1, "{\"ismine\":false}");
+        assertThatThrownBy(() -> wallet.sign(utxo, alice, 1_000)).hasMessageStartingWith("503 the wallet does not have");
+
+        wallet.server.dropCalls("getbestblockhash", 2);
+        assertThatThrownBy(() -> wallet.sign(utxo, alice, 1_000)).hasMessageStartingWith("503");
+    }
+
+    @Test
+    @Tag(Tags.SLOW)
+    void versionsOfOneAnchorAreLimitedPerHour() {
+        for (int i = 0; i < WalletGuard.MAX_VERSIONS_PER_HOUR; i++) {
+            wallet.sign(utxo, alice, 1_000 + i);
+        }
+
+        assertThatThrownBy(() -> wallet.sign(utxo, alice, 999)).hasMessageContaining("within an hour");
+        wallet.clock.advance(Duration.ofHours(1));
+        assertThat(wallet.sign(utxo, alice, 999)).isNotEmpty();
+    }
+
+    @Test
+    void olderEncryptedWalletIsUnlockedOnlyForSigning() {
+        Network dogecoin = Network.named("dogecoin-regtest").orElseThrow();
+        try (GuardedWallet older = new GuardedWallet(directory.resolve("older"), dogecoin, "secret").init()) {
+            String payment = older.payment(older.utxos.get(0), older.stranger(1), 1_000_000);
+
+            assertThat(older.call("signrawtransaction", payment).path("hex").asText()).hasSizeGreaterThan(payment.length());
+            assertThat(older.call("getwalletinfo").has("unlocked_until")).isFalse();
+            assertThat(older.daemon.call("getwalletinfo").required("unlocked_until").asLong()).isZero();
+        }
+    }
+}

@@ -1,0 +1,228 @@
+package io.otedama.signer.policy;
+
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import static java.util.Map.entry;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowableOfType;
+
+class SignerPolicyTest {
+    private static final long LIMIT = 100;
+    private static final Reward BLOCK = new Reward("block", 1_000, "hash", true, false);
+
+    private final SignerPolicy policy =
+            new SignerPolicy(new Event.Created("id", "chain", "change", 5_000, "start", List.of("old")));
+
+    @BeforeEach
+    void setLimit() {
+        policy.apply(new Event.LimitSet(LIMIT));
+    }
+
+    @Test
+    void openingBalanceCountsAtOnceAndARewardWhenItMatures() {
+        divide(Reward.OPENING, Map.of("alice", 5_000L));
+        divide("block", Map.of("alice", 400L, "bob", 600L));
+        assertThat(policy.allowances()).containsOnly(entry("alice", 5_000L));
+        assertThat(policy.maturing()).hasSize(1);
+
+        policy.apply(new Event.Matured("block"));
+
+        assertThat(policy.allowances()).containsOnly(entry("alice", 5_400L), entry("bob", 600L));
+        assertThat(policy.maturing()).isEmpty();
+        assertThat(policy.decisions()).isEqualTo(2);
+    }
+
+    @Test
+    void firstDivisionIsFinalEvenIfEmpty() {
+        divide("block", Map.of());
+        policy.apply(new Event.Received(BLOCK));
+
+        assertThat(policy.divide("block", Map.of(), List.of())).isEmpty();
+        assertThat(catchThrowableOfType(RejectedRequestException.class, () -> divide("block", Map.of("eve", 1L))).code())
+                .isEqualTo(RejectedRequestException.DIVIDED_DIFFERENTLY);
+        assertThat(policy.undivided(List.of(BLOCK))).extracting(Reward::id).containsExactly(Reward.OPENING);
+    }
+
+    @Test
+    void repeatedDivisionMayListItsAddressesInAnotherOrder() {
+        TreeMap<String, Long> amounts = new TreeMap<>(Map.of("alice", 1L, "bob", 2L));
+        divide("block", amounts);
+
+        assertThat(policy.divide("block", amounts.descendingMap(), List.of())).isEmpty();
+    }
+
+    @Test
+    void invalidDivisionsLeaveTheRewardUndivided() {
+        policy.apply(new Event.Received(BLOCK));
+
+        assertThatThrownBy(() -> divide("block", Map.of("a", 1_000L, "b", 1L))).hasMessageContaining("total 1001");
+        assertThatThrownBy(() -> divide("block", Map.of("a", 2_000L, "b", -1_500L))).hasMessageContaining("negative");
+        assertThatThrownBy(() -> divide("block", Map.of("a", Long.MAX_VALUE, "b", 1L))).hasMessageContaining("overflow");
+        assertThatThrownBy(() -> divide("deposit", Map.of())).hasMessageContaining("not a reward");
+        assertThat(policy.undivided(List.of())).contains(BLOCK);
+    }
+
+    @Test
+    void feesAndExcessShareTheBudgetToTheUnit() {
+        divide(Reward.OPENING, Map.of("alice", 1_000L, "bob", 50L));
+
+        assertThat(refusal(spend("a", 10, Map.of("alice", 1_091L))).payees()).containsOnly(entry("alice", 91L));
+        sign(spend("a", 10, Map.of("alice", 1_090L, "bob", 50L)));
+
+        assertThat(policy.exposure()).isEqualTo(LIMIT);
+        assertThat(policy.excess()).containsOnly(entry("alice", 90L));
+    }
+
+    @Test
+    void versionsOfOneAnchorCountOnceAtTheirLargest() {
+        sign(spend("a", 10, Map.of("eve", 30L)));
+        sign(spend("a b", 5, Map.of("eve", 20L, "mallory", 40L)));
+
+        assertThat(policy.exposure()).isEqualTo(10 + 30 + 40);
+        assertThat(policy.sign(spend("a", 10, Map.of("eve", 30L)))).isEmpty();
+    }
+
+    @Test
+    void anchorsAddUpEvenIfAThirdTransactionConnectsThem() {
+        divide(Reward.OPENING, Map.of("alice", 1_000L));
+        sign(spend("a", 1, Map.of("alice", 1_000L)));
+        sign(spend("a b", 1, Map.of("alice", 1_000L)));
+
+        assertThat(refusal(spend("b", 1, Map.of("alice", 1_000L))).payees()).containsOnly(entry("alice", 1_000L));
+    }
+
+    @Test
+    void keptSignatureHoldsTheBudgetHoweverMuchTimePasses() {
+        sign(spend("a", 1, Map.of("eve", 99L)));
+        policy.apply(new Event.Refilled(Long.MAX_VALUE));
+
+        OverBudgetException refusal = refusal(spend("b", 1, Map.of("eve", 1L, "mallory", 1L)));
+
+        assertThat(refusal.isForFees()).isTrue();
+        assertThat(refusal.payees()).containsOnlyKeys("eve", "mallory");
+        assertThat(refusal).hasMessageContaining("budget of 100").hasMessageContaining("the fee");
+    }
+
+    @Test
+    void refusalNamesTheLargestAdditionsUntilTheRestFits() {
+        sign(spend("a", 0, Map.of("early", 60L)));
+
+        OverBudgetException refusal =
+                refusal(spend("a", 10, Map.of("early", 65L, "large", 500L, "medium", 40L, "small", 25L)));
+
+        assertThat(refusal.payees()).containsExactly(entry("large", 500L), entry("medium", 40L));
+        assertThat(refusal.isForFees()).isFalse();
+        assertThat(refusal).hasMessageContaining("2 address(es)");
+    }
+
+    @Test
+    void finalVersionIsChargedAndClosesEverySignatureThatSharesAnInput() {
+        divide(Reward.OPENING, Map.of("alice", 1_000L, "bob", 500L));
+        Spend first = spend("a b", 5, Map.of("alice", 1_020L, "bob", 100L));
+        sign(first);
+        sign(spend("a b", 15, first.payees()));
+        sign(spend("c b", 1, Map.of("eve", 1L)));
+        sign(spend("c", 1, Map.of("eve", 2L)));
+        sign(spend("d b", 1, Map.of("eve", 4L)));
+
+        policy.apply(new Event.Settled("altered", first));
+
+        assertThat(policy.budget()).isEqualTo(LIMIT - 25);
+        assertThat(policy.allowances()).containsOnly(entry("bob", 400L));
+        assertThat(policy.openAnchors()).containsExactly("c");
+        assertThat(policy.exposure()).isEqualTo(3);
+        assertThat(policy.recognises(first)).isTrue();
+        assertThat(policy.hasApplied("altered")).isTrue();
+    }
+
+    @Test
+    void manualSendLowersAllowancesButNotTheBudget() {
+        divide(Reward.OPENING, Map.of("alice", 1_000L));
+        Spend manual = spend("z", 50, Map.of("alice", 1_000L, "operator", 3_000L));
+
+        policy.apply(new Event.Settled("manual", manual));
+
+        assertThat(policy.allowances()).isEmpty();
+        assertThat(policy.budget()).isEqualTo(LIMIT);
+        assertThat(policy.recognises(manual)).isFalse();
+    }
+
+    @Test
+    void changedLimitKeepsWhatWasSpent() {
+        Spend spend = spend("a", 0, Map.of("eve", 80L));
+        sign(spend);
+        policy.apply(new Event.Settled("tx", spend));
+
+        policy.apply(new Event.LimitSet(150));
+        assertThat(policy.budget()).isEqualTo(70);
+        policy.apply(new Event.LimitSet(90));
+        assertThat(policy.budget()).isEqualTo(70);
+        policy.apply(new Event.LimitSet(10));
+        assertThat(policy.budget()).isEqualTo(10);
+    }
+
+    @Test
+    void openAnchorsAreLimitedButCanStillBeBumped() {
+        divide(Reward.OPENING, Map.of("alice", 5_000L));
+        for (int i = 0; i < SignerPolicy.MAX_OPEN_ANCHORS; i++) {
+            sign(spend("utxo" + i, 0, Map.of("alice", 1L)));
+        }
+
+        assertThatThrownBy(() -> sign(spend("more", 0, Map.of("alice", 1L)))).hasMessageContaining("the limit");
+        assertThat(policy.sign(spend("utxo0", 1, Map.of("alice", 1L)))).isPresent();
+    }
+
+    @Test
+    void allowIsSafeToRepeatAndMovesOnlyWhatIsUnused() {
+        Event.Allowed refund = new Event.Allowed("refund", Map.of("old", 1_000L), null);
+        policy.apply(policy.allow(refund).orElseThrow());
+        sign(spend("a", 1, Map.of("old", 300L)));
+
+        assertThat(policy.allow(refund)).isEmpty();
+        assertThatThrownBy(() -> policy.allow(new Event.Allowed("refund", Map.of("old", 1L), null)))
+                .hasMessageContaining("different change");
+        assertThatThrownBy(() -> policy.allow(new Event.Allowed("move", Map.of("new", 701L), "old")))
+                .hasMessageContaining("unused allowance of 700");
+        policy.apply(policy.allow(new Event.Allowed("move", Map.of("new", 700L), "old")).orElseThrow());
+        assertThat(policy.allowances()).containsOnly(entry("old", 300L), entry("new", 700L));
+    }
+
+    @Test
+    void remembersHowFarTheChainWasApplied() {
+        assertThat(policy.hasApplied("old")).isTrue();
+        assertThat(policy.hasApplied("block")).isFalse();
+
+        policy.apply(new Event.Received(BLOCK));
+        policy.apply(new Event.Followed("next"));
+
+        assertThat(policy.hasApplied("block")).isTrue();
+        assertThat(policy.followedBlock()).isEqualTo("next");
+        assertThatThrownBy(() -> policy.apply(policy.origin())).hasMessageContaining("first event");
+    }
+
+    @Test
+    void amountsRejectNegativeValuesAndOverflow() {
+        assertThat(Amounts.add(Long.MAX_VALUE - 1, 1)).isEqualTo(Long.MAX_VALUE);
+        assertThatThrownBy(() -> Amounts.add(-1, 1)).hasMessageContaining("negative");
+    }
+
+    private void divide(String reward, Map<String, Long> amounts) {
+        policy.apply(policy.divide(reward, amounts, List.of(BLOCK)).orElseThrow());
+    }
+
+    private void sign(Spend spend) {
+        policy.apply(policy.sign(spend).orElseThrow());
+    }
+
+    private OverBudgetException refusal(Spend spend) {
+        return catchThrowableOfType(OverBudgetException.class, () -> policy.sign(spend));
+    }
+
+    private static Spend spend(String inputs, long fee, Map<String, Long> payees) {
+        return new Spend(List.of(inputs.split(" ")), payees, fee);
+    }
+}
