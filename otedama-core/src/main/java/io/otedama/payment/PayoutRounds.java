@@ -225,6 +225,7 @@ final class PayoutRounds {
             if (isDue()) {
                 run();
             } else {
+                refusals.clear();
                 setStatus(State.IDLE, warnings());
             }
             readiness.onRoundCompleted(isDue());

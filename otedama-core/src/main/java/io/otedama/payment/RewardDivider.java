@@ -71,11 +71,15 @@ final class RewardDivider {
 
     /** Divides every listed reward that the ledger has credited. A failure affects only its own reward, and is not thrown. */
     void divideAll() {
+        Occurrence previous = failure;
         failure = null;
         attempt("rewards", this::divideListed);
         if (failure == null) {
             streak.onSuccess();
         } else {
+            if (!failure.equals(previous)) {
+                LOG.info("{}: {}", ledger.network().name(), failure.detail());
+            }
             obstacle = failure.obstacle();
             streak.onFailure(context.clock().nanoTime(), failure.detail());
         }

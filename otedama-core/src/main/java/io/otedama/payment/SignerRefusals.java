@@ -60,6 +60,12 @@ final class SignerRefusals {
         }
     }
 
+    /** Notes that no run has anybody left to pay. */
+    void clear() {
+        byAccount.clear();
+        advice = Optional.empty();
+    }
+
     Optional<Occurrence> problem() {
         return advice.map(current -> Obstacle.SIGNER_REFUSES.withDetail(current.detail()));
     }

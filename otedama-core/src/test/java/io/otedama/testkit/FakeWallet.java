@@ -18,6 +18,7 @@ import io.otedama.spi.TxOutPoint;
 import io.otedama.spi.Wallet;
 import io.otedama.spi.WalletReceipt;
 import io.otedama.spi.WalletSend;
+import io.otedama.spi.WalletSigner;
 import io.otedama.spi.WalletTransaction;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -160,7 +161,15 @@ public final class FakeWallet implements Wallet {
     /** Why part of its history is missing, or null if the history is complete. */
     public @Nullable String lag;
 
+    /** The signer in front of it, if any. A pool asks for it at its start. */
+    public volatile @Nullable FakeSigner signer;
+
     public FakeWallet() {}
+
+    @Override
+    public Optional<WalletSigner> signer() {
+        return Optional.ofNullable(signer);
+    }
 
     /** Returns the exception that a hook throws to simulate a missing response. */
     public static WalletException unreachable(long call) {
@@ -404,6 +413,7 @@ public final class FakeWallet implements Wallet {
             in += utxos.get(utxo);
             fee = FakeFees.fee(plan, FakeFees.weight(plan, inputs.size()));
             if (in >= FakeFees.requiredInput(plan, fee)) {
+                Optional.ofNullable(signer).ifPresent(guard -> guard.sign(plan.outputs()));
                 PreparedTransaction result = buildTransaction(plan, inputs, in, fee);
                 lockListener.accept(inputs);
                 locked.addAll(inputs);
@@ -525,6 +535,7 @@ public final class FakeWallet implements Wallet {
     @Override
     public synchronized PreparedTransaction raise(TransactionPlan plan, byte[] raw, long fee) {
         long call = startCall();
+        Optional.ofNullable(signer).ifPresent(guard -> guard.requireBudget(plan.outputs()));
         FakeTransaction old = FakeTransaction.parse(raw);
         FakeTransaction replacement =
                 (feeBumpAddsInput ? withExtraInput(old) : old).withHigherFee(CHANGE, Math.max(fee, minFee));

@@ -53,10 +53,10 @@ class ChangeAddressTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"", "getrawchangeaddress", "validateaddress"})
+    @ValueSource(strings = {"", "getrawchangeaddress", "getaddressinfo validateaddress"})
     void repeatedFailedAttemptsConsumeOnlyOneKey(String forbidden) {
         int before = keypool();
-        daemon.server().forbid(Set.of(forbidden));
+        daemon.server().forbid(Set.of(forbidden.split(" ")));
         try (CoreWallet withoutPassphrase = daemon.builder().build()) {
             for (int i = 0; i < 5; i++) {
                 assertThatThrownBy(() -> withoutPassphrase.prepare(plan(1))).isInstanceOf(WalletException.class);
@@ -83,8 +83,9 @@ class ChangeAddressTest {
     void theNextProcessReusesTheAddressOnlyIfTheWalletOwnsIt(String isMine) {
         Path file = directory.resolve("change");
         int before = keypool();
+        daemon.server().forbid(Set.of("validateaddress"));
         for (int process = 0; process < 2; process++) {
-            daemon.server().fakeAnswers("validateaddress", 1, "{\"ismine\":" + isMine + "}");
+            daemon.server().fakeAnswers("getaddressinfo", 1, "{\"ismine\":" + isMine + "}");
             try (CoreWallet wallet = daemon.builder().changeAddressFile(file).build()) {
                 assertThatThrownBy(() -> wallet.prepare(plan(1))).isInstanceOf(WalletException.class);
             }
