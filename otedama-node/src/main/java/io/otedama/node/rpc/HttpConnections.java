@@ -65,6 +65,7 @@ final class HttpConnections {
         this.client = HttpClients.custom()
                 .setConnectionManager(connectionManager)
                 .disableAutomaticRetries()
+                .disableConnectionState() // Otherwise a connection with a client certificate is never reused.
                 .disableRedirectHandling()
                 .disableCookieManagement()
                 .setDefaultCookieSpecRegistry(name -> null) // Otherwise the client loads the public suffix list.
