@@ -84,8 +84,9 @@
             <version>${pitest.version}</version>
             <configuration>
               <targetClasses>io.otedama.signer.policy.*,io.otedama.signer.UnsignedTransaction</targetClasses>
-              <targetTests>io.otedama.signer.policy.*,io.otedama.signer.UnsignedTransactionTest</targetTests>
+              <targetTests>io.otedama.signer.policy.SignerPolicyTest,io.otedama.signer.UnsignedTransactionTest</targetTests>
               <mutators>REMOVE_CONDITIONALS,CONDITIONALS_BOUNDARY,VOID_METHOD_CALLS,MATH,TRUE_RETURNS,FALSE_RETURNS</mutators>
+              <parseSurefireArgLine>false</parseSurefireArgLine>
               <mutationThreshold>100</mutationThreshold>
               <outputFormats>HTML,CSV</outputFormats>
             </configuration>

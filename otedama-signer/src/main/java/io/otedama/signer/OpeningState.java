@@ -17,23 +17,7 @@ final class OpeningState {
 
     static Event.Created read(WalletDaemon daemon, SignerConfig config) {
         Network network = config.network();
-        if (!daemon.call("getblockhash", 0).asText().equals(network.genesis().toString())) {
-            throw new PoolException("the wallet is not on " + network.name() + ". Correct the setting wallet");
-        }
-        JsonNode chain = daemon.call("getblockchaininfo");
-        JsonNode wallet = daemon.call("getwalletinfo");
-        // Old rewards that the wallet found later could be divided, although they were paid out long ago.
-        if ((chain.path("initialblockdownload").asBoolean() && !network.isRegtest())
-                || chain.path("headers").asInt() > chain.path("blocks").asInt()
-                || wallet.path("scanning").isObject()) {
-            throw new PoolException("the wallet is still syncing or rescanning. Run signer init when it has finished");
-        }
-        for (Address address : config.income()) {
-            if (!daemon.owns(address.toString())) {
-                throw new PoolException(
-                        "the income address " + address + " does not belong to the wallet. Use one from getnewaddress");
-            }
-        }
+        requireUsable(daemon, config);
         String tip = daemon.tip();
         String finalBlock = WalletHistory.after(tip, daemon, config).finalBlock();
         List<String> known = new ArrayList<>();
@@ -55,6 +39,33 @@ final class OpeningState {
         Object[] type = network.rules().segwit() ? new Object[] {"bech32"} : new Object[0]; // never an MWEB address
         Address change = Address.parse(daemon.call("getrawchangeaddress", type).asText(), network);
         return new Event.Created(UUID.randomUUID().toString(), network.name(), change.toString(), balance, finalBlock, known);
+    }
+
+    private static void requireUsable(WalletDaemon daemon, SignerConfig config) {
+        Network network = config.network();
+        if (!daemon.call("getblockhash", 0).asText().equals(network.genesis().toString())) {
+            throw new PoolException("the wallet is not on " + network.name() + ". Correct the setting wallet");
+        }
+        JsonNode chain = daemon.call("getblockchaininfo");
+        JsonNode wallet = daemon.callUnlocked("getwalletinfo"); // also tests the passphrase
+        // Old rewards that the wallet found later could be divided, although they were paid out long ago.
+        if ((chain.path("initialblockdownload").asBoolean() && !network.isRegtest())
+                || chain.path("headers").asInt() > chain.path("blocks").asInt()
+                || wallet.path("scanning").isObject()) {
+            throw new PoolException("the wallet is still syncing or rescanning. Run signer init when it has finished");
+        }
+        for (Address address : config.income()) {
+            if (!daemon.owns(address.toString())) {
+                throw new PoolException(
+                        "the income address " + address + " does not belong to the wallet. Use one from getnewaddress");
+            }
+        }
+        if (wallet.has("unlocked_until") && config.passphrase() == null) {
+            throw new PoolException("the wallet is encrypted. Set walletPassphrase in the signer's settings");
+        }
+        if (!wallet.path("private_keys_enabled").asBoolean(true)) {
+            throw new PoolException("the wallet has no private keys, so it cannot sign. Correct the setting wallet");
+        }
     }
 
     /** Includes immature coins. */

@@ -24,15 +24,15 @@ final class RpcMethods {
 
     private final WalletGuard guard;
     private final WalletDaemon daemon;
-    private final Network network;
+    private final SignerConfig config;
     private final SignerAlerts alerts;
 
     record Response(int status, String body) {}
 
-    RpcMethods(WalletGuard guard, WalletDaemon daemon, Network network, SignerAlerts alerts) {
+    RpcMethods(WalletGuard guard, WalletDaemon daemon, SignerConfig config, SignerAlerts alerts) {
         this.guard = guard;
         this.daemon = daemon;
-        this.network = network;
+        this.config = config;
         this.alerts = alerts;
     }
 
@@ -81,6 +81,7 @@ final class RpcMethods {
         ObjectNode result = JSON.objectNode()
                 .put("changeaddress", guard.changeAddress().toString())
                 .put("budget", overview.budget());
+        config.income().stream().map(Address::canonical).forEach(result.putArray("income")::add);
         ArrayNode rewards = result.putArray("rewards");
         for (Reward reward : overview.undivided()) {
             ObjectNode listed = rewards.addObject()
@@ -109,7 +110,7 @@ final class RpcMethods {
 
     private Address address(JsonNode text) {
         try {
-            return Address.parse(text.asText(), network);
+            return Address.parse(text.asText(), config.network());
         } catch (AddressException e) {
             throw new RejectedRequestException(String.valueOf(e.getMessage()));
         }

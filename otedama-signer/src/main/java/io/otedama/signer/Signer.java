@@ -118,7 +118,7 @@ public final class Signer implements AutoCloseable {
             applyLimit(log, config);
             SignerAlerts alerts = new SignerAlerts(config.network(), clock, notices);
             WalletGuard guard = new WalletGuard(config, daemon, log, clock, alerts);
-            RpcMethods methods = new RpcMethods(guard, daemon, config.network(), alerts);
+            RpcMethods methods = new RpcMethods(guard, daemon, config, alerts);
             signer = new Signer(runLock, daemon, alerts, guard, new SignerServer(listen, tls, methods::respond));
         } catch (RuntimeException e) {
             daemon.close();

@@ -113,18 +113,23 @@ final class WalletDaemon implements AutoCloseable {
         return value;
     }
 
-    /** Signs all inputs, and returns the transaction in hex. An encrypted wallet is unlocked only meanwhile. */
+    /** Signs all inputs, and returns the transaction in hex. */
     String sign(String method, byte[] transaction) {
+        JsonNode signed = callUnlocked(method, Hex.encode(transaction));
+        require(
+                signed.path("complete").asBoolean(),
+                "the wallet cannot sign all inputs: " + signed.at("/errors/0/error").asText());
+        return signed.required("hex").asText();
+    }
+
+    /** Like {@link #call}, with an encrypted wallet unlocked only meanwhile. */
+    JsonNode callUnlocked(String method, Object... params) {
         Supplier<char[]> passphrase = config.passphrase();
         try {
             if (passphrase != null) {
                 var unused = callUnless(NOT_ENCRYPTED, "walletpassphrase", new String(passphrase.get()), UNLOCK_SECONDS);
             }
-            JsonNode signed = call(method, Hex.encode(transaction));
-            require(
-                    signed.path("complete").asBoolean(),
-                    "the wallet cannot sign all inputs: " + signed.at("/errors/0/error").asText());
-            return signed.required("hex").asText();
+            return call(method, params);
         } finally {
             if (passphrase != null) {
                 lock();

@@ -86,7 +86,7 @@ final class GuardedWallet implements AutoCloseable {
     void restart() {
         alerts = new SignerAlerts(config.network(), clock, notices::add);
         guard = new WalletGuard(config, daemon, new SignerLog(config.data(), clock), clock, alerts);
-        methods = new RpcMethods(guard, daemon, config.network(), alerts);
+        methods = new RpcMethods(guard, daemon, config, alerts);
     }
 
     Path file() {

@@ -1,5 +1,7 @@
 package io.otedama.signer;
 
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.ParameterizedTest;
 import io.otedama.chain.Address;
 import io.otedama.signer.SignerNotice.Kind;
 import io.otedama.signer.policy.Reward;
@@ -60,6 +62,25 @@ class SignerLogTest {
 
         assertThatThrownBy(wallet::init).hasMessageContaining("never overwrites");
         assertThat(sign()).isNotEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+            not on bitcoin-regtest | getblockhash      | "00"
+            syncing                | getblockchaininfo | {"headers":20,"blocks":13}
+            rescanning             | getwalletinfo     | {"scanning":{"progress":0.5}}
+            encrypted              | getwalletinfo     | {"unlocked_until":0}
+            no private keys        | getwalletinfo     | {"private_keys_enabled":false}
+            income address         | getaddressinfo    | {"ismine":false}
+            """)
+    void initRejectsAnUnusableWallet(String reason, String method, String response) {
+        wallet.server.fakeAnswers(method, 1, response);
+
+        assertThatThrownBy(wallet::init).hasMessageContaining(reason);
+        assertThat(wallet.file()).doesNotExist();
     }
 
     @Test
