@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpsConfigurator;
+import com.sun.net.httpserver.HttpsParameters;
 import com.sun.net.httpserver.HttpsServer;
 import io.otedama.chain.Address;
 import io.otedama.chain.Hex;
@@ -33,6 +34,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
+import javax.net.ssl.SSLParameters;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -45,6 +48,7 @@ class SignerWalletTest {
 
     private final TestCertificate key = TestCertificate.of("EC", "192.0.2.1", Duration.ofDays(1)); // Not the host's address.
     private final Map<String, Map<String, ?>> responses = new ConcurrentHashMap<>();
+    private final AtomicInteger connections = new AtomicInteger();
     private volatile String outage = "";
 
     @TempDir
@@ -58,7 +62,15 @@ class SignerWalletTest {
     void start() throws Exception {
         daemon = new RegtestDaemon(directory.resolve("chain"), "", true);
         server = HttpsServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
-        server.setHttpsConfigurator(new HttpsConfigurator(key.serverContext()));
+        server.setHttpsConfigurator(new HttpsConfigurator(key.serverContext()) {
+            @Override
+            public void configure(HttpsParameters connection) {
+                SSLParameters parameters = getSSLContext().getDefaultSSLParameters();
+                parameters.setNeedClientAuth(true);
+                connection.setSSLParameters(parameters);
+                connections.incrementAndGet();
+            }
+        });
         server.createContext("/", this::respond);
         server.start();
         responses.put("getsignerinfo", Map.of("result", Map.of()));
@@ -72,9 +84,9 @@ class SignerWalletTest {
         daemon.close();
     }
 
-    private CoreWallet connect(TestCertificate trusted) {
+    private CoreWallet connect(TestCertificate trusted) throws Exception {
         return daemon.builder()
-                .endpoint(NodeEndpoint.signer("127.0.0.1", server.getAddress().getPort(), trusted.clientContext()))
+                .endpoint(NodeEndpoint.signer("127.0.0.1", server.getAddress().getPort(), trusted.serverContext()))
                 .changeAddressFile(directory.resolve("change"))
                 .build();
     }
@@ -146,7 +158,15 @@ class SignerWalletTest {
     }
 
     @Test
-    void failuresNameTheirRemedies() {
+    void callsReuseTheirConnection() {
+        for (int i = 0; i < 20; i++) {
+            assertThat(wallet.signer().orElseThrow().undivided()).isEmpty();
+        }
+        assertThat(connections).hasValueLessThan(5); // On a slow host, a connection may reach the end of its life.
+    }
+
+    @Test
+    void failuresNameTheirRemedies() throws Exception {
         responses.put(SIGN, Map.of("error", Map.of("code", -13, "message", "locked")));
         assertThatThrownBy(() -> wallet.prepare(plan(FeePayer.WALLET))).hasMessageContaining("signer.yaml");
 
