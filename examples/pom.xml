@@ -707,6 +707,11 @@
                   <dst>/usr/lib/systemd/system/otedama.service</dst>
                 </data>
                 <data>
+                  <src>${project.basedir}/packaging/otedama-signer@.service</src>
+                  <type>file</type>
+                  <dst>/usr/lib/systemd/system/otedama-signer@.service</dst>
+                </data>
+                <data>
                   <src>${project.basedir}/packaging/debian/pool.yaml</src>
                   <type>file</type>
                   <dst>/etc/otedama/pool.yaml</dst>

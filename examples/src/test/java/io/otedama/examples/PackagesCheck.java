@@ -271,6 +271,24 @@ class PackagesCheck {
         }
     }
 
+    @Test
+    void signerServiceStartsWithTheBundledRuntime() throws Exception {
+        unpackDebianPackage();
+        String command = Files.readString(inRoot("/usr/lib/systemd/system/otedama-signer@.service"))
+                .replaceFirst("(?s).*\nExecStart=(.*?)\n.*", "$1")
+                .replace("%i", "bitcoin");
+        try (RegtestServer node = RegtestServer.start(RegtestChain.builder().build())) {
+            Files.writeString(
+                    inRoot("/etc/otedama/signer-bitcoin.yaml"),
+                    "wallet: %s\nlisten: 127.0.0.1:0\ndata: %s/signer-bitcoin\ndailyLimit: 1000\n".formatted(node.url(), DATA));
+            succeed(command.replace(" run ", " init ").split(" "));
+            try (PoolProcess signer = start(List.of(command.split(" ")), Map.of())) {
+                await().until(() -> signer.out().stream().anyMatch(line -> line.startsWith("signer: listening")));
+                stop(signer);
+            }
+        }
+    }
+
     private static Map<String, String> settings(RegtestServer node) {
         return Map.of(
                 "OTEDAMA_NODES",

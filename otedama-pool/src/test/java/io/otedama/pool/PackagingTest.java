@@ -43,8 +43,18 @@ class PackagingTest {
     private static final Pattern VARIABLE = Pattern.compile("OTEDAMA_([A-Z0-9_]+?)(_FILE)?\\b");
 
     @Test
-    void systemdUnitUsesAValidCommandAndExitCode() throws IOException {
-        List<String> unit = Files.readAllLines(FILES.resolve("otedama.service"));
+    void signerHasTheSandboxOfThePool() throws IOException {
+        assertThat(Files.readAllLines(FILES.resolve("otedama.service")).stream()
+                        .dropWhile(line -> !line.startsWith("# Sandbox"))
+                        .filter(line -> !line.matches("(#|ReadWritePaths|UMask).*")))
+                .contains("ProtectSystem=strict")
+                .isSubsetOf(Files.readAllLines(FILES.resolve("otedama-signer@.service")));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"otedama.service", "otedama-signer@.service"})
+    void systemdUnitUsesAValidCommandAndExitCode(String file) throws IOException {
+        List<String> unit = Files.readAllLines(FILES.resolve(file));
 
         String[] command =
                 value(unit, "ExecStart").replaceFirst("^.*bin/otedama ", "").split(" ");
@@ -135,7 +145,7 @@ class PackagingTest {
                 .start();
 
         assertThat(upgrade.inputReader(StandardCharsets.UTF_8).lines())
-                .containsExactly("daemon-reload", action + " otedama");
+                .containsExactly("daemon-reload", "try-restart otedama-signer@*.service", action + " otedama");
     }
 
     @Test
