@@ -29,6 +29,10 @@
           <groupId>io.otedama</groupId>
           <artifactId>otedama-regtest</artifactId>
         </exclusion>
+        <exclusion>
+          <groupId>io.otedama</groupId>
+          <artifactId>otedama-signer</artifactId>
+        </exclusion>
         <!-- HTTP. The gateway itself stays, because the builder and the notifications use its types -->
         <exclusion>
           <groupId>io.vertx</groupId>

@@ -92,8 +92,8 @@ class SlimPoolIT {
     /** The top-level keys of which no value needs an optional library. */
     private static final String NEED_NOTHING = """
             accounts address algorithm authorityKey chains coinbaseTag difficulty durability emptyBlocks firmware guard
-            jobDeclaration limits listen listeners login manualPayments merged metrics minerPassword nodes payments payout pipeline ports
-            proxies size startTimeout tls trialBlocks upstreamChain upstreamExtranonce wallet walletPassphrase workTimeout
+            jobDeclaration limits listen listeners login manualPayments metrics minerPassword nodes payments payout pipeline ports
+            proxies size startTimeout tls trialBlocks upstreamChain upstreamExtranonce walletKey walletPassphrase workTimeout
             """;
 
     private static SlimProject project;
@@ -171,7 +171,7 @@ class SlimPoolIT {
         assertThat(artifactIds(full))
                 .filteredOn(artifact -> !offered.contains(artifact))
                 .as("what only the command line needs")
-                .containsExactlyInAnyOrder("picocli", "otedama-regtest");
+                .containsExactlyInAnyOrder("picocli", "otedama-regtest", "otedama-signer");
         assertThat(offered).doesNotContain("chronicle-analytics");
     }
 
@@ -232,6 +232,8 @@ class SlimPoolIT {
                         Variant.STRATUM_V2,
                         "upstreams[0].name=big",
                         "upstreams[0].url=stratum2+tcp://" + server + "/" + AUTHORITY),
+                new Need("wallet", Variant.SIGNER, "wallet=signer://" + server),
+                new Need("merged[0].wallet", Variant.SIGNER, "merged[0].chain=namecoin", "merged[0].wallet=signer://" + server),
                 new Need("zmq", Variant.ZMQ, "zmq=tcp://" + server),
                 new Need("family", Variant.MONERO, "family=Monero:mode=fast"),
                 new Need("federation", Variant.FEDERATION, "federation.listen=" + FREE_PORT),

@@ -47,6 +47,7 @@ final class SlimProject implements AutoCloseable {
         ZMQ(library("org.zeromq:jeromq", "jeromq")),
         YAML(library("org.yaml:snakeyaml", "snakeyaml")),
         MAIL(library("org.eclipse.angus:jakarta.mail", "angus-mail")),
+        SIGNER(library("org.bouncycastle:bcprov-jdk18on", "bouncycastle")),
         RAFT(
                 library("org.apache.ratis:ratis-server", "ratis"),
                 library("org.apache.ratis:ratis-grpc", "ratis"),

@@ -3,6 +3,7 @@ package io.otedama.pool.check;
 import io.otedama.chain.Network;
 import io.otedama.family.CoinFamilies;
 import io.otedama.pool.settings.DataDirectory;
+import io.otedama.pool.settings.PayingWallet;
 import io.otedama.pool.settings.PoolSettings;
 import io.otedama.trial.TrialFiles;
 import java.nio.file.Path;
@@ -26,6 +27,9 @@ record LaunchChecklist(PoolSettings settings, Network network) {
         }
         if (settings.notifyTargets().isEmpty()) {
             missing.add("notifications: nobody would learn of a block or a health issue. Add a recipient to notify");
+        }
+        if (settings.wallet() instanceof PayingWallet wallet && !wallet.endpoint().isSigner()) {
+            missing.add("signer: whoever breaks into this host can empty the wallet. Move it to a signer on a second host");
         }
         if (canRunTrials() && !hasAcceptedTrial()) {
             missing.add("trial-block: no node has accepted a block from a miner's share yet. "

@@ -20,6 +20,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import java.util.stream.StreamSupport;
 import org.jspecify.annotations.Nullable;
 
@@ -148,11 +149,23 @@ final class WalletCheck {
                             "upstreams[" + i + "].paysTo",
                             "does not belong to the payout wallet, so payments to it would never be shared",
                             "Use a new address of that wallet (getnewaddress)");
+                } else if (!paysTo.isEmpty() && wallet.endpoint().isSigner() && !isSignerIncome(client, paysTo)) {
+                    problems.add(
+                            "upstreams[" + i + "].paysTo",
+                            "is not an income address of the signer, which would refuse to pay out what arrives there",
+                            "Add it to income in signer.yaml, and restart the signer");
                 }
             }
         } catch (NodeException e) {
             problems.add(WALLET, e.problem(), e.remedy());
         }
+    }
+
+    /** Compares without case, and without the prefix that a CashAddr may have. */
+    private static boolean isSignerIncome(JsonRpcClient client, String address) {
+        UnaryOperator<String> bare = text -> text.substring(text.indexOf(':') + 1);
+        return StreamSupport.stream(client.ask("getsignerinfo").path("income").spliterator(), false)
+                .anyMatch(listed -> bare.apply(listed.asText()).equalsIgnoreCase(bare.apply(address)));
     }
 
     private void checkPassphrase(JsonRpcClient client, boolean locked) {
@@ -217,6 +230,10 @@ final class WalletCheck {
     private void reportWalletError(JsonRpcClient client, RpcException error) {
         if (error.isTransient()) {
             hints.add(WALLET, String.valueOf(error.getMessage()), "Run check again when the node is ready");
+            return;
+        }
+        if (wallet.endpoint().isSigner()) { // It does not list its node's wallets.
+            problems.add(WALLET, String.valueOf(error.getMessage()), "On the signer's host, load the wallet that signer.yaml names");
             return;
         }
         List<String> loaded = walletNames(client, "listwallets", "");

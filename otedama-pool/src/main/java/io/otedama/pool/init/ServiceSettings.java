@@ -41,7 +41,7 @@ final class ServiceSettings {
 
     /** The other keys whose value is a file. */
     private static final Set<String> FILE_KEYS =
-            Set.of("chains", "firmware", "authorityKey", "tls.certificate", "tls.key", "dashboard.logo");
+            Set.of("chains", "firmware", "authorityKey", "walletKey", "merged.walletKey", "tls.certificate", "tls.key", "dashboard.logo");
 
     /** The keys whose values may contain plug-in parameters. */
     private static final List<String> PLUGIN_KEYS = List.of("login", "listeners", "metrics", "family", "payout");

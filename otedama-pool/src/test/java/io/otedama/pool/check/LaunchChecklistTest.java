@@ -118,6 +118,14 @@ class LaunchChecklistTest {
     }
 
     @Test
+    void aWalletThatThePoolCanSpendLacksASigner() throws IOException {
+        try (RegtestServer node = RegtestServer.start(RegtestChain.builder().network(MAINNET).build())) {
+            assertThat(missing(settings(MAINNET, "payout: prop:fee=100\nnodes: " + node.url() + "\nwallet: " + node.url())))
+                    .contains("signer");
+        }
+    }
+
+    @Test
     void nothingIsMissingOnTestNetwork() throws IOException {
         try (RegtestServer node = RegtestServer.start(RegtestChain.builder().build())) {
             assertThat(missing(settings(Network.BITCOIN_REGTEST, "payout: prop\nnodes: " + node.url())))

@@ -135,6 +135,7 @@ class OtedamaBuilderTest {
                     b -> b.accounts(AccountPolicy.defaults()
                             .withLogins(Logins.ADDRESSES)
                             .withAddressDelay(Duration.ofHours(1)))),
+            new Key("walletKey", "missing.key", b -> b.walletKey(Path.of("missing.key"))),
             new Key("walletPassphrase", "secret", b -> b.walletPassphrase("secret")),
             new Key(
                     "payments",
@@ -258,6 +259,7 @@ class OtedamaBuilderTest {
     void builderMethodIsEquivalentToItsYamlKey(Key key) throws IOException {
         Map<String, String> others = switch (key.name()) {
             case "upstreams" -> Map.of("payout", "~", "wallet", "~");
+            case "walletKey" -> Map.of("wallet", "signer://" + PORT.address());
             case "region" -> Map.of("payout", "~", "wallet", "~", "address", "~");
             default -> Map.of();
         };
@@ -266,9 +268,9 @@ class OtedamaBuilderTest {
         OtedamaBuilder fromFile = file(all);
         OtedamaBuilder fromCode = key.call().apply(file(others));
 
-        // The chains key leaves no trace in the settings, and family conflicts with the other keys of this Bitcoin
+        // The files of chains and walletKey leave no trace in the settings, and family conflicts with the other keys of this Bitcoin
         // pool.
-        if (key.name().equals("chains") || key.name().equals("family")) {
+        if (List.of("chains", "walletKey", "family").contains(key.name())) {
             assertThat(problems(fromCode)).isEqualTo(problems(fromFile));
         } else {
             assertThat(settings(fromCode)).usingRecursiveComparison().isEqualTo(settings(fromFile));

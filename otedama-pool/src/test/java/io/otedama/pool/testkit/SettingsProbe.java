@@ -6,6 +6,8 @@ import io.otedama.pool.input.EnvironmentText;
 import io.otedama.pool.input.Problems;
 import io.otedama.pool.input.Section;
 import io.otedama.pool.settings.SettingsReader;
+import io.otedama.pool.signer.WalletKey;
+import java.nio.file.Path;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
@@ -14,6 +16,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.UUID;
 import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -46,6 +49,8 @@ public final class SettingsProbe {
 
     /** Keys meant for tests of the pool; {@code --help} does not show them either. */
     private static final Set<String> HIDDEN = Set.of("sv2Acknowledge");
+
+    private static final Path WALLET_KEY = createWalletKey();
 
     private static final SortedMap<String, Leaf> KEYS = Collections.unmodifiableSortedMap(discoverKeys());
 
@@ -190,9 +195,24 @@ public final class SettingsProbe {
                     }
                     Map<Object, Object> coinWithWallet = new HashMap<>(terms);
                     coinWithWallet.putIfAbsent("wallet", BASE_SETTINGS.get("wallet"));
+                    addSigner(coinWithWallet);
                     return coinWithWallet;
                 })
                 .toList();
+    }
+
+    /** Gives a coin's {@code walletKey} what it requires: a signer, whose address does not matter, and a real key file. */
+    private static void addSigner(Map<Object, Object> coin) {
+        if (coin.get("walletKey") instanceof String) {
+            coin.putAll(Map.of("wallet", "signer://", "walletKey", WALLET_KEY.toString()));
+        }
+    }
+
+    private static Path createWalletKey() {
+        Path file = Path.of(System.getProperty("java.io.tmpdir"), "otedama-" + UUID.randomUUID() + ".key");
+        WalletKey.create(file);
+        file.toFile().deleteOnExit();
+        return file;
     }
 
     /** Adds a bucket, because the other keys of the section are rejected without one. It is never opened. */
@@ -205,6 +225,7 @@ public final class SettingsProbe {
     private static List<ConfigProblem> problems(Object document) {
         Map<Object, Object> settings = new HashMap<>(BASE_SETTINGS);
         settings.putAll((Map<?, ?>) asStrings(document));
+        addSigner(settings);
         settings.computeIfPresent("merged", (key, coins) -> coins instanceof List<?> list ? withWallet(list) : coins);
         settings.computeIfPresent(
                 "backup", (key, backup) -> backup instanceof Map<?, ?> map ? withBucket(map) : backup);
