@@ -95,6 +95,7 @@ address: bcrt1qw508d6qejxtdg4y5r3zarvary0c5xw7kygt080
 # wallet: "http://otedama:${OTEDAMA_RPC_PASSWORD}@127.0.0.1:8332/wallet/pool"
 # Passphrase of an encrypted wallet, which is unlocked only to sign.
 # walletPassphrase: ${OTEDAMA_WALLET_PASSPHRASE}
+# To keep the wallet on a second host, set wallet to signer://HOST:PORT, and walletKey. See docs/guides/signer.md.
 # Without a wallet: declares that you pay miners yourself. Otherwise their mature balances degrade health.
 # manualPayments: false
 
