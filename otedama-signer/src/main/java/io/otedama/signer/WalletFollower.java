@@ -22,7 +22,7 @@ final class WalletFollower {
     private final String changeScript;
     private final SignerAlerts alerts;
 
-    /** The sends that are not final yet, so that each is read and reported once. */
+    /** The sends that are not final yet, so that each is read once. */
     private Map<String, Spend> recentSends = Map.of();
 
     private List<Reward> recentRewards = List.of();
@@ -49,6 +49,10 @@ final class WalletFollower {
             }
             if (transaction.isSend()) {
                 Spend spend = Objects.requireNonNullElseGet(recentSends.get(txid), () -> readSend(txid));
+                // The wallet lists abandoned sends for ever, also those from before signer init.
+                if (transaction.confirmations() > 0 && !policy.recognises(spend)) {
+                    alerts.onUnsignedSend(txid);
+                }
                 if (transaction.isFinal()) {
                     settle(txid, spend);
                 } else {
@@ -111,11 +115,8 @@ final class WalletFollower {
         }
         boolean paysChange = payees.remove(changeScript) != null;
         Spend spend = new Spend(inputs, payees, Math.abs(daemon.units(transaction.path("fee"))));
-        if (!log.policy().recognises(spend)) {
-            if (paysChange) {
-                throw log.unusable("is outdated: it lacks the signature of payment " + txid);
-            }
-            alerts.onUnsignedSend(txid);
+        if (paysChange && !log.policy().recognises(spend)) {
+            throw log.unusable("is outdated: it lacks the signature of payment " + txid);
         }
         return spend;
     }

@@ -208,6 +208,15 @@ class WalletGuardTest {
     }
 
     @Test
+    void sendThatNeverConfirmsIsNotReported() {
+        wallet.sendManually(utxo, alice);
+        wallet.chain.mineOn(wallet.chain.tip().hash());
+
+        assertThat(wallet.status().budget()).isEqualTo(LIMIT);
+        assertThat(wallet.notices).isEmpty();
+    }
+
+    @Test
     void operatorsAllowanceReachesTheRunningSigner() {
         assertThat(Signer.allow(wallet.config, "refund ☃\n7", List.of(entry(alice, COIN)), null)).isTrue();
         assertThat(Signer.allow(wallet.config, "refund ☃\n7", List.of(entry(alice, COIN)), null)).isFalse();

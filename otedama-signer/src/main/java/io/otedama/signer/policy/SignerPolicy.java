@@ -185,9 +185,7 @@ public final class SignerPolicy {
             allAnchors.add(signed.spend().anchor());
         } else if (event instanceof Event.Allowed allowed) {
             allowedByReference.put(allowed.reference(), allowed);
-            if (allowed.from() != null) {
-                lowerAllowance(allowed.from(), Amounts.total(allowed.amounts()));
-            }
+            Optional.ofNullable(allowed.from()).ifPresent(old -> lowerAllowance(old, Amounts.total(allowed.amounts())));
             allowed.amounts().forEach(this::raiseAllowance);
         } else {
             throw new IllegalArgumentException(event + " can only be the first event");

@@ -153,9 +153,10 @@ class SignerPolicyTest {
 
     @Test
     void changedLimitKeepsWhatWasSpent() {
-        Spend spend = spend("a", 0, Map.of("eve", 80L));
+        Spend spend = spend("a", 0, Map.of("eve", 85L));
         sign(spend);
         policy.apply(new Event.Settled("tx", spend));
+        policy.apply(new Event.Refilled(5));
 
         policy.apply(new Event.LimitSet(150));
         assertThat(policy.budget()).isEqualTo(70);
