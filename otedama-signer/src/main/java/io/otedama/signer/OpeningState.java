@@ -25,7 +25,7 @@ final class OpeningState {
                 WalletHistory.after(finalBlock, daemon, config).transactions()) {
             if (transaction.confirmations() > 0) {
                 known.add(transaction.txid());
-            } else if ((transaction.isSend() || transaction.received() > config.dailyLimit())
+            } else if ((transaction.isSend() || transaction.amount() > config.dailyLimit())
                     && daemon.callUnless(RpcException.NOT_FOUND, "getmempoolentry", transaction.txid())
                             .isPresent()) {
                 throw new PoolException("the wallet's transaction " + transaction.txid()

@@ -32,11 +32,6 @@ final class RpcShapes {
             "changeAddress", ADDRESS,
             "subtractFeeFromOutputs", tuple(INDEX)));
 
-    private static final Predicate<JsonNode> ONE_OUTPUT = node -> node.isObject()
-            && node.size() == 1
-            && node.propertyStream()
-                    .allMatch(output -> ADDRESS.test(TextNode.valueOf(output.getKey())) && INDEX.test(output.getValue()));
-
     /** The policy rejects a negative amount, with that reason. */
     private static final Predicate<JsonNode> DIVISION =
             list(MAX_DIVISION_ADDRESSES, tuple(ADDRESS, RpcShapes::isLong));
@@ -79,12 +74,19 @@ final class RpcShapes {
             entry("getrawtransaction", tuple(HASH, FLAG)),
             entry(
                     "createrawtransaction",
-                    tuple(tuple(fields(Map.of("txid", HASH, "vout", UINT32, "sequence", UINT32))), ONE_OUTPUT)));
+                    tuple(tuple(fields(Map.of("txid", HASH, "vout", UINT32, "sequence", UINT32))), RpcShapes::isOneOutput)));
 
     private RpcShapes() {}
 
     static boolean isLong(JsonNode node) {
         return node.isIntegralNumber() && node.canConvertToLong();
+    }
+
+    private static boolean isOneOutput(JsonNode node) {
+        return node.isObject()
+            && node.size() == 1
+            && node.propertyStream()
+                    .allMatch(output -> ADDRESS.test(TextNode.valueOf(output.getKey())) && INDEX.test(output.getValue()));
     }
 
     private static Predicate<JsonNode> upTo(long max) {

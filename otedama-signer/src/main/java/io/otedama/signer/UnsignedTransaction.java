@@ -88,8 +88,6 @@ record UnsignedTransaction(List<TxOutPoint> inputs, List<Output> outputs, boolea
         long fee = inputValue - Amounts.total(payees);
         require(fee >= 0, "the outputs exceed the inputs");
         payees.remove(changeScript);
-        // The wallet's history would not list it, so its signature would stay open.
-        require(!payees.isEmpty(), "the transaction pays nobody");
         return new Spend(inputs.stream().map(TxOutPoint::toString).toList(), payees, fee);
     }
 }

@@ -1,5 +1,8 @@
 package io.otedama.signer;
 
+import io.otedama.chain.Hash256;
+import io.otedama.chain.Address;
+import java.util.Set;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.otedama.chain.Hex;
 import io.otedama.chain.Network;
@@ -29,6 +32,7 @@ final class WalletDaemon implements AutoCloseable {
     /** The wallet locks itself after this time if the signer dies while signing. */
     private static final int UNLOCK_SECONDS = 10;
 
+    private static final int PRUNED = -1;
     private static final int NOT_ENCRYPTED = -15;
 
     private final JsonRpcClient client;
@@ -74,11 +78,48 @@ final class WalletDaemon implements AutoCloseable {
                 .longValueExact();
     }
 
+    int height(String block) {
+        return call("getblockheader", block, true).required("height").asInt();
+    }
+
+    /** Returns at most 0 for an orphaned block, which a node may also have forgotten. */
+    int confirmations(String block) {
+        return callUnless(RpcException.NOT_FOUND, "getblockheader", block, true)
+                .map(header -> header.path("confirmations").asInt())
+                .orElse(0);
+    }
+
+    /** Verifies a confirmation by any unspent output, which also works on a pruned node, or else by the block. */
+    boolean isInChain(String txid, Set<Integer> outputs, String block, int confirmations) {
+        return outputs.stream()
+                        .map(index -> utxo(new TxOutPoint(Hash256.ofDisplay(txid), index), false))
+                        .anyMatch(utxo -> utxo.path("confirmations").asInt() >= confirmations)
+                || callUnless(PRUNED, "getblock", block).stream()
+                        .flatMap(found -> found.path("tx").valueStream())
+                        .anyMatch(listed -> listed.asText().equals(txid));
+    }
+
     boolean owns(String address) {
+        return describe(address).path("ismine").asBoolean();
+    }
+
+    /**
+     * Returns whether the wallet's history shows an output with this script. It omits whatever it takes for change, and
+     * the signature of a transaction without any other output would stay open for ever.
+     */
+    boolean listsPaymentsTo(String script) {
+        Network network = config.network();
+        return PolicyKeys.address(script, network)
+                .filter(address -> Address.isValid(address.toString(), network))
+                .map(address -> describe(address.toString()))
+                // Older daemons have an account for each of their addresses that is not change.
+                .filter(found -> !found.path("ischange").asBoolean(found.path("ismine").asBoolean() && !found.has("account")))
+                .isPresent();
+    }
+
+    private JsonNode describe(String address) {
         return callUnless(RpcException.UNKNOWN_METHOD, "getaddressinfo", address)
-                .orElseGet(() -> call("validateaddress", address))
-                .path("ismine")
-                .asBoolean();
+                .orElseGet(() -> call("validateaddress", address));
     }
 
     /** Returns whether neither the chain nor the mempool has spent the UTXO. */

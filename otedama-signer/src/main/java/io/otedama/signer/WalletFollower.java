@@ -2,7 +2,9 @@ package io.otedama.signer;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
+import io.otedama.error.NodeException;
 import io.otedama.node.rpc.RpcException;
+import io.otedama.signer.WalletHistory.Transaction;
 import io.otedama.signer.policy.Event;
 import io.otedama.signer.policy.Reward;
 import io.otedama.signer.policy.SignerPolicy;
@@ -12,7 +14,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
+import java.util.stream.Collectors;
 
 /** Turns what the chain does to the wallet into events. Not thread-safe. */
 final class WalletFollower {
@@ -22,8 +24,8 @@ final class WalletFollower {
     private final String changeScript;
     private final SignerAlerts alerts;
 
-    /** The sends that are not final yet, so that each is read once. */
-    private Map<String, Spend> recentSends = Map.of();
+    /** The sends at the last {@link #catchUp}, so that each is decoded once. */
+    private final Map<String, Spend> decodedSends = new HashMap<>();
 
     private List<Reward> recentRewards = List.of();
 
@@ -36,44 +38,38 @@ final class WalletFollower {
     }
 
     /** Stores everything that has become final. It can be repeated after a failure at any point. */
-    void catchUp() {
+    void catchUp(String tip) {
         SignerPolicy policy = log.policy();
-        WalletHistory history = WalletHistory.after(policy.followedBlock(), daemon, config);
-        policy.maturing().forEach(division -> matureIfDue(division.reward()));
-        Map<String, Spend> sends = new HashMap<>();
-        List<Reward> rewards = new ArrayList<>();
-        for (WalletHistory.Transaction transaction : history.transactions()) {
-            String txid = transaction.txid();
-            if (policy.hasApplied(txid) || transaction.confirmations() < 0) {
-                continue;
-            }
-            if (transaction.isSend()) {
-                Spend spend = Objects.requireNonNullElseGet(recentSends.get(txid), () -> readSend(txid));
-                // The wallet lists abandoned sends for ever, also those from before signer init.
-                if (transaction.confirmations() > 0 && !policy.recognises(spend)) {
-                    alerts.onUnsignedSend(txid);
-                }
-                if (transaction.isFinal()) {
-                    settle(txid, spend);
-                } else {
-                    sends.put(txid, spend);
-                }
-            }
-            transaction
-                    .asReward()
-                    .ifPresent(transaction.isFinal() ? reward -> log.append(new Event.Received(reward)) : rewards::add);
+        int followedHeight = daemon.height(policy.followedBlock());
+        if (daemon.height(tip) < followedHeight) {
+            throw new NodeException("the signer's node is still syncing; wait until it has reached the tip of the chain");
         }
-        recentSends = sends;
-        recentRewards = rewards;
-        if (!history.finalBlock().equals(policy.followedBlock())) {
+        WalletHistory history = WalletHistory.after(policy.followedBlock(), daemon, config);
+        List<Transaction> transactions = history.transactions().stream()
+                .filter(transaction -> !policy.hasApplied(transaction.txid()))
+                .toList();
+        followRewards(transactions); // first, because the sends may have used their allowances
+        transactions.stream().filter(Transaction::isSend).forEach(this::followSend);
+        decodedSends.keySet().retainAll(transactions.stream().map(Transaction::txid).collect(Collectors.toSet()));
+        // Going back, as a reindexing node does, would turn the income from before signer init into new rewards.
+        if (daemon.height(history.finalBlock()) > followedHeight) {
             log.append(new Event.Followed(history.finalBlock()));
         }
     }
 
-    private void settle(String txid, Spend spend) {
-        long budget = log.policy().budget();
-        log.append(new Event.Settled(txid, spend));
-        alerts.onSettled(spend, budget - log.policy().budget());
+    private void followRewards(List<Transaction> transactions) {
+        List<Reward> recent = new ArrayList<>();
+        for (Transaction transaction : transactions) {
+            transaction
+                    .asReward()
+                    .ifPresent(transaction.isFinal() ? reward -> log.append(new Event.Received(reward)) : recent::add);
+        }
+        recentRewards = recent;
+        for (Event.Divided division : log.policy().maturing()) {
+            if (isMature(division.reward())) {
+                log.append(new Event.Matured(division.reward().id()));
+            }
+        }
     }
 
     /** Returns the confirmed rewards that were not final at the last {@link #catchUp}. */
@@ -81,26 +77,33 @@ final class WalletFollower {
         return recentRewards;
     }
 
-    private void matureIfDue(Reward reward) {
-        if (isMature(reward)) {
-            log.append(new Event.Matured(reward.id()));
+    /** Returns whether a transaction's reward is final and can be spent. */
+    boolean isMature(Reward reward) {
+        return log.policy().hasApplied(reward.id())
+                && (!reward.coinbase()
+                        || daemon.confirmations(reward.block()) >= config.network().rules().coinbaseMaturity());
+    }
+
+    private void followSend(Transaction send) {
+        SignerPolicy policy = log.policy();
+        Spend spend = decodedSends.computeIfAbsent(send.txid(), this::decode);
+        // The wallet lists abandoned sends for ever, also those from before signer init.
+        if (send.confirmations() > 0 && !policy.recognises(spend)) {
+            alerts.onUnsignedSend(send.txid());
+        }
+        if (send.isFinal()) {
+            long budget = policy.budget();
+            log.append(new Event.Settled(send.txid(), spend));
+            alerts.onSettled(spend, budget - policy.budget());
         }
     }
 
-    boolean isMature(Reward reward) {
-        int maturity = reward.coinbase() ? config.network().rules().coinbaseMaturity() : 0;
-        int confirmations = daemon.callUnless(RpcException.NOT_FOUND, "gettransaction", reward.id())
-                .map(transaction -> transaction.path("confirmations").asInt())
-                .orElse(0);
-        return confirmations >= Math.max(maturity, SignerPolicy.FINAL_DEPTH);
-    }
-
     /** The daemon decodes the transaction, because the operator's own sends may have any format. */
-    private Spend readSend(String txid) {
-        JsonNode transaction = daemon.call("gettransaction", txid);
-        JsonNode decoded = daemon.callUnless(
-                        RpcException.DECODE_FAILED, "decoderawtransaction", transaction.path("hex").asText())
-                .orElse(MissingNode.getInstance());
+    private Spend decode(String txid) {
+        String hex = daemon.call("gettransaction", txid).path("hex").asText();
+        JsonNode decoded = daemon.callUnless(RpcException.DECODE_FAILED, "decoderawtransaction", hex)
+                .filter(transaction -> transaction.path("txid").asText().equals(txid))
+                .orElse(MissingNode.getInstance()); // It then closes no signature.
         // Litecoin's MWEB inputs have no txid, and its MWEB outputs no script.
         List<String> inputs = decoded.path("vin")
                 .valueStream()
@@ -114,7 +117,8 @@ final class WalletFollower {
             }
         }
         boolean paysChange = payees.remove(changeScript) != null;
-        Spend spend = new Spend(inputs, payees, Math.abs(daemon.units(transaction.path("fee"))));
+        // The fee that the wallet reports depends on MWEB data, which no signature covers.
+        Spend spend = new Spend(inputs, payees, log.policy().largestSignedFee(inputs));
         if (paysChange && !log.policy().recognises(spend)) {
             throw log.unusable("is outdated: it lacks the signature of payment " + txid);
         }

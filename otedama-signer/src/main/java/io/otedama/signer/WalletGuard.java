@@ -105,6 +105,9 @@ final class WalletGuard {
         UnsignedTransaction transaction = UnsignedTransaction.parse(unsigned);
         return whenCurrent(policy -> {
             Spend spend = transaction.toSpend(daemon.valueOf(transaction.inputs()), PolicyKeys.script(changeAddress));
+            RejectedRequestException.require(
+                    spend.payees().keySet().stream().anyMatch(daemon::listsPaymentsTo),
+                    "the transaction pays only change addresses of the wallet, or scripts that have no address");
             refill(policy);
             Optional<Event> signature = policy.sign(spend);
             String signed = daemon.sign(method, unsigned); // If this fails, nothing is stored or counted.
@@ -151,7 +154,7 @@ final class WalletGuard {
             String tip = daemon.tip();
             if (!tip.equals(followedTip)) {
                 refill(policy); // Time that passed while the budget was full must not make up for the next charge.
-                follower.catchUp();
+                follower.catchUp(tip);
                 followedTip = tip;
             }
             return action.apply(policy);

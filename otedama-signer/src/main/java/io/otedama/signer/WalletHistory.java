@@ -4,8 +4,9 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.otedama.chain.Address;
 import io.otedama.signer.policy.Reward;
 import io.otedama.signer.policy.SignerPolicy;
-import java.util.Collection;
-import java.util.LinkedHashMap;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -14,14 +15,18 @@ import java.util.stream.Collectors;
 /**
  * The wallet's transactions after some block, and its unconfirmed ones, as of one moment.
  *
+ * <p>The wallet's list serves only as an index, because strangers can influence it. Litecoin Core lists a peg-out from
+ * MWEB under two txids, for example. A confirmation therefore counts only if the node's chain has that txid, and an
+ * amount only if it is an output of the base chain.
+ *
  * @param finalBlock the newest final block. A history after that one has exactly the transactions that are not final here
  */
-record WalletHistory(Collection<Transaction> transactions, String finalBlock) {
+record WalletHistory(List<Transaction> transactions, String finalBlock) {
     /**
      * One transaction.
      *
      * @param isSend whether it spends any UTXO of the wallet
-     * @param received what it pays the wallet, without change
+     * @param amount what it pays the wallet, if it is not a send
      * @param paysIncome whether it pays one of the {@code income} addresses
      */
     record Transaction(
@@ -29,51 +34,50 @@ record WalletHistory(Collection<Transaction> transactions, String finalBlock) {
             int confirmations,
             String block,
             boolean isSend,
-            long received,
+            long amount,
             boolean isCoinbase,
             boolean paysIncome) {
         Optional<Reward> asReward() {
             return confirmations > 0 && !isSend && (isCoinbase || paysIncome)
-                    ? Optional.of(new Reward(txid, received, block, isCoinbase, paysIncome))
+                    ? Optional.of(new Reward(txid, amount, block, isCoinbase, paysIncome))
                     : Optional.empty();
         }
 
         boolean isFinal() {
             return confirmations >= SignerPolicy.FINAL_DEPTH;
         }
-
-        private Transaction plus(Transaction output) {
-            return new Transaction(
-                    txid,
-                    confirmations,
-                    block,
-                    isSend || output.isSend,
-                    Math.addExact(received, output.received),
-                    isCoinbase,
-                    paysIncome || output.paysIncome);
-        }
     }
 
     static WalletHistory after(String block, WalletDaemon daemon, SignerConfig config) {
-        Set<String> income = config.income().stream().map(PolicyKeys::script).collect(Collectors.toSet());
         JsonNode response = daemon.call("listsinceblock", block, SignerPolicy.FINAL_DEPTH, false);
-        Map<String, Transaction> transactions = new LinkedHashMap<>();
-        // The daemon lists each output. One that the wallet pays to itself is both a send and a receipt.
-        for (JsonNode entry : response.required("transactions")) {
-            String category = entry.required("category").asText();
-            boolean isSend = category.equals("send");
-            Transaction output = new Transaction(
-                    entry.required("txid").asText(),
-                    entry.required("confirmations").asInt(),
-                    entry.path("blockhash").asText(),
-                    isSend,
-                    isSend ? 0 : daemon.units(entry.path("amount")),
-                    category.equals("generate") || category.equals("immature"),
-                    Address.tryParse(entry.path("address").asText(), config.network())
-                            .filter(address -> income.contains(PolicyKeys.script(address)))
-                            .isPresent());
-            transactions.merge(output.txid, output, Transaction::plus);
-        }
-        return new WalletHistory(transactions.values(), response.required("lastblock").asText());
+        Map<String, List<JsonNode>> entriesByTxid = response.required("transactions")
+                .valueStream()
+                .collect(Collectors.groupingBy(entry -> entry.required("txid").asText()));
+        List<Transaction> transactions = new ArrayList<>();
+        entriesByTxid.forEach((txid, entries) -> transactions.add(read(txid, entries, daemon, config)));
+        return new WalletHistory(transactions, response.required("lastblock").asText());
+    }
+
+    /** @param entries one for each output. An output that the wallet pays to itself is both a send and a receipt */
+    private static Transaction read(String txid, List<JsonNode> entries, WalletDaemon daemon, SignerConfig config) {
+        Map<Integer, JsonNode> outputs = new HashMap<>();
+        entries.stream()
+                .filter(entry -> entry.path("vout").isInt())
+                .forEach(entry -> outputs.put(entry.path("vout").asInt(), entry));
+        Set<String> income = config.income().stream().map(PolicyKeys::script).collect(Collectors.toSet());
+        JsonNode first = entries.get(0);
+        String block = first.path("blockhash").asText();
+        int confirmations = first.required("confirmations").asInt();
+        boolean isConfirmed = confirmations > 0 && daemon.isInChain(txid, outputs.keySet(), block, confirmations);
+        return new Transaction(
+                txid,
+                isConfirmed ? confirmations : 0,
+                block,
+                entries.stream().anyMatch(entry -> entry.required("category").asText().equals("send")),
+                outputs.values().stream().map(entry -> daemon.units(entry.path("amount"))).reduce(0L, Math::addExact),
+                first.path("generated").asBoolean(),
+                outputs.values().stream()
+                        .flatMap(entry -> Address.tryParse(entry.path("address").asText(), config.network()).stream())
+                        .anyMatch(address -> income.contains(PolicyKeys.script(address))));
     }
 }

@@ -44,7 +44,6 @@ class UnsignedTransactionTest {
                 arguments("sequence", VALID.replace("fdffffff", "ffffffff")),
                 arguments("lock time", VALID.substring(0, VALID.length() - 2) + "01"),
                 arguments("more than one change", paying(output, new Output(CHANGE, 1), new Output(CHANGE, 1))),
-                arguments("pays nobody", paying(new Output(CHANGE, 1))),
                 arguments("not positive", paying(new Output("aa", 0))),
                 arguments("not positive", paying(new Output("aa", -1))),
                 arguments("overflow", paying(output, new Output(CHANGE, Long.MAX_VALUE))),

@@ -1,5 +1,11 @@
 package io.otedama.signer;
 
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.databind.JsonNode;
+import io.otedama.signer.policy.SignerPolicy;
+import java.util.function.Consumer;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.ParameterizedTest;
 import io.otedama.chain.Address;
@@ -133,21 +139,89 @@ class WalletGuardTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"send, receive", "receive, send"})
-    void ownCoinsDoNotBecomeARewardByPayingAnIncomeAddress(String first, String second) {
-        assertThatThrownBy(() -> wallet.sign(utxo, wallet.income, COIN)).hasMessageContaining(OVER_BUDGET);
-        wallet.divide(Reward.OPENING, wallet.income, COIN);
-
-        String txid = wallet.pay(utxo, wallet.income, COIN);
+    @ValueSource(ints = {0, 1})
+    void ownCoinsDoNotBecomeARewardByPayingAnIncomeAddress(int position) {
+        wallet.pay(utxo, alice, 1_000);
         wallet.mine(6);
-        // Real wallets list such an output twice. The simulated one takes it for change.
-        String entry = "{'txid':'" + txid + "','confirmations':6,'amount':1,'address':'" + wallet.income + "','category':'%s'}";
-        String history = "{'transactions':[%s,%s],'lastblock':'%s'}"
-                .formatted(entry.formatted(first), entry.formatted(second), wallet.daemon.tip());
-        wallet.server.fakeAnswers("listsinceblock", 1, history.replace('\'', '"'));
+        // Real wallets list an output to their own address as a send and as a receipt.
+        editNextHistory(entries -> entries.insert(position, receiptLike(entries.get(0))));
 
-        assertThat(wallet.listedRewards()).isEmpty();
-        assertThat(wallet.status().allowances()).isEmpty();
+        assertThat(wallet.listedRewards()).containsExactly(Reward.OPENING);
+        assertThat(wallet.status().openAnchors()).isEmpty();
+    }
+
+    /** Litecoin Core lists a peg-out from MWEB a second time, and calls it immature like a coinbase. */
+    @Test
+    void onlyOutputsOnTheBaseChainAreIncome() {
+        String txid = receive(wallet.income);
+        editNextHistory(entries -> {
+            ObjectNode real = ((ObjectNode) entries.get(0)).put("category", "immature");
+            entries.add(receiptLike(real).put("amount", 9).<ObjectNode>without("vout"));
+            entries.add(receiptLike(real).put("txid", "ab".repeat(32)).<ObjectNode>without("vout"));
+            entries.add(receiptLike(real).put("txid", "cd".repeat(32)));
+        });
+
+        assertThat(wallet.guard.overview().undivided())
+                .filteredOn(Reward::upstream)
+                .containsExactly(new Reward(txid, COIN, wallet.daemon.tip(), false, true));
+    }
+
+    @Test
+    void sendIsFinalOnlyIfTheChainHasIt() {
+        wallet.pay(utxo, alice, 1_000);
+        String emptyBlock = wallet.chain.mineOn(wallet.chain.tip().hash()).hash().toString();
+        wallet.mine(1);
+        editNextHistory(entries -> ((ObjectNode) entries.get(0)).put("confirmations", 6).put("blockhash", emptyBlock));
+
+        assertThat(wallet.status().openAnchors()).containsExactly(utxo);
+    }
+
+    @Test
+    void rewardCountsAlthoughItWasSpentBeforeItBecameFinal() {
+        TxOutPoint block = wallet.findBlock();
+        wallet.mine(MATURITY);
+        wallet.sendManually(block, alice);
+        wallet.mine(1);
+
+        assertThat(wallet.listedRewards()).contains(block.txid().toString());
+    }
+
+    @Test
+    void feeIsChargedAsSignedWhateverTheWalletReports() {
+        String txid = wallet.pay(utxo, alice, 1_000);
+        wallet.mine(6);
+        ObjectNode reported = (ObjectNode) wallet.daemon.call("gettransaction", txid);
+        wallet.server.fakeAnswers("gettransaction", 1, reported.put("fee", 0).toString());
+
+        assertThat(wallet.status().budget()).isEqualTo(LIMIT - 1_000 - FEE);
+    }
+
+    @Test
+    void nodeThatRebuildsItsChainDoesNotReopenOldRewards() {
+        String genesis = '"' + wallet.chain.network().genesis().toString() + '"';
+        wallet.server.fakeAnswers("getbestblockhash", 1, genesis);
+        assertThatThrownBy(wallet::listedRewards).hasMessageStartingWith("503").hasMessageContaining("syncing");
+
+        wallet.server.fakeAnswers("listsinceblock", 1, "{\"transactions\":[],\"lastblock\":" + genesis + "}");
+        assertThat(wallet.listedRewards()).containsExactly(Reward.OPENING);
+        wallet.mine(1);
+        assertThat(wallet.listedRewards()).containsExactly(Reward.OPENING);
+    }
+
+    @Test
+    void paymentThatTheWalletWouldTakeForChangeIsRejected() {
+        assertThatThrownBy(() -> wallet.sign(utxo, wallet.ownAddress(), 1_000)).hasMessageContaining("only change");
+    }
+
+    private ObjectNode receiptLike(JsonNode entry) {
+        return entry.<ObjectNode>deepCopy().put("category", "receive").put("address", wallet.income.toString()).put("amount", 1);
+    }
+
+    private void editNextHistory(Consumer<ArrayNode> edit) {
+        String since = new SignerLog(wallet.config.data(), wallet.clock).locked(SignerPolicy::followedBlock);
+        JsonNode history = wallet.daemon.call("listsinceblock", since, SignerPolicy.FINAL_DEPTH, false);
+        edit.accept((ArrayNode) history.get("transactions"));
+        wallet.server.fakeAnswers("listsinceblock", 1, history.toString());
     }
 
     @Test

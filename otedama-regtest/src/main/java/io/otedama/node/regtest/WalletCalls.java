@@ -240,6 +240,9 @@ final class WalletCalls {
         int depth = found.confirmations(state);
         for (ObjectNode entry : entries) {
             addConflicts(entry, found);
+            if (found.transaction().isCoinbase()) {
+                entry.put("generated", true);
+            }
             if (debit > 0) {
                 entry.put("fee", Json.coins(found.transaction().outputValue() - debit));
             } else if (found.transaction().isCoinbase() && depth < state.consensus().coinbaseMaturity()) {

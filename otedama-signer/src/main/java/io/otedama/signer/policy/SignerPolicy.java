@@ -242,6 +242,11 @@ public final class SignerPolicy {
         return open.stream().map(Spend::anchor).collect(Collectors.toCollection(LinkedHashSet::new));
     }
 
+    /** Returns the largest fee of the open signatures with exactly these inputs; 0 if there is none. */
+    public long largestSignedFee(List<String> inputs) {
+        return open.stream().filter(signature -> signature.inputs().equals(inputs)).mapToLong(Spend::fee).max().orElse(0);
+    }
+
     /** Returns whether a transaction spends an anchor that was ever signed. */
     public boolean recognises(Spend spend) {
         return !Collections.disjoint(allAnchors, spend.inputs());

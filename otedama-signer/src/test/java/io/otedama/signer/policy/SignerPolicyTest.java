@@ -129,6 +129,9 @@ class SignerPolicyTest {
         sign(spend("c", 1, Map.of("eve", 2L)));
         sign(spend("d b", 1, Map.of("eve", 4L)));
 
+        assertThat(policy.largestSignedFee(first.inputs())).isEqualTo(15);
+        assertThat(policy.largestSignedFee(List.of("c"))).isEqualTo(1);
+
         policy.apply(new Event.Settled("altered", first));
 
         assertThat(policy.budget()).isEqualTo(LIMIT - 25);
