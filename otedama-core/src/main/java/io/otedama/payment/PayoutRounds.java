@@ -262,6 +262,7 @@ final class PayoutRounds {
         Optional<Occurrence> refusal = refusals.problem();
         if (refusal.isPresent()) { // The refused accounts stay in the queue.
             if (unapproved.isEmpty()) {
+                setStatus(status.state(), status.reason()); // A refusal can last for days, while other payments come and go.
                 throw new ObstacleException(Obstacle.SIGNER_REFUSES, refusal.get().detail());
             }
             setStatus(State.AWAITING_APPROVAL, describeUnapproved());

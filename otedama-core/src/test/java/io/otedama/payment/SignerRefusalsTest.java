@@ -63,6 +63,7 @@ class SignerRefusalsTest {
         rig.dueRound();
         assertThat(rig.run.lastMade().batches()).hasSize(1);
         assertThat(rig.run.lastMade().payees()).isEqualTo(7);
+        assertThat(rig.run.status().openPayments()).isOne();
         assertThat(command()).matches("otedama signer allow " + ALICE + "=50000 --reference refusal-[0-9a-f]{12}");
         assertThat(rig.run.health().cause() + rig.run.health().remedy()).doesNotContain(ALICE);
 
