@@ -463,6 +463,13 @@ class StarterTest {
     }
 
     @Test
+    void signerSettingsAreRead(@TempDir Path data) {
+        assertThatThrownBy(() -> start("--otedama.wallet=signer://", "--otedama.wallet-key=" + data.resolve("wallet.key")))
+                .rootCause()
+                .hasMessageContainingAll("otedama.wallet: is not signer://HOST:PORT", "otedama.walletKey: ", "does not exist");
+    }
+
+    @Test
     void starterCanBeDisabled() {
         try (ConfigurableApplicationContext context = new SpringApplicationBuilder(OtedamaAutoConfiguration.class)
                 .bannerMode(Banner.Mode.OFF)
