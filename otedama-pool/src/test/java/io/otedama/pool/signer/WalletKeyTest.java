@@ -16,8 +16,6 @@ import javax.net.ssl.SSLHandshakeException;
 import javax.net.ssl.SSLServerSocket;
 import javax.net.ssl.SSLSocket;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.DisabledOnOs;
-import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 class WalletKeyTest {
@@ -66,7 +64,6 @@ class WalletKeyTest {
     }
 
     @Test
-    @DisabledOnOs(OS.WINDOWS)
     void rejectsAKeyThatOthersCanRead() throws IOException {
         Path file = directory.resolve("wallet.key");
         WalletKey.create(file);

@@ -137,7 +137,7 @@ class SignerCommandsTest {
     }
 
     @Test
-    void notifiesItsOwnRecipient() throws Exception {
+    void notifiesItsOwnRecipientOfAStartWithOutdatedData() throws Exception {
         List<String> bodies = new CopyOnWriteArrayList<>();
         HttpServer webhook = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
         webhook.createContext("/", exchange -> {
@@ -147,7 +147,10 @@ class SignerCommandsTest {
         });
         settings.put("notify", "http://127.0.0.1:" + webhook.getAddress().getPort());
         succeed("init");
-        node.failCalls("getbestblockhash", 100, -1, "broken");
+        Path log = directory.resolve("signer/signer.log");
+        byte[] outdated = Files.readAllBytes(log);
+        succeed("allow", BOB + "=1", "--reference", "a");
+        Files.write(log, outdated);
         webhook.start();
         try (CommandThread signer = CommandThread.start(line("run"))) {
             signer.awaitLine(LISTENING);
@@ -175,8 +178,8 @@ class SignerCommandsTest {
         copyKey();
         try (JsonRpcClient wallet = new JsonRpcClient(NodeEndpoint.parse(node.url()), RpcLimits.DEFAULT)) {
             String paysTo = wallet.call("getnewaddress").asText();
-            // Any open port serves as the upstream, whose own problem is reported separately.
-            String upstreams = "upstreams: [{name: own}, {name: big, url: '127.0.0.1:" + node.port() + "', user: u, paysTo: " + paysTo + "}]";
+            // The signer's port serves as an upstream that fails at once, which is a separate problem.
+            String upstreams = "upstreams: [{name: own}, {name: big, url: 'SIGNER', user: u, paysTo: " + paysTo + "}]";
             assertThat(check(upstreams).err()).contains("upstreams[1].paysTo: is not an income address");
 
             settings.put("income", paysTo);
@@ -192,6 +195,7 @@ class SignerCommandsTest {
     /** Checks a pool while the signer runs. */
     private CommandRun check(String moreSettings) throws Exception {
         try (CommandThread signer = CommandThread.start(line("run"))) {
+            String address = signer.awaitLine(LISTENING);
             Path file = Files.write(directory.resolve("pool.yaml"), List.of(
                     "nodes: " + node.url(),
                     "address: " + ALICE,
@@ -199,9 +203,9 @@ class SignerCommandsTest {
                     "listen: 127.0.0.1:0",
                     "http: off",
                     "data: " + directory.resolve("pool"),
-                    "wallet: signer://" + signer.awaitLine(LISTENING),
+                    "wallet: signer://" + address,
                     "walletKey: " + directory.resolve("copy.key"),
-                    moreSettings));
+                    moreSettings.replace("SIGNER", address)));
             return CommandRun.of("check", "--config=" + file);
         }
     }
