@@ -22,6 +22,9 @@ import org.apache.hc.core5.http.HttpStatus;
 final class RpcMethods {
     private static final JsonNodeFactory JSON = JsonNodeFactory.instance;
 
+    /** The pool must not try to unlock the wallet, nor derive its further addresses. */
+    private static final List<String> HIDDEN_FIELDS = List.of("unlocked_until", "parent_desc", "parent_descs");
+
     private final WalletGuard guard;
     private final WalletDaemon daemon;
     private final SignerConfig config;
@@ -71,9 +74,16 @@ final class RpcMethods {
                 JSON.objectNode().put("hex", guard.sign(method, bytes(params.get(0)))).put("complete", true);
             case "fundrawtransaction" -> fund(params.get(0), params.get(1));
             case "getrawchangeaddress" -> JSON.textNode(guard.changeAddress().toString());
-            case "getwalletinfo" -> ((ObjectNode) daemon.call(method)).without("unlocked_until");
-            default -> daemon.call(method, params.toArray());
+            default -> withoutHiddenFields(daemon.call(method, params.toArray()));
         };
+    }
+
+    private static JsonNode withoutHiddenFields(JsonNode result) {
+        if (result instanceof ObjectNode object) {
+            object.remove(HIDDEN_FIELDS);
+        }
+        result.forEach(RpcMethods::withoutHiddenFields);
+        return result;
     }
 
     private JsonNode overview() {

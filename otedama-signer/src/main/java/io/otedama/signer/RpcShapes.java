@@ -44,7 +44,6 @@ final class RpcShapes {
             entry("signrawtransaction", tuple(HEX)),
             entry("fundrawtransaction", tuple(HEX, FUNDING_OPTIONS)),
             entry("getrawchangeaddress", NONE.or(tuple(text("bech32")))),
-            entry("getwalletinfo", NONE),
             // The chain and the node.
             entry("help", NONE.or(tuple(text("fundrawtransaction")))),
             entry("getbestblockhash", NONE),
@@ -61,6 +60,7 @@ final class RpcShapes {
             entry("testmempoolaccept", tuple(tuple(HEX))),
             entry("sendrawtransaction", tuple(HEX).or(tuple(HEX, FLAG))),
             // The wallet.
+            entry("getwalletinfo", NONE),
             entry("getaddressinfo", tuple(ADDRESS)),
             entry("validateaddress", tuple(ADDRESS)),
             entry("gettransaction", tuple(HASH)),

@@ -1,5 +1,6 @@
 package io.otedama.signer;
 
+import java.util.EnumMap;
 import io.otedama.chain.CoinUnit;
 import io.otedama.chain.Network;
 import io.otedama.error.NodeException;
@@ -32,8 +33,8 @@ final class SignerAlerts {
     private final PoolClock clock;
     private final Consumer<SignerNotice> notices;
 
-    /** When each address, reward or problem was last reported. */
-    private final Map<String, Long> reportedNs = RecentMap.byAge(MAX_SUBJECTS);
+    /** When each subject was last reported. The kinds are kept apart, because the pool chooses those of refusals. */
+    private final Map<Kind, Map<String, Long>> reportedNs = new EnumMap<>(Kind.class);
 
     private Map<String, Long> dueSinceNs = Map.of();
     private long poolSeenNs;
@@ -86,7 +87,7 @@ final class SignerAlerts {
             return;
         }
         List<String> payees = refusal.payees().entrySet().stream()
-                .filter(payee -> isFirstToday(payee.getKey()))
+                .filter(payee -> isFirstToday(Kind.REFUSED, payee.getKey()))
                 .map(payee -> PolicyKeys.describe(payee.getKey(), network) + "=" + payee.getValue())
                 .toList();
         if (!payees.isEmpty()) {
@@ -111,7 +112,7 @@ final class SignerAlerts {
             sendDaily(Kind.FAILING, message, message);
         } else if (clock.nanoTime() - walletSeenNs >= HOUR_NS) {
             sendDaily(Kind.FAILING, "wallet " + walletSeenNs, message);
-        } else if (isFirstToday("outage " + walletSeenNs)) {
+        } else if (isFirstToday(Kind.FAILING, "outage " + walletSeenNs)) {
             LOG.warn("{}", message);
         }
     }
@@ -124,7 +125,7 @@ final class SignerAlerts {
         for (Reward reward : rewards) {
             long since = dueSinceNs.getOrDefault(reward.id(), now);
             sinceNs.put(reward.id(), since);
-            if (now - since >= HOUR_NS && isFirstToday(reward.id())) {
+            if (now - since >= HOUR_NS && isFirstToday(Kind.UNDIVIDED, reward.id())) {
                 overdue.add(reward.id() + " (" + coins(reward.amount()) + ")");
             }
         }
@@ -157,16 +158,17 @@ final class SignerAlerts {
     }
 
     private void sendDaily(Kind kind, String subject, String message) {
-        if (isFirstToday(subject)) {
+        if (isFirstToday(kind, subject)) {
             send(kind, message);
         }
     }
 
-    private boolean isFirstToday(String subject) {
-        Long last = reportedNs.get(subject);
+    private boolean isFirstToday(Kind kind, String subject) {
+        Map<String, Long> reported = reportedNs.computeIfAbsent(kind, unused -> RecentMap.byAge(MAX_SUBJECTS));
+        Long last = reported.get(subject);
         boolean isFirst = last == null || clock.nanoTime() - last >= DAY_NS;
         if (isFirst) {
-            reportedNs.put(subject, clock.nanoTime());
+            reported.put(subject, clock.nanoTime());
         }
         return isFirst;
     }

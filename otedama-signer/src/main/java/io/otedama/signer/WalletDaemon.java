@@ -1,5 +1,6 @@
 package io.otedama.signer;
 
+import java.util.regex.Pattern;
 import io.otedama.chain.Hash256;
 import io.otedama.chain.Address;
 import java.util.Set;
@@ -31,6 +32,9 @@ final class WalletDaemon implements AutoCloseable {
 
     /** The wallet locks itself after this time if the signer dies while signing. */
     private static final int UNLOCK_SECONDS = 10;
+
+    /** P2PK has no address to look up, but only the wallet that has the key can complete its signature. */
+    private static final Pattern BARE_KEY = Pattern.compile("(21.{66}|41.{130})ac");
 
     private static final int PRUNED = -1;
     private static final int NOT_ENCRYPTED = -15;
@@ -145,7 +149,7 @@ final class WalletDaemon implements AutoCloseable {
                     "input " + input + " is immature");
             boolean isOwn = isOwnScript.computeIfAbsent(
                     utxo.at("/scriptPubKey/hex").asText(),
-                    script -> PolicyKeys.address(script, network)
+                    script -> BARE_KEY.matcher(script).matches() || PolicyKeys.address(script, network)
                             .filter(address -> owns(address.toString()))
                             .isPresent());
             require(isOwn, "input " + input + " does not belong to the wallet");

@@ -1,5 +1,6 @@
 package io.otedama.signer;
 
+import io.otedama.error.NodeException;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.otedama.chain.Address;
 import io.otedama.signer.policy.Reward;
@@ -49,13 +50,24 @@ record WalletHistory(List<Transaction> transactions, String finalBlock) {
     }
 
     static WalletHistory after(String block, WalletDaemon daemon, SignerConfig config) {
-        JsonNode response = daemon.call("listsinceblock", block, SignerPolicy.FINAL_DEPTH, false);
+        JsonNode response = list(block, daemon);
         Map<String, List<JsonNode>> entriesByTxid = response.required("transactions")
                 .valueStream()
                 .collect(Collectors.groupingBy(entry -> entry.required("txid").asText()));
         List<Transaction> transactions = new ArrayList<>();
         entriesByTxid.forEach((txid, entries) -> transactions.add(read(txid, entries, daemon, config)));
         return new WalletHistory(transactions, response.required("lastblock").asText());
+    }
+
+    private static JsonNode list(String block, WalletDaemon daemon) {
+        try {
+            return daemon.call("listsinceblock", block, SignerPolicy.FINAL_DEPTH, false);
+        } catch (NodeException e) { // The call has no pages.
+            throw new NodeException(
+                    "the wallet's recent history cannot be read: " + e.getMessage() + ". If it is too large, start anew"
+                            + " with signer init six blocks later, while the pool is known to be clean",
+                    e);
+        }
     }
 
     /** @param entries one for each output. An output that the wallet pays to itself is both a send and a receipt */

@@ -40,6 +40,20 @@ class SignerAlertsTest {
     }
 
     @Test
+    void refusedScriptCannotStandInForAnotherSubject() {
+        String txid = wallet.sendManually(wallet.utxos.get(1), wallet.stranger(3));
+        String payment = wallet.payment(wallet.utxos.get(0), wallet.stranger(2), 1_000)
+                .replace("0020" + PolicyKeys.script(wallet.guard.changeAddress()).substring(4), txid)
+                .replace("22" + txid, "20" + txid);
+        assertThatThrownBy(() -> wallet.call("signrawtransactionwithwallet", payment)).hasMessageContaining(txid);
+
+        wallet.mine(1);
+        pass(1);
+
+        assertThat(messages(Kind.UNSIGNED_SEND)).singleElement().asString().contains(txid);
+    }
+
+    @Test
     void undividedRewardAndAbsentPoolAreReportedAfterAnHour() {
         String own = wallet.findBlock().txid().toString();
         String upstreams = wallet.mineTo(PolicyKeys.script(wallet.income)).txid().toString();

@@ -239,6 +239,23 @@ class WalletGuardTest {
     }
 
     @Test
+    void outputToABareKeyIsLeftToTheWalletWhichCanSignOnlyForItsOwn() {
+        TxOutPoint bareKey = wallet.mineTo("2102" + "11".repeat(32) + "ac");
+        TxOutPoint anyones = wallet.mineTo(GuardedWallet.OTHER_MINER);
+        wallet.mine(MATURITY);
+
+        assertThatThrownBy(() -> wallet.sign(bareKey, alice, 1_000)).hasMessageContaining("cannot sign all inputs");
+        assertThatThrownBy(() -> wallet.sign(anyones, alice, 1_000)).hasMessageContaining("does not belong");
+    }
+
+    @Test
+    void extendedPublicKeysStayOnTheSignersHost() {
+        wallet.server.fakeAnswers("getaddressinfo", 1, "{\"parent_desc\":\"xpub\",\"a\":[{\"parent_descs\":[\"xpub\"]}]}");
+
+        assertThat(wallet.call("getaddressinfo", alice.toString())).hasToString("{\"a\":[{}]}");
+    }
+
+    @Test
     void missingChangeCountsAsFee() {
         String burning = Transactions.unsigned(List.of(utxo), List.of(new Output(PolicyKeys.script(alice), 1_000)));
 
