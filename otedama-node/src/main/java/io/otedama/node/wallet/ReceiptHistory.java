@@ -35,7 +35,9 @@ final class ReceiptHistory {
 
     /** See {@link io.otedama.spi.Wallet#receipts}. */
     List<WalletReceipt> read(Set<String> addresses, int depth) {
-        return readMatching(entry -> addresses.contains(payee(entry)), depth);
+        List<WalletReceipt> listed = readMatching(entry -> addresses.contains(payee(entry)), depth);
+        Set<String> phantoms = listed.isEmpty() ? Set.of() : rpc.phantoms().txids();
+        return listed.stream().filter(receipt -> !phantoms.contains(receipt.txid().toString())).toList();
     }
 
     /** See {@link io.otedama.spi.Wallet#rewards}. */

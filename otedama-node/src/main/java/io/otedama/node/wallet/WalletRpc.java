@@ -47,6 +47,7 @@ final class WalletRpc {
     private final boolean segwit;
     private final int decimals;
     private final PoolClock clock;
+    private final PhantomOutputs phantoms;
     private WalletCapabilities capabilities = WalletCapabilities.CURRENT;
 
     /** When the history call in progress began, if there is one. */
@@ -57,6 +58,11 @@ final class WalletRpc {
         this.client = client;
         this.segwit = chain.segwit();
         this.decimals = chain.decimals();
+        this.phantoms = new PhantomOutputs(this, chain);
+    }
+
+    PhantomOutputs phantoms() {
+        return phantoms;
     }
 
     /** Detects which RPC features the daemon has. */
@@ -164,7 +170,8 @@ final class WalletRpc {
             // A Litecoin MWEB coin has no output index.
             if (entry.path("vout").isIntegralNumber()
                     && entry.path("spendable").asBoolean(true)
-                    && filter.test(entry)) {
+                    && filter.test(entry)
+ && !phantoms.isPhantom(entry)) {
                 tryDecode(() -> new UnspentCoin(
                                 outPoint("listunspent", entry),
                                 units("listunspent", entry.path("amount")),

@@ -1,0 +1,58 @@
+package io.otedama.node.wallet;
+
+import io.otedama.chain.Address;
+import io.otedama.chain.Hash256;
+import io.otedama.chain.Hex;
+import io.otedama.chain.Network;
+import io.otedama.node.FakeNode;
+import io.otedama.node.rpc.JsonRpcClient;
+import io.otedama.node.rpc.RpcLimits;
+import io.otedama.node.wallet.WalletRpc.UnspentCoin;
+import io.otedama.spi.PoolClock;
+import io.otedama.spi.TxOutPoint;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import static org.assertj.core.api.Assertions.assertThat;
+
+class PhantomOutputsTest {
+    private static final Network NETWORK = Network.LITECOIN_REGTEST;
+    private static final String ADDRESS =
+            Address.ofScript(Hex.decode("0014" + "11".repeat(20)), NETWORK).orElseThrow().canonical();
+
+    private static final String REAL = "aa".repeat(32);
+    private static final String PHANTOM = "bb".repeat(32);
+    private static final String SPENT = "cc".repeat(32);
+
+    @Test
+    void outputThatTheChainLacksIsNeitherFundsNorIncome() {
+        try (FakeNode node = new FakeNode(NETWORK);
+                JsonRpcClient client = new JsonRpcClient(node.endpoint(), RpcLimits.DEFAULT)) {
+            node.fault("listunspent", request -> FakeNode.reply(request, 200, entries(REAL, PHANTOM), null));
+            node.fault("listtransactions", request -> FakeNode.reply(request, 200, entries(REAL, PHANTOM, SPENT), null));
+            node.fault("gettransaction", request -> FakeNode.reply(request, 200, Map.of(), null));
+            node.fault("gettxout", request -> {
+                boolean exists = request.at("/params/0").asText().equals(REAL);
+return                 FakeNode.reply(request, 200, exists ? Map.of("confirmations", 8) : null, null);
+            });
+            WalletRpc rpc = new WalletRpc(client, NETWORK.rules(), PoolClock.system());
+
+            assertThat(rpc.unspent())
+                    .isEqualTo(rpc.unspentWithChange())
+                    .extracting(UnspentCoin::outPoint)
+                    .containsExactly(new TxOutPoint(Hash256.ofDisplay(REAL), 1));
+            assertThat(new ReceiptHistory(rpc, NETWORK).read(Set.of(ADDRESS), 100))
+                    .extracting(receipt -> receipt.txid().toString())
+                    .containsExactly(REAL, SPENT);
+        }
+    }
+
+    private static List<?> entries(String... txids) {
+        return Stream.of(txids)
+                .map(txid -> Map.of("txid", txid, "vout", 1, "amount", 137, "confirmations", 8, "category", "receive",
+                        "address", ADDRESS, "blockhash", "dd".repeat(32), "blockheight", 5, "blocktime", 9))
+                .toList();
+    }
+}
