@@ -15,7 +15,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag(Tags.SIMULATION)
 class HealthyPoolIT {
     private static final String HEALTHY =
-            "days=61,faults=0,family=false,mainnet=false,cluster=false,regions=false,backups=false,continuousBackup=true,smallCapacity=false,"
+            "days=61,faults=0,signer=false,family=false,mainnet=false,cluster=false,regions=false,backups=false,continuousBackup=true,smallCapacity=false,"
                     + "ownStorage=false,standbyNode=false,approvals=false,payer=wallet,fee=100,miners=8,dustMiner=true,threshold=500000000,firstFollowsSuggestions=true,";
 
     @ParameterizedTest

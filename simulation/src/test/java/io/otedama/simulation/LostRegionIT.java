@@ -14,7 +14,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag(Tags.LONG)
 class LostRegionIT {
     private static final String CLUSTER =
-            "days=1,cluster=true,continuousBackup=true,backups=false,regions=false,mainnet=false,upstreams=false,http=false,"
+            "days=1,signer=false,cluster=true,continuousBackup=true,backups=false,regions=false,mainnet=false,upstreams=false,http=false,"
                     + "approvals=false,smallCapacity=false,payer=wallet,payoutHours=1,threshold=1000000,operatorSteps=2,miners=2,";
 
     @ParameterizedTest

@@ -29,6 +29,7 @@ import io.otedama.simulation.feature.Upstreams;
 import io.otedama.simulation.feature.WrongClock;
 import io.otedama.simulation.regions.Regions;
 import io.otedama.simulation.restore.RestoreProcedure;
+import io.otedama.simulation.signer.Signers;
 import io.otedama.simulation.world.Choices;
 import io.otedama.simulation.world.CrashImage;
 import io.otedama.simulation.world.Feature;
@@ -106,7 +107,8 @@ final class Simulation {
                 new ContinuousBackups(),
                 new Monitoring(),
                 new Trials(),
-                new Regions());
+                new Regions(),
+                new Signers());
     }
 
     private Simulation(Scenario scenario, Path directory) {

@@ -20,7 +20,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class WholePoolIT {
     /** Every optional feature is off, unless a scenario names it again. */
     private static final String PLAIN =
-            "days=1,family=false,mainnet=false,cluster=false,merged=false,upstreams=false,http=false,approvals=false,ownStorage=false,standbyNode=false,"
+            "days=1,signer=false,family=false,mainnet=false,cluster=false,merged=false,upstreams=false,http=false,approvals=false,ownStorage=false,standbyNode=false,"
                     + "perfectRecords=false,regions=false,accounts=false,feeMarket=false,smallCapacity=false,backups=false,continuousBackup=false,payer=wallet,payoutHours=1,threshold=1000000,operatorSteps=2,fee=100,";
 
     /** The operator finishes a restore with {@code payout book} and {@code ledger close-restore}. */
@@ -490,7 +490,7 @@ class WholePoolIT {
     @Tag(Tags.LONG)
     void aRestoreDoesNotShortenAnAddressDelay() {
         Result result = Shrinker.runOrFail(
-                Scenario.of(442184784, "scheme=tides,regions=false,mainnet=false,approvals=false,standbyNode=false")
+                Scenario.of(442184784, "scheme=tides,signer=false,regions=false,mainnet=false,approvals=false,standbyNode=false")
                         .withHistory(Event.parse("359:restore")));
 
         assertThat(result.notes()).anyMatch(note -> note.contains("-of-a-thief"));

@@ -137,6 +137,8 @@ final class Application {
             }
             if (stored.isPresent() && !hasSameAddresses(stored.get().payout(ticker(coin)), payout(customer, coin))) {
                 delayedUntilSteps.put(customer, world.step() + delaySteps + 1);
+                // The unpaid balance moves to these addresses, but its allowances do not
+                payout(customer, coin).payTo().forEach(part -> world.undividedDebts(coin).addAnyAmount(part.address()));
             }
             if (!customer.isHeld) {
                 destinations.release(customer.miner);

@@ -64,13 +64,15 @@ final class Rebates implements Feature {
         if (named.isEmpty()) {
             return;
         }
-        String name = named.get(fault.nextInt(named.size())).miner;
+        Customer customer = named.get(fault.nextInt(named.size()));
+        String name = customer.miner;
         long amount = world.coin().subsidy() / REBATES_PER_SUBSIDY;
         String source = world.fundingAccount(world.coin());
         Correction rebate = new Correction(source, name, amount, "rebate", true).withReference("rebate-" + ++requests);
         if (write(rebate) || !world.host().isUp()) {
             world.note(name + " gets a rebate");
             world.oracle().gift(name, new Bounds(0, amount));
+            customer.payTo.keySet().forEach(address -> world.undividedDebts(world.coin()).add(world.coin().addressOf(address), amount));
             doubtful.add(rebate);
             repeat(rebate);
         }

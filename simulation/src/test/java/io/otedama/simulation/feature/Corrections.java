@@ -25,6 +25,7 @@ public final class Corrections implements Feature {
             if (write(world, refund)) {
                 world.payees().add(customer);
                 world.oracle().gift(customer, amount);
+                world.undividedDebts(world.coin()).add(refund.to(), amount);
                 entries.add(new Refund(customer, refund));
             }
         });

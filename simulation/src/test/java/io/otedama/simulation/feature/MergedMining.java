@@ -41,11 +41,11 @@ public final class MergedMining implements Feature {
         world.settings()
                 .set(
                         "merged",
-                        List.of(Map.of(
+                        List.of(new LinkedHashMap<>(Map.of(
                                 "chain", coin.name(),
                                 "nodes", coin.url(),
                                 "address", coin.newWalletAddress(),
                                 "wallet", coin.url(),
-                                "payments", payments)));
+                                "payments", payments))));
     }
 }

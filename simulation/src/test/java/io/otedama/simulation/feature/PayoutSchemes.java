@@ -104,6 +104,7 @@ public final class PayoutSchemes implements Feature {
                 deposit();
             }
             text.append(",reserve=").append(reserve);
+            world.undividedDebts(world.coin()).addAnyAmountForEveryAddress();
             world.excuses().allowAlways(": RESERVE_(LOW|EXHAUSTED)");
         }
         long declared = terms.paysPerShare() ? reserve : 0;

@@ -28,6 +28,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
 
 /** The JSON-RPC server of a {@link RegtestCoin}, with the faults that the simulation injects. Thread-safe. */
 final class Daemon implements AutoCloseable {
@@ -49,6 +50,7 @@ final class Daemon implements AutoCloseable {
     private final Map<PaymentStage, Runnable> paymentActions = new ConcurrentHashMap<>();
     private final Map<String, String> parentsOfCandidates = new ConcurrentHashMap<>();
     private final AtomicLong highestCoinbaseValue = new AtomicLong();
+    private final AtomicLong highestFundedFee = new AtomicLong();
     private volatile boolean isReachable = true;
     private volatile boolean isCongested;
     private volatile boolean areTemplatesInvalid;
@@ -59,13 +61,13 @@ final class Daemon implements AutoCloseable {
     Daemon(RegtestChain chain) {
         this.chain = chain;
         this.methods = RegtestInternals.rpcMethods(chain);
-        this.server = listen();
+        this.server = listen(() -> isReachable);
     }
 
-    private HttpServer listen() {
+    private HttpServer listen(BooleanSupplier isUp) {
         try {
             HttpServer opened = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-            opened.createContext("/", this::handle);
+            opened.createContext("/", exchange -> handle(exchange, isUp));
             opened.setExecutor(threads);
             opened.start();
             servers.add(opened);
@@ -85,7 +87,12 @@ final class Daemon implements AutoCloseable {
 
     /** Returns the URL of a second node on the same chain. It shares every fault but {@link #setTemplatesInvalid}. */
     String openStandby() {
-        return url(listen(), "standby");
+        return url(listen(() -> isReachable), "standby");
+    }
+
+    /** Returns the URL of a node with the same chain and wallet, which {@link #setReachable} does not affect. */
+    String openSignersNode(BooleanSupplier isUp) {
+        return url(listen(isUp), "signer");
     }
 
     void setTemplatesInvalid(boolean areInvalid) {
@@ -125,6 +132,10 @@ final class Daemon implements AutoCloseable {
         return highestCoinbaseValue.get();
     }
 
+    long highestFundedFee() {
+        return highestFundedFee.get();
+    }
+
     Optional<String> takeSubmittedBlock() {
         return Optional.ofNullable(submittedBlocks.poll());
     }
@@ -148,20 +159,24 @@ final class Daemon implements AutoCloseable {
     }
 
     /** Closing an exchange without a response breaks its connection. */
-    private void handle(HttpExchange exchange) throws IOException {
+    private void handle(HttpExchange exchange, BooleanSupplier isUp) throws IOException {
         try (exchange) {
             JsonNode request = Json.parse(exchange.getRequestBody().readAllBytes());
             String method = request.path("method").asText();
-            if (method.equals("sendrawtransaction") && isReachable) {
+            if (method.equals("sendrawtransaction") && isUp.getAsBoolean()) {
+                boolean hadPool = isReachable;
                 reach(PaymentStage.BEFORE_BROADCAST);
+                if (hadPool && !isReachable) {
+                    return; // The pool is killed before its request, so no signer forwards it either.
+                }
             }
-            if (!isReachable) {
+            if (!isUp.getAsBoolean()) {
                 return;
             }
             String credentials = String.valueOf(exchange.getRequestHeaders().getFirst("Authorization"));
             RpcMethods.Response response = respond(credentials, method, request);
             observe(method, request);
-            if (isReachable) {
+            if (isUp.getAsBoolean()) {
                 boolean isFaulty =
                         areTemplatesInvalid && exchange.getLocalAddress().equals(server.getAddress());
                 byte[] body = Json.write(
@@ -204,6 +219,9 @@ final class Daemon implements AutoCloseable {
         if (method.equals("getblocktemplate")) {
             JsonNode template = JSON.valueToTree(response.body()).path("result");
             highestCoinbaseValue.accumulateAndGet(template.path("coinbasevalue").asLong(), Math::max);
+        }
+        if (method.equals("fundrawtransaction") && !response.body().hasNonNull("error")) {
+            highestFundedFee.accumulateAndGet(Json.baseUnits(JSON.valueToTree(response.body()).at("/result/fee")), Math::max);
         }
         if (method.equals("createauxblock")) {
             JsonNode candidate = JSON.valueToTree(response.body()).path("result");

@@ -30,6 +30,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -182,6 +183,11 @@ public final class RegtestCoin implements Coin {
     /** Starts a second node, and returns its URL. */
     public String openStandby() {
         return daemon.openStandby();
+    }
+
+    /** Starts a node for a signer's host, and returns its URL. */
+    public String openSignersNode(BooleanSupplier isUp) {
+        return daemon.openSignersNode(isUp);
     }
 
     /** Makes the first node serve templates whose blocks every node rejects, or repairs it. */
@@ -501,6 +507,17 @@ public final class RegtestCoin implements Coin {
                         .mapToLong(block -> block.coinbase().outputValue() - otherPeoplesFees(block))
                         .sum()
                 - minedHeights().mapToLong(schedule::subsidy).sum();
+    }
+
+    /** Returns the fees of the wallet's mined and pending transactions, and the most that the next one can need. */
+    public long feesOfWallet() {
+        Map<String, Long> fees = new HashMap<>();
+        for (JsonNode entry : daemon.callForJson("listsinceblock").path("transactions")) {
+            if (entry.has("fee") && entry.path("confirmations").asInt() >= 0) {
+                fees.put(entry.path("txid").asText(), -toBaseUnits(entry.path("fee")));
+            }
+        }
+        return fees.values().stream().reduce(daemon.highestFundedFee(), Long::sum);
     }
 
     private long otherPeoplesFees(RegtestBlock block) {

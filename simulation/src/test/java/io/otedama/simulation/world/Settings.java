@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -58,6 +59,12 @@ public final class Settings {
     @SuppressWarnings("unchecked")
     public Map<String, Object> section(String key) {
         return (Map<String, Object>) values.computeIfAbsent(key, absent -> new LinkedHashMap<>());
+    }
+
+    /** Returns a list of sections, which is empty if it is not set. */
+    @SuppressWarnings("unchecked")
+    public List<Map<String, Object>> sections(String key) {
+        return (List<Map<String, Object>>) values.getOrDefault(key, List.of());
     }
 
     /**

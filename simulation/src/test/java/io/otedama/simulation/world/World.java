@@ -55,7 +55,7 @@ public final class World implements AutoCloseable {
     /** Outlasts the end of a node outage, or a killed pool could still pay. Guarded by this. */
     private boolean isIsolated;
 
-    private Consumer<Boolean> isolationListener = isolated -> {};
+    private final List<Consumer<Boolean>> isolationListeners = new ArrayList<>();
 
     private final Map<String, Consumer<SplittableRandom>> faults = new LinkedHashMap<>();
     private final Map<String, IntPredicate> aimedFaults = new LinkedHashMap<>();
@@ -63,6 +63,7 @@ public final class World implements AutoCloseable {
     private final Map<Integer, List<Runnable>> scheduled = new HashMap<>();
     private final Map<Coin, PaymentTerms> paymentTerms = new HashMap<>();
     private final Map<Coin, Long> outsideFunds = new HashMap<>();
+    private final Map<Coin, UndividedDebts> undividedDebts = new HashMap<>();
     private final Set<String> payees = new LinkedHashSet<>();
     private final Deque<Runnable> closers = new ArrayDeque<>();
     private final List<String> notes = Collections.synchronizedList(new ArrayList<>());
@@ -270,6 +271,10 @@ public final class World implements AutoCloseable {
         return outsideFunds.getOrDefault(coin, 0L);
     }
 
+    public UndividedDebts undividedDebts(Coin coin) {
+        return undividedDebts.computeIfAbsent(coin, absent -> new UndividedDebts());
+    }
+
     public void setPaymentTerms(Coin coin, PaymentTerms terms) {
         paymentTerms.put(coin, terms);
     }
@@ -314,12 +319,12 @@ public final class World implements AutoCloseable {
     public synchronized void setIsolated(boolean isolated) {
         isIsolated = isolated;
         coins.forEach(coin -> coin.setReachable(!isIsolated && isReachable(coin)));
-        isolationListener.accept(isolated);
+        isolationListeners.forEach(listener -> listener.accept(isolated));
     }
 
-    /** Sets what else {@link #setIsolated} cuts the pool off from. */
+    /** Adds something else that {@link #setIsolated} cuts the pool off from. */
     public synchronized void onIsolation(Consumer<Boolean> listener) {
-        isolationListener = listener;
+        isolationListeners.add(listener);
     }
 
     /** Offers something that can happen to this pool. It runs between two steps, while the pool is up. */

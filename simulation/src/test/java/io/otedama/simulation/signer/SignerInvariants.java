@@ -1,0 +1,119 @@
+package io.otedama.simulation.signer;
+
+import io.otedama.signer.SignerNotice;
+import io.otedama.simulation.world.Issue;
+import io.otedama.simulation.world.RegtestCoin;
+import io.otedama.simulation.world.UndividedDebts;
+import io.otedama.simulation.world.World;
+import java.util.regex.Pattern;
+
+/** Checks that one signer never refuses an honest pool, and raises no alarm without a cause. */
+final class SignerInvariants {
+    private static final Pattern EXCESS = Pattern.compile("(\\w+)=(\\d+)");
+
+    /** The issues under which the wallet has income that the ledger has not credited. They need their own excuse. */
+    private static final Pattern UNCREDITED = Pattern.compile("RESTORE_OPEN|FUNDS_REWARDS|REGION_LAGGING|^earnings");
+
+    /** A split is rounded at each division and at each payment, by one base unit. */
+    private static final long ROUNDING = 1_000;
+
+    /** A signature is open for six blocks. */
+    private static final int STATUS_STEPS = 4;
+
+    /** The pool and the signer each need a round to notice that a cause has ended. */
+    private static final int LAG_STEPS = 2;
+
+    private final World world;
+    private final SignerHost host;
+    private final RegtestCoin coin;
+    private final UndividedDebts debts;
+
+    // The last step in which each cause applied.
+    private int nodeDownStep = Integer.MIN_VALUE;
+    private int outageStep = Integer.MIN_VALUE;
+    private int poolDownStep = Integer.MIN_VALUE;
+    private int uncreditedStep = Integer.MIN_VALUE;
+
+    SignerInvariants(World world, SignerHost host) {
+        this.world = world;
+        this.host = host;
+        this.coin = host.coin();
+        this.debts = world.undividedDebts(coin);
+    }
+
+    void install() {
+        world.excuses().allowIf("SIGNER_REFUSES", issue -> isOwn(issue) && isRefusalExplained(issue.detail()));
+        world.excuses().allowIf("WALLET_UNREACHABLE", issue -> isOwn(issue) && isRecent(outageStep));
+        world.on(World.Hook.STEP_BEGUN, this::check);
+        world.on(World.Hook.FINISHED, this::check);
+    }
+
+    private boolean isOwn(Issue issue) {
+        return world.coinOf(issue).equals(coin);
+    }
+
+    private boolean isRecent(int step) {
+        return step >= world.step() - LAG_STEPS;
+    }
+
+    private void check() {
+        if (!host.isInitialised()) {
+            return;
+        }
+        observeCauses();
+        while (!host.notices().isEmpty()) {
+            SignerNotice notice = host.notices().remove();
+            world.note(host + " notifies " + notice.kind() + ": " + notice.message());
+            if (!isExplained(notice)) {
+                throw new AssertionError("no fault explains " + notice + "; " + host.status());
+            }
+        }
+        if (world.step() % STATUS_STEPS == 0) {
+            host.status().excess().forEach(this::checkExcess);
+        }
+    }
+
+    /** Finds a missing division even if it is small enough for the budget. */
+    private void checkExcess(String address, long excess) {
+        if (!isOwed(address, excess)) {
+            throw new AssertionError("nothing explains a payment to " + address + " beyond its allowance: " + host.status());
+        }
+    }
+
+    private boolean isOwed(String address, long excess) {
+        return excess - ROUNDING <= debts.mostAt(address);
+    }
+
+    private void observeCauses() {
+        if (!host.isNodeUp()) {
+            nodeDownStep = world.step();
+        }
+        if (!host.canServe()) {
+            outageStep = world.step();
+        }
+        if (!world.host().isUp()) {
+            poolDownStep = world.step();
+        } else if (!world.isReachable(coin)
+                || world.restores().awaitsSheet(coin)
+                || Issue.of(world.host().health()).stream().anyMatch(issue -> UNCREDITED.matcher(issue.key()).find())) {
+            uncreditedStep = world.step();
+        }
+    }
+
+    private boolean isExplained(SignerNotice notice) {
+        return switch (notice.kind()) {
+            case STARTED, DAILY_REPORT -> true;
+            case REFUSED -> isRefusalExplained(notice.message());
+            case FAILING -> isRecent(nodeDownStep);
+            case POOL_OFFLINE -> isRecent(poolDownStep);
+            case UNDIVIDED -> isRecent(poolDownStep) || isRecent(outageStep) || isRecent(uncreditedStep);
+            case UNSIGNED_SEND -> coin.thefts().stream().map(String::valueOf).anyMatch(notice.message()::contains);
+        };
+    }
+
+    /** The debts and fees must be enough to use up the budget, and each address that is named must be owed its excess. */
+    private boolean isRefusalExplained(String text) {
+        return debts.mostInTotal() > host.dailyLimit() - coin.feesOfWallet() - coin.stolen()
+                && EXCESS.matcher(text).results().allMatch(named -> isOwed(named.group(1), Long.parseLong(named.group(2))));
+    }
+}

@@ -1,0 +1,111 @@
+package io.otedama.simulation.signer;
+
+import io.otedama.simulation.world.Coin;
+import io.otedama.simulation.world.Coin.PaymentStage;
+import io.otedama.simulation.world.Feature;
+import io.otedama.simulation.world.RegtestCoin;
+import io.otedama.simulation.world.World;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.SplittableRandom;
+import java.util.function.BiConsumer;
+
+/** Every wallet is behind a signer, from the start or from some hour on, and the signers' hosts fail. */
+public final class Signers implements Feature {
+    private final List<SignerHost> hosts = new ArrayList<>();
+    private World world;
+    private int firstStep;
+
+    @Override
+    public void install(World newWorld) {
+        world = newWorld;
+        if (world.choices().isChosen("family") || !world.choices().chance("signer", 30)) {
+            return;
+        }
+        firstStep = World.STEPS_PER_HOUR * world.choices().number("signerFromHour", List.of(0, 0, 0, 7));
+        world.coins().forEach(this::addHost);
+        world.on(World.Hook.BEFORE_START, () -> {
+            if (world.step() == 1) {
+                moveWallets();
+            }
+        });
+        world.on(World.Hook.STEP_ENDED, () -> {
+            if (moveWallets()) {
+                world.restart();
+            }
+        });
+        world.on(World.Hook.STEP_BEGUN, () -> hosts.forEach(SignerHost::supervise));
+
+        offer("signer-restart", (host, fault) -> host.restart());
+        offer("signer-outage", this::beginOutage);
+        offer("signer-node-outage", this::beginNodeOutage);
+        offer("signer-kill-while-paying", this::killAtNextPayment);
+        world.operator().waitsOn("^Check that the signer and its daemon are running");
+    }
+
+    private void addHost(Coin coin) {
+        List<String> income = world.settings().sections("upstreams").stream()
+                .map(upstream -> (String) upstream.get("paysTo"))
+                .filter(Objects::nonNull)
+                .toList();
+        SignerHost host = new SignerHost(world, (RegtestCoin) coin, coin.equals(world.coin()) ? income : List.of());
+        hosts.add(host);
+        world.onClose(host::close);
+        new SignerInvariants(world, host).install();
+        new SignerOperator(world, host).install();
+    }
+
+    /** Puts each wallet that is due behind its signer, and returns whether that has changed the pool's settings. */
+    private boolean moveWallets() {
+        boolean hasChanged = false;
+        for (SignerHost host : hosts) {
+            boolean isPrimary = host.coin().equals(world.coin());
+            boolean hasWallet = !isPrimary || world.settings().has("wallet");
+            if (!host.isInitialised() && hasWallet && world.step() >= firstStep && host.initialise()) {
+                host.supervise();
+                if (isPrimary) {
+                    host.poolSettings().forEach(world.settings()::set);
+                } else {
+                    world.settings().sections("merged").get(0).putAll(host.poolSettings());
+                }
+                hasChanged = true;
+            }
+        }
+        return hasChanged;
+    }
+
+    private void offer(String name, BiConsumer<SignerHost, SplittableRandom> action) {
+        world.addFault(name, fault -> {
+            SignerHost host = hosts.get(fault.nextInt(hosts.size()));
+            if (host.canServe()) {
+                action.accept(host, fault);
+            } else {
+                world.note("skipped because " + host + " is not in service");
+            }
+        });
+    }
+
+    private void beginOutage(SignerHost host, SplittableRandom fault) {
+        int steps = fault.nextInt(2, 48);
+        world.note(host + " is down for " + steps + " steps");
+        host.stop(steps);
+        world.after(steps, host::supervise);
+    }
+
+    private void beginNodeOutage(SignerHost host, SplittableRandom fault) {
+        int steps = fault.nextInt(2, 24);
+        world.note("the node of " + host + " is down for " + steps + " steps");
+        host.setNodeUp(false);
+        world.after(steps, () -> host.setNodeUp(true));
+    }
+
+    private void killAtNextPayment(SignerHost host, SplittableRandom fault) {
+        PaymentStage stage = PaymentStage.values()[fault.nextInt(PaymentStage.values().length)];
+        host.coin().onNextPayment(stage, () -> {
+            if (host.kill()) {
+                world.note(host + " is killed at " + stage);
+            }
+        });
+    }
+}
