@@ -59,6 +59,31 @@ class WholePoolIT {
     }
 
     @Test
+    void signersRefuseNothingDespiteKillsOnBothHosts() {
+        Result result = simulate(
+                1,
+                "signer=true,signerFromHour=0,scheme=pplns,direct=false,merged=true,miners=2",
+                "10:kill-while-paying,30:fee-bump,34:reorganisation,40:signer-kill-while-paying,70:signer-outage");
+
+        assertThat(String.join("\n", result.notes()))
+                .contains("the pool is killed at", "coin is killed at", "bumps the fee", "WALLET_UNREACHABLE")
+                .doesNotContain("SIGNER_REFUSES", "notifies REFUSED");
+    }
+
+    /** The name has no address when the opening balance is divided. */
+    @Test
+    void theCommandInHealthLiftsASignersRefusal() {
+        Result result = simulate(
+                1,
+                "signer=true,signerFromHour=7,scheme=pplns,direct=false,miners=2,accounts=true,names=true,miner-1=undecided,"
+                        + "miner-2=split,addressDelayHours=2,schedules=false,ownThresholds=false,routineAccountChanges=false",
+                "none");
+
+        assertThat(result.notes()).anyMatch(note -> note.contains("the operator runs signer allow"));
+        assertThat(result.notes()).anyMatch(note -> note.contains("resolved: payments: SIGNER_REFUSES"));
+    }
+
+    @Test
     void invalidTemplatesCostOnlyTheBlocksBeforeTheFailover() {
         Result result = simulate(
                 1,

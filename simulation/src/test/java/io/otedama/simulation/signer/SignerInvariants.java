@@ -5,6 +5,7 @@ import io.otedama.simulation.world.Issue;
 import io.otedama.simulation.world.RegtestCoin;
 import io.otedama.simulation.world.UndividedDebts;
 import io.otedama.simulation.world.World;
+import java.util.List;
 import java.util.regex.Pattern;
 
 /** Checks that one signer never refuses an honest pool, and raises no alarm without a cause. */
@@ -43,9 +44,16 @@ final class SignerInvariants {
 
     void install() {
         world.excuses().allowIf("SIGNER_REFUSES", issue -> isOwn(issue) && isRefusalExplained(issue.detail()));
-        world.excuses().allowIf("WALLET_UNREACHABLE", issue -> isOwn(issue) && isRecent(outageStep));
+        for (String code : List.of("WALLET_UNREACHABLE", "FUNDS_UNVERIFIED")) {
+            world.excuses().allowIf(code, issue -> isOwn(issue) && isRecent(outageStep));
+        }
         world.on(World.Hook.STEP_BEGUN, this::check);
         world.on(World.Hook.FINISHED, this::check);
+        world.on(World.Hook.FINISHED, () -> {
+            if (host.isInitialised() && host.status().maturing() > 0) {
+                world.note(host + " has divisions of orphans, which never count");
+            }
+        });
     }
 
     private boolean isOwn(Issue issue) {

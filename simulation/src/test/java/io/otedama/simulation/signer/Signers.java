@@ -41,6 +41,7 @@ public final class Signers implements Feature {
         offer("signer-outage", this::beginOutage);
         offer("signer-node-outage", this::beginNodeOutage);
         offer("signer-kill-while-paying", this::killAtNextPayment);
+        new FeeBumps().install(world);
         world.operator().waitsOn("^Check that the signer and its daemon are running");
     }
 
