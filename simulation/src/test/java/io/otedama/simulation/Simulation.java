@@ -80,6 +80,7 @@ final class Simulation {
                 new FamilyChain(),
                 Regions.choice(),
                 Upstreams.choice(),
+                Signers.choice(),
                 new BitcoinLikeChain(),
                 new MergedMining(),
                 new Upstreams(),

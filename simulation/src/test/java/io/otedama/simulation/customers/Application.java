@@ -43,6 +43,12 @@ final class Application {
         world.on(World.Hook.STARTED, this::onStart);
         world.on(World.Hook.AFTER_MINING, () -> storeUntil(world.step()));
         world.on(World.Hook.RESTORED, this::onRestore);
+        world.restores().onApproval(draft -> customers.forEach(customer -> addUndividedDebt(customer, draft.coin(), draft.credit(customer.miner))));
+    }
+
+    /** Notes a credit to a name that no division at a signer backs. */
+    void addUndividedDebt(Customer customer, Coin coin, long amount) {
+        payTo(customer, coin).keySet().forEach(address -> world.undividedDebts(coin).add(coin.addressOf(address), amount));
     }
 
     List<Customer> customers() {

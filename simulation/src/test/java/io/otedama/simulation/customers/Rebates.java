@@ -72,7 +72,7 @@ final class Rebates implements Feature {
         if (write(rebate) || !world.host().isUp()) {
             world.note(name + " gets a rebate");
             world.oracle().gift(name, new Bounds(0, amount));
-            customer.payTo.keySet().forEach(address -> world.undividedDebts(world.coin()).add(world.coin().addressOf(address), amount));
+            application.addUndividedDebt(customer, world.coin(), amount);
             doubtful.add(rebate);
             repeat(rebate);
         }

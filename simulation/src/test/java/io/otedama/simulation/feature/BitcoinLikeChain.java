@@ -51,7 +51,7 @@ public final class BitcoinLikeChain implements Feature {
         RegtestCoin coin = new RegtestCoin(
                 Network.named(isMainnet ? "maincoin" : "simcoin").orElseThrow(),
                 isMainnet ? mainnetSchedule(world.choices()) : Schedule.small(BLOCK_WORK_BITS),
-                RegtestChain.builder());
+                RegtestChain.builder().replacesTransactions(world.choices().isChosen("signer")));
         world.addCoin(coin);
         String usual = world.scale().difficultyOf(Miners.usualShareWork(world));
         world.settings()

@@ -3,6 +3,7 @@ package io.otedama.simulation.feature;
 import io.otedama.simulation.world.Coin;
 import io.otedama.simulation.world.Feature;
 import io.otedama.simulation.world.Issue;
+import io.otedama.simulation.world.RegtestCoin;
 import io.otedama.simulation.world.World;
 import java.util.SplittableRandom;
 
@@ -45,7 +46,12 @@ public final class ChainFaults implements Feature {
         world.excuses().allow("^(payments|blocks|outcomes/pay)", World.STEPS_PER_DAY);
         world.excuses().allowAfter(DAMAGE, DAMAGE); // A slow operator needs more than a day for several payments.
         isBackupUnresolved = true;
-        world.reorganise(coin, coin.maturity() + fault.nextInt(2, 12));
+        int depth = coin.maturity() + fault.nextInt(2, 12);
+        if (coin instanceof RegtestCoin regtest) {
+            // These payments have used up their allowances, and may have to be made again
+            regtest.paidInNewestBlocks(depth).forEach(world.undividedDebts(coin)::add);
+        }
+        world.reorganise(coin, depth);
     }
 
     private Coin anyCoin(SplittableRandom fault) {

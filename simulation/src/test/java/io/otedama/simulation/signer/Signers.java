@@ -17,10 +17,19 @@ public final class Signers implements Feature {
     private World world;
     private int firstStep;
 
+    /** Decides whether the pool has signers, before its chain, whose mempool must then accept fee bumps. */
+    public static Feature choice() {
+        return world -> {
+            if (!world.choices().isChosen("family")) {
+                world.choices().chance("signer", 30);
+            }
+        };
+    }
+
     @Override
     public void install(World newWorld) {
         world = newWorld;
-        if (world.choices().isChosen("family") || !world.choices().chance("signer", 30)) {
+        if (!world.choices().isChosen("signer")) {
             return;
         }
         firstStep = World.STEPS_PER_HOUR * world.choices().number("signerFromHour", List.of(0, 0, 0, 7));

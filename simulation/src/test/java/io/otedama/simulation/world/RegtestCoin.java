@@ -491,6 +491,18 @@ public final class RegtestCoin implements Coin {
                 .sum();
     }
 
+    /** Returns what each address has received in a number of blocks, apart from their coinbases. */
+    public Map<String, Long> paidInNewestBlocks(int count) {
+        Map<String, Long> paid = new HashMap<>();
+        IntStream.range(0, count)
+                .mapToObj(depth -> chain.blockAt(chain.height() - depth).orElseThrow())
+                .flatMap(block -> block.transactions().stream().skip(1))
+                .flatMap(transaction -> transaction.outputs().stream())
+                .forEach(output -> Address.ofScript(output.script(), network)
+                        .ifPresent(address -> paid.merge(address.toString(), output.value(), Long::sum)));
+        return paid;
+    }
+
     private Map<ByteBuffer, Long> outputsOf(RegtestBlock block) {
         return outputsByBlock.computeIfAbsent(block.hash(), hash -> {
             Map<ByteBuffer, Long> sums = new HashMap<>();

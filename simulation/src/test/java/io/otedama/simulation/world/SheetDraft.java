@@ -51,6 +51,11 @@ public final class SheetDraft {
                 .orElse(new Row(account, 0, 0, 0, 0, 0, 0, 0));
     }
 
+    /** Returns the most by which the sheet raises what an account is owed. */
+    public long credit(String account) {
+        return Math.max(0, part(account)) + Math.max(0, corrections.getOrDefault(account, 0L));
+    }
+
     public void correct(String account, long amount) {
         corrections.merge(account, amount, Long::sum);
     }
