@@ -1,5 +1,6 @@
 package io.otedama.node.wallet;
 
+import java.util.regex.Pattern;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.otedama.chain.ChainRules;
 import io.otedama.internal.RecentMap;
@@ -14,10 +15,13 @@ import java.util.stream.Collectors;
 final class PhantomOutputs {
     private static final int MAX_REMEMBERED = 100_000;
 
+    /** A serialised transaction's version, marker and flags. */
+    private static final Pattern MWEB_FLAG = Pattern.compile(".{8}000[89]");
+
     private final WalletRpc rpc;
     private final boolean hasMweb;
 
-    /** Transactions that were seen deep in the chain, so that a large wallet costs no further calls. */
+    /** Transactions that are deep in the chain or have no MWEB data, so that a large wallet costs no further calls. */
     private final Set<String> verified = RecentMap.set(MAX_REMEMBERED);
 
     PhantomOutputs(WalletRpc rpc, ChainRules chain) {
@@ -25,26 +29,28 @@ final class PhantomOutputs {
         this.hasMweb = chain.templateRules().contains("mweb");
     }
 
-    /** @param coin an entry of {@code listunspent} */
-    boolean isPhantom(JsonNode coin) {
-        String txid = coin.path("txid").asText();
+    /**
+     * Accepts an output of a transaction with MWEB data only while the chain has it unspent. Wallets do not pay others
+     * with such outputs, but with peg-outs, which have no index to look up.
+     *
+     * @param entry of {@code listunspent} or {@code listtransactions}
+     */
+    boolean isPhantom(JsonNode entry) {
+        String txid = entry.path("txid").asText();
         if (!hasMweb
-                || !coin.path("vout").isIntegralNumber()
-                || coin.path("confirmations").asInt() < 1
+                || !entry.path("vout").isIntegralNumber()
+                || entry.path("confirmations").asInt() < 1
+                || entry.path("generated").asBoolean()
                 || verified.contains(txid)) {
             return false;
         }
-        JsonNode output = rpc.call("gettxout", txid, coin.path("vout").asLong(), false);
-        if (output.path("confirmations").asInt() >= WalletRpc.SETTLED_DEPTH) {
+        JsonNode output = rpc.call("gettxout", txid, entry.path("vout").asLong(), false);
+        if (output.isNull() && MWEB_FLAG.matcher(rpc.call("gettransaction", txid).path("hex").asText()).lookingAt()) {
+            return true;
+        }
+        if (output.isNull() || output.path("confirmations").asInt() >= WalletRpc.SETTLED_DEPTH) {
             verified.add(txid);
         }
-        return output.isNull();
-    }
-
-    /** Returns the txids of all of them. They cannot be spent, so the wallet lists them as UTXOs for ever. */
-    Set<String> txids() {
-        return hasMweb
-                ? rpc.allUnspent().valueStream().filter(this::isPhantom).map(coin -> coin.path("txid").asText()).collect(Collectors.toSet())
-                : Set.of();
+        return false;
     }
 }

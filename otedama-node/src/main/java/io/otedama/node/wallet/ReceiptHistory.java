@@ -35,9 +35,7 @@ final class ReceiptHistory {
 
     /** See {@link io.otedama.spi.Wallet#receipts}. */
     List<WalletReceipt> read(Set<String> addresses, int depth) {
-        List<WalletReceipt> listed = readMatching(entry -> addresses.contains(payee(entry)), depth);
-        Set<String> phantoms = listed.isEmpty() ? Set.of() : rpc.phantoms().txids();
-        return listed.stream().filter(receipt -> !phantoms.contains(receipt.txid().toString())).toList();
+        return readMatching(entry -> addresses.contains(payee(entry)) && !rpc.isPhantom(entry), depth);
     }
 
     /** See {@link io.otedama.spi.Wallet#rewards}. */

@@ -61,8 +61,9 @@ final class WalletRpc {
         this.phantoms = new PhantomOutputs(this, chain);
     }
 
-    PhantomOutputs phantoms() {
-        return phantoms;
+    /** See {@link PhantomOutputs}. */
+    boolean isPhantom(JsonNode entry) {
+        return phantoms.isPhantom(entry);
     }
 
     /** Detects which RPC features the daemon has. */
@@ -171,7 +172,7 @@ final class WalletRpc {
             if (entry.path("vout").isIntegralNumber()
                     && entry.path("spendable").asBoolean(true)
                     && filter.test(entry)
- && !phantoms.isPhantom(entry)) {
+ && !isPhantom(entry)) {
                 tryDecode(() -> new UnspentCoin(
                                 outPoint("listunspent", entry),
                                 units("listunspent", entry.path("amount")),

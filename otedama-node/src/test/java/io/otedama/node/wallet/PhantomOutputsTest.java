@@ -32,7 +32,10 @@ class PhantomOutputsTest {
                 JsonRpcClient client = new JsonRpcClient(node.endpoint(), RpcLimits.DEFAULT)) {
             node.fault("listunspent", request -> FakeNode.reply(request, 200, entries(REAL, PHANTOM), null));
             node.fault("listtransactions", request -> FakeNode.reply(request, 200, entries(REAL, PHANTOM, SPENT), null));
-            node.fault("gettransaction", request -> FakeNode.reply(request, 200, Map.of(), null));
+            node.fault("gettransaction", request -> {
+                String flags = request.at("/params/0").asText().equals(SPENT) ? "01" : "09";
+                return FakeNode.reply(request, 200, Map.of("hex", "0200000000" + flags + "01"), null);
+            });
             node.fault("gettxout", request -> {
                 boolean exists = request.at("/params/0").asText().equals(REAL);
 return                 FakeNode.reply(request, 200, exists ? Map.of("confirmations", 8) : null, null);
@@ -43,6 +46,8 @@ return                 FakeNode.reply(request, 200, exists ? Map.of("confirmatio
                     .isEqualTo(rpc.unspentWithChange())
                     .extracting(UnspentCoin::outPoint)
                     .containsExactly(new TxOutPoint(Hash256.ofDisplay(REAL), 1));
+            // A manual send that selects the phantom removes it from the wallet's UTXOs.
+            node.fault("listunspent", request -> FakeNode.reply(request, 200, entries(REAL), null));
             assertThat(new ReceiptHistory(rpc, NETWORK).read(Set.of(ADDRESS), 100))
                     .extracting(receipt -> receipt.txid().toString())
                     .containsExactly(REAL, SPENT);
