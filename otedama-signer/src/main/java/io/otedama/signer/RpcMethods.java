@@ -58,7 +58,7 @@ final class RpcMethods {
             response.putObject("error").put("code", e.code()).put("message", e.nodeMessage());
         } catch (ForbiddenException e) {
             return new Response(HttpStatus.SC_FORBIDDEN, String.valueOf(e.getMessage()));
-        } catch (RuntimeException e) {
+        } catch (RuntimeException | OutOfMemoryError e) {
             // The pool would take an RPC error for the daemon's verdict on its request.
             alerts.onFailure(e);
             return new Response(HttpStatus.SC_SERVICE_UNAVAILABLE, String.valueOf(e.getMessage()));

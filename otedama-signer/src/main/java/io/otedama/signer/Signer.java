@@ -169,7 +169,7 @@ public final class Signer implements AutoCloseable {
     private void check() {
         try {
             alerts.onRewardsDue(guard.rewardsDue());
-        } catch (RuntimeException e) {
+        } catch (RuntimeException | OutOfMemoryError e) { // Either would end the schedule.
             if (!watch.isShutdown()) {
                 alerts.onFailure(e);
             }

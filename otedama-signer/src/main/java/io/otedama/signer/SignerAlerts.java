@@ -106,7 +106,7 @@ final class SignerAlerts {
     }
 
     /** A node may restart, so its failure is reported only if it lasts. */
-    synchronized void onFailure(RuntimeException failure) {
+    synchronized void onFailure(Throwable failure) {
         String message = "The signer cannot sign: " + failure.getMessage();
         if (!(failure instanceof NodeException)) {
             sendDaily(Kind.FAILING, message, message);

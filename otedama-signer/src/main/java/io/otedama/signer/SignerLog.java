@@ -89,6 +89,11 @@ final class SignerLog {
     }
 
     private void readNewLines(FileChannel in) throws IOException {
+        if (policy == null) {
+            checksum = LogLine.HEADER;
+            endBytes = 0;
+            lines = 0;
+        }
         if (in.size() < endBytes) {
             throw unusable("is outdated: it has become shorter");
         }
@@ -125,7 +130,10 @@ final class SignerLog {
             if (policy == null && line.event() instanceof Event.Created origin) {
                 policy = new SignerPolicy(origin);
             } else {
-                policy().apply(line.event());
+                SignerPolicy current = policy();
+                policy = null; // If the heap runs out meanwhile, half an event must not be used or applied again.
+                current.apply(line.event());
+                policy = current;
             }
             checksum = line.checksum();
             lastWritten = line.time();

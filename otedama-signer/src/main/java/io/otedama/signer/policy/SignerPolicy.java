@@ -40,6 +40,9 @@ public final class SignerPolicy {
 
     public static final int MAX_OPEN_ANCHORS = 256;
 
+    /** Bounds the heap. It is enough for 64 payments of the largest size in five versions each. */
+    static final int MAX_OPEN_ENTRIES = 1_000_000;
+
     private final Event.Created origin;
     private final Map<String, Long> allowances = new HashMap<>();
     private final Set<Spend> open = new LinkedHashSet<>();
@@ -103,6 +106,10 @@ public final class SignerPolicy {
                 MAX_OPEN_ANCHORS + " signed payments are not final, which is the limit; wait for their confirmations");
         List<Spend> all = new ArrayList<>(open);
         all.add(spend);
+        require(
+                all.stream().mapToLong(each -> (long) each.inputs().size() + each.payees().size()).sum() <= MAX_OPEN_ENTRIES,
+                "the open signatures would have more than " + MAX_OPEN_ENTRIES + " inputs and payees; wait for their"
+                        + " confirmations, or spend the open inputs of signer status on the signer's host");
         Outflow outflow = Outflow.of(all);
         if (outflow.exposure(allowances) > budget) {
             throw refusal(spend, outflow);

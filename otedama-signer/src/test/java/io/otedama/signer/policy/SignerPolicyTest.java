@@ -1,5 +1,6 @@
 package io.otedama.signer.policy;
 
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -178,6 +179,14 @@ class SignerPolicyTest {
 
         assertThatThrownBy(() -> sign(spend("more", 0, Map.of("alice", 1L)))).hasMessageContaining("the limit");
         assertThat(policy.sign(spend("utxo0", 1, Map.of("alice", 1L)))).isPresent();
+    }
+
+    @Test
+    void sizeOfTheOpenSignaturesIsLimited() {
+        sign(new Spend(Collections.nCopies(SignerPolicy.MAX_OPEN_ENTRIES - 3, "a"), Map.of("eve", 1L), 0));
+
+        assertThat(policy.sign(spend("b", 0, Map.of("eve", 1L)))).isPresent();
+        assertThatThrownBy(() -> sign(spend("b c", 0, Map.of("eve", 1L)))).hasMessageContaining("inputs and payees");
     }
 
     @Test
