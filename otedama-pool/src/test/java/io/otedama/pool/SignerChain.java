@@ -29,7 +29,6 @@ public final class SignerChain implements AutoCloseable {
         RealCoin real = RealCoin.valueOf(coin.toUpperCase(Locale.ROOT));
         // With these, a restart empties the mempool.
         List<String> options = new ArrayList<>(List.of("-persistmempool=0", "-walletbroadcast=0"));
-        options.addAll(List.of(moreOptions));
         Path executable;
         if (real == RealCoin.LITECOIN) {
             executable = RealNode.requireOrSkip();
@@ -38,6 +37,7 @@ public final class SignerChain implements AutoCloseable {
         } else {
             executable = RealNode.find(coin, System.getenv(), directory).orElseGet(() -> RealNode.skipWithout(coin));
         }
+        options.addAll(List.of(moreOptions));
         network = real.regtest();
         daemon = new RealDaemon(executable, directory.resolve("daemon"), real, options.toArray(String[]::new));
     }
@@ -70,11 +70,15 @@ public final class SignerChain implements AutoCloseable {
 
     /** Calls a method of the daemon or of the pool's wallet. */
     public JsonNode call(String method, Object... parameters) {
-        return daemon.node().callWallet("pool", method, parameters);
+        return callWallet("pool", method, parameters);
     }
 
-    private JsonNode bank(String method, Object... parameters) {
-        return daemon.node().callWallet(LitecoinWallet.BANK, method, parameters);
+    public JsonNode callWallet(String wallet, String method, Object... parameters) {
+        return daemon.node().callWallet(wallet, method, parameters);
+    }
+
+    public JsonNode bank(String method, Object... parameters) {
+        return callWallet(LitecoinWallet.BANK, method, parameters);
     }
 
     public String tip() {

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 
 /**
  * Measures the signer's largest requests, and a payout from one wallet with and without it. Prints the rows of a table.
- * Not part of the build; it runs when its name is given.
+ * Not part of the build; it runs when its name is given. {@code -Dotedama.coin=litecoin} selects the other daemon.
  */
 @Tag(Tags.MANUAL)
 class SignerCostMeasurement extends SignerFixture {

@@ -25,7 +25,8 @@ import org.junit.jupiter.api.Tag;
 
 /**
  * Kills the pool or the signer with SIGKILL, before and after each kind of request between them. Each kill interrupts a
- * payout of its own, which must then complete without a command.
+ * payout of its own, which must then complete without a command. That takes over 40 JVM starts, so each victim has one
+ * daemon; {@code -Dotedama.coin} chooses the other.
  */
 @Tag(Tags.LONG)
 class SignerKillIT extends SignerFixture {
@@ -52,14 +53,14 @@ class SignerKillIT extends SignerFixture {
         }
     }
 
-    @OnBothDaemons
-    void thePoolIsKilledAtEveryRequest(String coin) throws Exception {
-        killAtEveryRequest(coin, Victim.POOL);
+    @Test
+    void thePoolIsKilledAtEveryRequest() throws Exception {
+        killAtEveryRequest(System.getProperty("otedama.coin", "litecoin"), Victim.POOL);
     }
 
-    @OnBothDaemons
-    void theSignerIsKilledAtEveryRequest(String coin) throws Exception {
-        killAtEveryRequest(coin, Victim.SIGNER);
+    @Test
+    void theSignerIsKilledAtEveryRequest() throws Exception {
+        killAtEveryRequest(System.getProperty("otedama.coin", "bitcoin"), Victim.SIGNER);
     }
 
     @OnBothDaemons
