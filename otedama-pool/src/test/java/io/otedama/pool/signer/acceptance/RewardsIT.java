@@ -1,5 +1,17 @@
 package io.otedama.pool.signer.acceptance;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.otedama.node.rpc.RpcException;
+import io.otedama.testkit.Tags;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
 /** Coins count as a reward only once, however a real wallet lists them. A second reward would be a second allowance. */
 @Tag(Tags.LONG)
 class RewardsIT extends SignerFixture {

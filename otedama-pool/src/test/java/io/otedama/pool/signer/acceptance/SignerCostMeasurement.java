@@ -24,9 +24,8 @@ import org.junit.jupiter.api.Test;
 @Tag(Tags.MANUAL)
 class SignerCostMeasurement extends SignerFixture {
     private static final int LARGE_REQUESTS = 5;
-    private static final int TURNS = 2;
     private static final int WARM_UP_PAYOUTS = 3;
-    private static final int PAYOUTS = 10;
+    private static final int PAYOUTS = 5;
     private static final long PAID = COIN / 100;
 
     private final Map<String, List<Long>> millis = new LinkedHashMap<>();
@@ -49,18 +48,20 @@ class SignerCostMeasurement extends SignerFixture {
         divide(chain.deposit(100 * COIN, List.of(incomeAddress)), allowances);
         chain.generate(FINAL_DEPTH);
         String direct = miningSettings("pplns") + "wallet: " + SignerChain.url(chain.port()) + "/wallet/pool";
-        for (int turn = 0; turn < TURNS; turn++) {
-            measurePayouts("A payout to 100 addresses, without a signer", direct, allowances.keySet());
-            measurePayouts("The same payout through the signer", settings("pplns", signerPort), allowances.keySet());
+        // The wallet's history grows with each payout, and this order gives both sides the same on average.
+        List<Boolean> turns = List.of(false, true, true, false);
+        for (boolean hasSigner : turns) {
+            String name = hasSigner ? "The same payout through the signer" : "A payout to 100 addresses, without a signer";
+            measurePayouts(name, hasSigner ? settings("pplns", signerPort) : direct, allowances.keySet());
         }
         assertThat(chain.received(allowances.keySet().toArray(String[]::new)))
-                .isEqualTo(PAID * allowances.size() * 2 * TURNS * (WARM_UP_PAYOUTS + PAYOUTS));
+                .isEqualTo(PAID * allowances.size() * turns.size() * (WARM_UP_PAYOUTS + PAYOUTS));
     }
 
     private void measurePayouts(String name, String settings, Set<String> payees) throws IOException {
         startPool(settings);
         for (int i = -WARM_UP_PAYOUTS; i < PAYOUTS; i++) {
-            payees.forEach(payee -> creditFromNothing(payee, PAID));
+            creditFromNothing(payees, PAID);
             if (i >= 0) {
                 time(name, () -> assertThat(pool.payouts().runNow().join().openPayments()).isOne());
             }

@@ -34,6 +34,7 @@ import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
+import java.util.Collection;
 import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -236,11 +237,11 @@ abstract class SignerFixture {
                 .isPresent()));
     }
 
-    /** Credits an address with a deposit that never arrived. */
-    void creditFromNothing(String address, long amount) {
+    /** Credits addresses with a deposit that never arrived. */
+    void creditFromNothing(Collection<String> addresses, long amount) {
         PoolCoin coin = pool.pool().coins().get(0);
-        coin.treasury().deposit(new Deposit("pool:fee", amount, "never arrived"));
-        coin.corrections().write(new Correction("pool:fee", address, amount, "gift"));
+        coin.treasury().deposit(new Deposit("pool:fee", 2 * amount * addresses.size(), "never arrived")); // It also pays the fees.
+        addresses.forEach(address -> coin.corrections().write(new Correction("pool:fee", address, amount, "gift")));
     }
 
     /** Runs one payout, and makes whatever it sent final. */

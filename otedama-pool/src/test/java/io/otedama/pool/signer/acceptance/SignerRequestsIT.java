@@ -53,7 +53,7 @@ class SignerRequestsIT extends SignerFixture {
         assertThat(RpcProxy.post(tls, signerPort, "/", PROBE).body()).contains(chain.tip());
         callEveryMethod();
 
-        daemon.methods.remove("listsinceblock"); // With this the signer follows the chain, at any time.
+        daemon.methods.remove("listsinceblock"); // The signer itself calls this at any time, to follow the chain.
         assertThat(daemon.methods).contains("getchaintips").isSubsetOf(ALLOWED);
     }
 

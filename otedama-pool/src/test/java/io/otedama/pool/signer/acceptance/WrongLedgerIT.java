@@ -9,6 +9,7 @@ import io.otedama.account.Payout;
 import io.otedama.testkit.Tags;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -33,7 +34,7 @@ class WrongLedgerIT extends SignerFixture {
         mature(alice);
         newUtxos(1, 100 * COIN);
         String mallory = chain.newAddress();
-        creditFromNothing(mallory, 10 * COIN);
+        creditFromNothing(List.of(mallory), 10 * COIN);
 
         payOnce();
 
@@ -88,7 +89,7 @@ class WrongLedgerIT extends SignerFixture {
         newUtxos(2, 100 * COIN);
         assertThat(pool.payouts().runNow().join().openPayments()).isOne();
 
-        creditFromNothing(alice, earned);
+        creditFromNothing(List.of(alice), earned);
         for (int depth = 0; depth <= FINAL_DEPTH; depth++) {
             pool.payouts().runNow().join();
             chain.generate(1);
@@ -107,7 +108,7 @@ class WrongLedgerIT extends SignerFixture {
         newUtxos(1, 100 * COIN);
         long credit = limit * 2 / 5;
         Map<String, Long> credits = newPayees(7, credit);
-        credits.forEach(this::creditFromNothing);
+        creditFromNothing(credits.keySet(), credit);
 
         for (int day = 1; day <= 2; day++) {
             payOnce();
