@@ -14,15 +14,18 @@ import io.otedama.testkit.Tags;
 import java.nio.file.Files;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
 
 /** A pool that pays what its miners have earned is never refused. */
 class HonestPoolIT extends SignerFixture {
+    @ParameterizedTest
     @OnBothDaemons
     void paysAPplnsBlock(String coin) throws Exception {
         startChainAndSigner(coin);
         mineAndPayOneBlock();
     }
 
+    @ParameterizedTest
     @OnBothDaemons
     @Tag(Tags.LONG)
     void paysFromAnEncryptedWalletAndLocksItAgain(String coin) throws Exception {
@@ -75,6 +78,7 @@ class HonestPoolIT extends SignerFixture {
         assertOnlyFeesUsedTheBudget();
     }
 
+    @ParameterizedTest
     @OnBothDaemons
     @Tag(Tags.LONG)
     void paysASplitUnderTidesThroughAnOrphanACancellationAndAFeeBump(String coin) throws Exception {
@@ -113,6 +117,7 @@ class HonestPoolIT extends SignerFixture {
         assertOnlyFeesUsedTheBudget();
     }
 
+    @ParameterizedTest
     @OnBothDaemons
     @Tag(Tags.LONG)
     void paysAnUpstreamsReceipt(String coin) throws Exception {
@@ -137,6 +142,7 @@ class HonestPoolIT extends SignerFixture {
         assertOnlyFeesUsedTheBudget();
     }
 
+    @ParameterizedTest
     @OnBothDaemons
     @Tag(Tags.LONG)
     void paysTheBalancesThatItOwedBeforeItHadASigner(String coin) throws Exception {

@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.params.ParameterizedTest;
 
 /**
  * A client with the pool's key asks for random divisions and signatures, keeps the signatures, and has them mined in any
@@ -38,6 +39,7 @@ class KeptSignaturesIT extends SignerFixture {
     /** @param countsAt the height from which its division may be paid */
     private record Reward(String id, long amount, int countsAt) {}
 
+    @ParameterizedTest
     @OnBothDaemons
     void theBoundHolds(String coin) throws IOException {
         startChain(coin);

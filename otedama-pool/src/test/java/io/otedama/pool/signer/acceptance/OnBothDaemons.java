@@ -2,11 +2,9 @@ package io.otedama.pool.signer.acceptance;
 
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
-import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Runs a test with {@code bitcoind} and with {@code litecoind}; its parameter is the coin. */
+/** Runs a parameterised test with {@code bitcoind} and with {@code litecoind}; its parameter is the coin. */
 @Retention(RetentionPolicy.RUNTIME)
-@ParameterizedTest
 @ValueSource(strings = {"bitcoin", "litecoin"})
 @interface OnBothDaemons {}

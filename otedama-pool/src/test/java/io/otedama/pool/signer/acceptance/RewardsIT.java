@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
 
 /** Coins count as a reward only once, however a real wallet lists them. A second reward would be a second allowance. */
 @Tag(Tags.LONG)
@@ -37,6 +38,7 @@ class RewardsIT extends SignerFixture {
         }
     }
 
+    @ParameterizedTest
     @OnBothDaemons
     void neitherARewoundNodeNorTheWalletsOwnPaymentMakesAReward(String coin) throws IOException {
         startChain(coin);

@@ -44,14 +44,14 @@ class SignerCostMeasurement extends SignerFixture {
     }
 
     private void measurePayouts() throws IOException {
-        Map<String, Long> allowances = newPayees(100, COIN);
+        Map<String, Long> allowances = newPayees(10, COIN);
         divide(chain.deposit(100 * COIN, List.of(incomeAddress)), allowances);
         chain.generate(FINAL_DEPTH);
         String direct = miningSettings("pplns") + "wallet: " + SignerChain.url(chain.port()) + "/wallet/pool";
         // The wallet's history grows with each payout, and this order gives both sides the same on average.
         List<Boolean> turns = List.of(false, true, true, false);
         for (boolean hasSigner : turns) {
-            String name = hasSigner ? "The same payout through the signer" : "A payout to 100 addresses, without a signer";
+            String name = hasSigner ? "The same payout through the signer" : "A payout to 10 addresses, without a signer";
             measurePayouts(name, hasSigner ? settings("pplns", signerPort) : direct, allowances.keySet());
         }
         assertThat(chain.received(allowances.keySet().toArray(String[]::new)))

@@ -23,6 +23,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
 
 /**
  * Kills the pool or the signer with SIGKILL, before and after each kind of request between them. Each kill interrupts a
@@ -64,6 +65,7 @@ class SignerKillIT extends SignerFixture {
         killAtEveryRequest(System.getProperty("otedama.coin", "bitcoin"), Victim.SIGNER);
     }
 
+    @ParameterizedTest
     @OnBothDaemons
     void aDiscardedSignatureIsReplacedAlthoughALargerUtxoArrives(String coin) throws Exception {
         start(coin);

@@ -25,6 +25,7 @@ import javax.net.ssl.KeyManager;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.ParameterizedTest;
 
 /** What a client of the signer can and cannot get from the daemon behind it. */
 class SignerRequestsIT extends SignerFixture {
@@ -39,6 +40,7 @@ class SignerRequestsIT extends SignerFixture {
     /** A request that the signer forwards, and never makes by itself. */
     private static final String PROBE = "{\"id\":1,\"method\":\"getchaintips\",\"params\":[]}";
 
+    @ParameterizedTest
     @OnBothDaemons
     void onlyThePoolsRequestsReachTheDaemon(String coin) throws Exception {
         startChain(coin);
@@ -99,6 +101,7 @@ class SignerRequestsIT extends SignerFixture {
         }
     }
 
+    @ParameterizedTest
     @OnBothDaemons
     @Tag(Tags.LONG)
     void anOlderCopyOfTheDataNeitherSignsNorDivides(String coin) throws IOException {
@@ -128,6 +131,7 @@ class SignerRequestsIT extends SignerFixture {
     }
 
     /** The transaction exceeds the standard size, so no node would relay it, but a block can hold it. */
+    @ParameterizedTest
     @OnBothDaemons
     @Tag(Tags.LONG)
     void theLargestRequestsSucceedWithThePoolsDefaultTimeout(String coin) throws IOException {

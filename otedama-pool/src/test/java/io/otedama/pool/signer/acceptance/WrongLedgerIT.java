@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.ParameterizedTest;
 
 /** A ledger that owes what no reward was divided to. The wallet always has the coins, so only the signer can object. */
 class WrongLedgerIT extends SignerFixture {
@@ -27,6 +28,7 @@ class WrongLedgerIT extends SignerFixture {
         alice = chain.newAddress();
     }
 
+    @ParameterizedTest
     @OnBothDaemons
     void aDepositThatNeverArrivedIsPaidOnlyAfterTheCommandThatHealthPrints(String coin) throws Exception {
         start(coin);
@@ -55,6 +57,7 @@ class WrongLedgerIT extends SignerFixture {
         await().until(() -> pool.health().troubles().stream().noneMatch(one -> refusal.code().equals(one.code())));
     }
 
+    @ParameterizedTest
     @OnBothDaemons
     @Tag(Tags.LONG)
     void aChangedAddressIsPaidOnlyAfterItsAllowanceIsMoved(String coin) throws Exception {
@@ -80,6 +83,7 @@ class WrongLedgerIT extends SignerFixture {
         assertThat(status().allowances()).isEmpty();
     }
 
+    @ParameterizedTest
     @OnBothDaemons
     @Tag(Tags.LONG)
     void aPaidBalanceThatIsOwedAgainIsNotPaidAgainAtAnyDepth(String coin) throws Exception {
@@ -100,6 +104,7 @@ class WrongLedgerIT extends SignerFixture {
         assertThat(awaitTrouble("SIGNER_REFUSES").detail()).contains(alice);
     }
 
+    @ParameterizedTest
     @OnBothDaemons
     @Tag(Tags.LONG)
     void smallWrongCreditsArePaidOnlyAsFastAsTheBudgetRefills(String coin) throws Exception {
