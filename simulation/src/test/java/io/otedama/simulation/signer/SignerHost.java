@@ -19,6 +19,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
+import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.stream.Stream;
 
@@ -33,6 +34,7 @@ final class SignerHost implements AutoCloseable {
     private final WalletKey key;
     private final SignerLink link = new SignerLink();
     private final Queue<SignerNotice> notices = new ConcurrentLinkedQueue<>();
+    private Set<String> earlierSends = Set.of();
     private long dailyLimit;
     private boolean isInitialised;
     private volatile boolean isNodeUp = true;
@@ -85,6 +87,7 @@ final class SignerHost implements AutoCloseable {
         try {
             world.note(this + " is initialised with " + Signer.init(config()).undivided());
             isInitialised = true;
+            earlierSends = coin.sendsOfWallet().keySet();
         } catch (PoolException e) {
             if (!e.getMessage().contains("Run signer init when it has confirmed")) {
                 throw e;
@@ -95,6 +98,11 @@ final class SignerHost implements AutoCloseable {
 
     boolean isInitialised() {
         return isInitialised;
+    }
+
+    /** Returns the txids that the wallet had sent before it had a signer. */
+    Set<String> earlierSends() {
+        return earlierSends;
     }
 
     SignerStatus status() {

@@ -15,6 +15,8 @@ final class SignerInvariants {
     /** The issues under which the wallet has income that the ledger has not credited. They need their own excuse. */
     private static final Pattern UNCREDITED = Pattern.compile("RESTORE_OPEN|FUNDS_REWARDS|REGION_LAGGING|^earnings");
 
+    private static final Issue DEEP_REORGANISATION = new Issue("blocks", "BLOCKS_LOST", "", "");
+
     /** A split is rounded at each division and at each payment, by one base unit. */
     private static final long ROUNDING = 1_000;
 
@@ -115,7 +117,8 @@ final class SignerInvariants {
             case FAILING -> isRecent(nodeDownStep);
             case POOL_OFFLINE -> isRecent(poolDownStep);
             case UNDIVIDED -> isRecent(poolDownStep) || isRecent(outageStep) || isRecent(uncreditedStep);
-            case UNSIGNED_SEND -> coin.thefts().stream().map(String::valueOf).anyMatch(notice.message()::contains);
+            case UNSIGNED_SEND -> coin.thefts().stream().map(String::valueOf).anyMatch(notice.message()::contains)
+                    || (world.excuses().covers(DEEP_REORGANISATION) && host.earlierSends().stream().anyMatch(notice.message()::contains));
         };
     }
 

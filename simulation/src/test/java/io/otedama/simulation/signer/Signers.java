@@ -3,6 +3,7 @@ package io.otedama.simulation.signer;
 import io.otedama.simulation.world.Coin;
 import io.otedama.simulation.world.Coin.PaymentStage;
 import io.otedama.simulation.world.Feature;
+import io.otedama.simulation.world.Issue;
 import io.otedama.simulation.world.RegtestCoin;
 import io.otedama.simulation.world.World;
 import java.util.ArrayList;
@@ -72,7 +73,8 @@ public final class Signers implements Feature {
         for (SignerHost host : hosts) {
             boolean isPrimary = host.coin().equals(world.coin());
             boolean hasWallet = !isPrimary || world.settings().has("wallet");
-            if (!host.isInitialised() && hasWallet && world.step() >= firstStep && host.initialise()) {
+            if (!host.isInitialised() && hasWallet && isTimeToMove() && host.initialise()) {
+                world.undividedDebts(host.coin()).addForEveryAddress(missingFromOpening(host, isPrimary));
                 host.supervise();
                 if (isPrimary) {
                     host.poolSettings().forEach(world.settings()::set);
@@ -83,6 +85,24 @@ public final class Signers implements Feature {
             }
         }
         return hasChanged;
+    }
+
+    /**
+     * Returns the most by which the division of the opening balance can fall short. It is scaled down if the wallet lacks
+     * funds, and income from regions and upstreams reaches the wallet before it reaches the balances.
+     */
+    private long missingFromOpening(SignerHost host, boolean isPrimary) {
+        boolean hasLateCredits = world.choices().isChosen("regions") || (isPrimary && world.choices().isChosen("upstreams"));
+        return host.coin().stolen() + host.coin().feesOfWallet() + (hasLateCredits ? host.status().undivided().get("opening") : 0);
+    }
+
+    /** The operator first resolves whatever puts the balances in doubt. */
+    private boolean isTimeToMove() {
+        return world.step() >= firstStep
+                && world.coins().stream().allMatch(world::isReachable)
+                && (!world.host().isUp()
+                        || Issue.of(world.host().health()).stream()
+                                .noneMatch(issue -> issue.component().matches("(restore|payments|blocks|outcomes/funds).*")));
     }
 
     private void offer(String name, BiConsumer<SignerHost, SplittableRandom> action) {

@@ -523,13 +523,18 @@ public final class RegtestCoin implements Coin {
 
     /** Returns the fees of the wallet's mined and pending transactions, and the most that the next one can need. */
     public long feesOfWallet() {
+        return sendsOfWallet().values().stream().reduce(daemon.highestFundedFee(), Long::sum);
+    }
+
+    /** Returns the fee of each transaction that the wallet has sent and that no block conflicts with, by txid. */
+    public Map<String, Long> sendsOfWallet() {
         Map<String, Long> fees = new HashMap<>();
         for (JsonNode entry : daemon.callForJson("listsinceblock").path("transactions")) {
             if (entry.has("fee") && entry.path("confirmations").asInt() >= 0) {
                 fees.put(entry.path("txid").asText(), -toBaseUnits(entry.path("fee")));
             }
         }
-        return fees.values().stream().reduce(daemon.highestFundedFee(), Long::sum);
+        return fees;
     }
 
     private long otherPeoplesFees(RegtestBlock block) {
