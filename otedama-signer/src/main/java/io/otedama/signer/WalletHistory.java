@@ -64,8 +64,8 @@ record WalletHistory(List<Transaction> transactions, String finalBlock) {
             return daemon.call("listsinceblock", block, SignerPolicy.FINAL_DEPTH, false);
         } catch (NodeException e) { // The call has no pages.
             throw new NodeException(
-                    "the wallet's recent history cannot be read: " + e.getMessage() + ". If it is too large, start anew"
-                            + " with signer init six blocks later, while the pool is known to be clean",
+                    "the wallet's recent history cannot be read: " + e.getMessage() + ". If it is too large, move the coins"
+                            + " to a new wallet, and run signer init while the pool is known to be clean",
                     e);
         }
     }
