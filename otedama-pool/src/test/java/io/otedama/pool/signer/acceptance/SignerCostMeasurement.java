@@ -14,6 +14,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -23,7 +25,7 @@ import org.junit.jupiter.api.Test;
  */
 @Tag(Tags.MANUAL)
 class SignerCostMeasurement extends SignerFixture {
-    private static final int LARGE_REQUESTS = 5;
+    private static final int LARGE_REQUESTS = 3;
     private static final int WARM_UP_PAYOUTS = 3;
     private static final int PAYOUTS = 5;
     private static final long PAID = COIN / 100;
@@ -79,7 +81,9 @@ class SignerCostMeasurement extends SignerFixture {
             String reward = chain.call("getblock", block).requiredAt("/tx/0").asText();
             time("Dividing a block among 100,000 addresses", () -> divide(reward, all));
         }
-        List<JsonNode> utxos = newUtxos(1_000, COIN / 100);
+        List<String> own = Stream.generate(() -> chain.call("getnewaddress", "", "bech32").asText()).limit(50).toList();
+        IntStream.range(0, 20).forEach(deposit -> chain.deposit(COIN / 100, own));
+        List<JsonNode> utxos = chain.utxos(own.toArray(String[]::new));
         chain.mature();
         for (int i = 0; i < LARGE_REQUESTS; i++) {
             String transaction = payment(utxos, paid, FEE + i);

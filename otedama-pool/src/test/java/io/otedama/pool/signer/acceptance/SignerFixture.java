@@ -33,6 +33,7 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.Collection;
 import java.util.Deque;
@@ -60,7 +61,7 @@ abstract class SignerFixture {
     static final int REFUSED = -32050;
     static final String SIGN = "signrawtransactionwithwallet";
 
-    final VirtualClock clock = new VirtualClock(System.currentTimeMillis());
+    final VirtualClock clock = new VirtualClock(Instant.now().getEpochSecond());
     final List<SignerNotice> notices = new CopyOnWriteArrayList<>();
     final int signerPort = FreePort.find();
     private final Deque<AutoCloseable> resources = new ArrayDeque<>();

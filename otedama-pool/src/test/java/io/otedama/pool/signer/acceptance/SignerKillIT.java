@@ -33,6 +33,11 @@ import org.junit.jupiter.params.ParameterizedTest;
 @Tag(Tags.LONG)
 class SignerKillIT extends SignerFixture {
     private static final int BLOCKS_PER_PAYOUT = 10;
+    private static final List<String> MAIN_METHODS =
+            List.of("getsignerinfo", "dividereward", "fundrawtransaction", "lockunspent", SIGN, "sendrawtransaction");
+
+    /** Without the profile {@code long-runs}, only the main methods are interrupted. */
+    private static final boolean IS_SHORT = !Boolean.getBoolean("otedama.long-runs");
 
     private final Map<String, Long> earned = new LinkedHashMap<>();
     private final Map<Victim, PoolProcess> running = new ConcurrentHashMap<>();
@@ -93,13 +98,13 @@ class SignerKillIT extends SignerFixture {
         do {
             synchronized (proxy) { // The signer seems to hang meanwhile, which must not stop mining.
                 advance();
-                killOnce(victim, killedAt::add);
+                killOnce(victim, point -> (!IS_SHORT || MAIN_METHODS.stream().anyMatch(method -> point.endsWith(" " + method))) && killedAt.add(point));
             }
             awaitPayment();
         } while (++payouts == killedAt.size());
 
         System.out.printf("%s: killed the %s at %d points: %s%n", coin, victim, killedAt.size(), new TreeSet<>(killedAt));
-        for (String method : List.of("getsignerinfo", "dividereward", "fundrawtransaction", "lockunspent", SIGN, "sendrawtransaction")) {
+        for (String method : MAIN_METHODS) {
             assertThat(killedAt).contains("before " + method, "after " + method);
         }
         assertPaidOnce(payouts);
