@@ -6,6 +6,7 @@ import io.otedama.pool.embed.Otedama;
 import io.otedama.simulation.oracle.JobValue;
 import io.otedama.simulation.oracle.ObservedChain;
 import io.otedama.simulation.oracle.RegionalShares;
+import io.otedama.simulation.world.Coin;
 import io.otedama.simulation.world.Commands;
 import io.otedama.simulation.world.CrashImage;
 import io.otedama.simulation.world.Issue;
@@ -18,6 +19,7 @@ import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -51,6 +53,11 @@ final class RegionalServer implements Site {
     private long mayMineUntilMillis;
     private List<String> unknownNames = List.of();
 
+    /** The blocks that the main pool's newest backup may lack. */
+    private final List<FoundBlock> recentBlocks = new ArrayList<>();
+
+    private record FoundBlock(Coin coin, String hash, int step) {}
+
     RegionalServer(World world, String name, Settings settings, Broker broker, Optional<Duration> maxLag) {
         this.world = world;
         this.name = name;
@@ -60,6 +67,10 @@ final class RegionalServer implements Site {
         this.configuredMaxLag = maxLag;
         this.data = world.directory().resolve(name);
         this.backups = world.directory().resolve(name + "-backups");
+        world.on(World.Hook.BACKED_UP, () -> recentBlocks.removeIf(block -> block.step < contactStep));
+        // They are booked again by other shares or terms, but a signer keeps their first division
+        world.on(World.Hook.RESTORED, () -> recentBlocks.forEach(
+                block -> world.undividedDebts(block.coin).addForEveryAddress(block.coin.reward(block.hash))));
     }
 
     @Override
@@ -179,6 +190,9 @@ final class RegionalServer implements Site {
     public void found(ObservedChain chain, String block) {
         world.noteOnce(name + " finds a block" + (hasContact() ? "" : " without contact to the main pool"));
         shares.found(chain, block);
+        if (world.choices().isChosen("signer")) {
+            recentBlocks.add(new FoundBlock((Coin) chain, block, world.step()));
+        }
     }
 
     void kill(int downSteps) {
