@@ -187,6 +187,27 @@ class WalletGuardTest {
     }
 
     @Test
+    void prunedNodeConfirmsARewardByItsUtxo() {
+        TxOutPoint block = wallet.findBlock();
+        String hash = wallet.daemon.tip();
+        wallet.mine(5);
+        wallet.server.failCalls("getblock", 1, -1, "Block not available (pruned data)");
+
+        assertThat(wallet.listedRewards()).contains(block.txid().toString());
+        assertThat(new SignerLog(wallet.config.data(), wallet.clock).locked(SignerPolicy::followedBlock)).isEqualTo(hash);
+    }
+
+    @Test
+    void sendThatDecodesToAnotherTransactionClosesNoSignature() {
+        wallet.pay(utxo, alice, 1_000);
+        wallet.mine(6);
+        JsonNode other = wallet.daemon.call("decoderawtransaction", wallet.payment(utxo, alice, 1));
+        wallet.server.fakeAnswers("decoderawtransaction", 1, other.toString());
+
+        assertThat(wallet.status().openAnchors()).containsExactly(utxo);
+    }
+
+    @Test
     void feeIsChargedAsSignedWhateverTheWalletReports() {
         String txid = wallet.pay(utxo, alice, 1_000);
         wallet.mine(6);
@@ -268,6 +289,8 @@ class WalletGuardTest {
         wallet.clock.advance(Duration.ofDays(30));
         wallet.mine(6);
         assertThat(wallet.status().budget()).isZero();
+        TxOutPoint next = wallet.utxos.get(1);
+        assertThatThrownBy(() -> wallet.sign(next, alice, 1)).hasMessageContaining(OVER_BUDGET);
         wallet.clock.shiftWallClock(Duration.ofDays(30));
         wallet.mine(1);
         assertThat(wallet.status().budget()).isZero();
@@ -275,9 +298,10 @@ class WalletGuardTest {
         wallet.restart();
         assertThat(wallet.status().budget()).isZero();
 
-        wallet.clock.advance(Duration.ofHours(1));
+        wallet.clock.advance(Duration.ofMillis(20)); // too short for one base unit, but not lost
+        assertThatThrownBy(() -> wallet.sign(next, alice, 1)).hasMessageContaining(OVER_BUDGET);
+        wallet.clock.advance(Duration.ofHours(1).minusMillis(20));
 
-        TxOutPoint next = wallet.utxos.get(1);
         assertThat(wallet.sign(next, alice, LIMIT / 24 - FEE)).isNotEmpty();
         assertThatThrownBy(() -> wallet.sign(next, alice, LIMIT / 24 - FEE + 1)).hasMessageContaining(OVER_BUDGET);
     }

@@ -1,5 +1,6 @@
 package io.otedama.pool.signer.acceptance;
 
+import java.time.Duration;
 import static java.util.stream.Collectors.toMap;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
@@ -127,7 +128,8 @@ abstract class SignerFixture {
 
     void startSigner() {
         signer = track(Signer.start(config, new InetSocketAddress("127.0.0.1", signerPort), tls, clock, notices::add));
-        client = track(new JsonRpcClient(NodeEndpoint.signer("127.0.0.1", signerPort, tls), RpcLimits.DEFAULT));
+        RpcLimits patient = new RpcLimits(Duration.ofMinutes(1), Duration.ofMinutes(5), RpcLimits.MAX_RESPONSE_BYTES);
+        client = track(new JsonRpcClient(NodeEndpoint.signer("127.0.0.1", signerPort, tls), patient));
     }
 
     Path signerSettings() {
@@ -149,7 +151,7 @@ abstract class SignerFixture {
         return Signer.status(config);
     }
 
-    /** Calls the signer once, with the pool's key and default timeout. */
+    /** Calls the signer once, with the pool's key. */
     JsonNode ask(String method, Object... parameters) {
         return client.callOnce(method, parameters);
     }

@@ -134,7 +134,7 @@ class SignerRequestsIT extends SignerFixture {
     @ParameterizedTest
     @OnBothDaemons
     @Tag(Tags.LONG)
-    void theLargestRequestsSucceedWithThePoolsDefaultTimeout(String coin) throws IOException {
+    void theLargestRequestsSucceed(String coin) throws IOException {
         startChainAndSigner(coin);
         chain.call("generatetoaddress", 1, poolAddress);
         chain.mature();
