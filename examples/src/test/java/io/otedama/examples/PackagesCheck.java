@@ -280,7 +280,8 @@ class PackagesCheck {
         try (RegtestServer node = RegtestServer.start(RegtestChain.builder().build())) {
             Files.writeString(
                     inRoot("/etc/otedama/signer-bitcoin.yaml"),
-                    "wallet: %s\nlisten: 127.0.0.1:0\ndata: %s/signer-bitcoin\ndailyLimit: 1000\n".formatted(node.url(), DATA));
+                    "wallet: %s\nlisten: 127.0.0.1:0\ndata: %s/signer-bitcoin\ndailyLimit: 1000\n"
+                            .formatted(node.url(), DATA));
             succeed(command.replace(" run ", " init ").split(" "));
             try (PoolProcess signer = start(List.of(command.split(" ")), Map.of())) {
                 await().until(() -> signer.out().stream().anyMatch(line -> line.startsWith("signer: listening")));

@@ -79,7 +79,9 @@ public final class RewardCredits {
             if (receipt.sharedAt() == 0) {
                 return Optional.of(AccountAmounts.NONE); // A correction has taken the money.
             }
-            return accounting.earnings().lastShared()
+            return accounting
+                    .earnings()
+                    .lastShared()
                     // Only the postings show who received a donation.
                     .filter(shares -> shares.receipt().equals(receipt.paid()) && shares.donation() == 0)
                     .map(ReceiptShares::parts);
@@ -130,12 +132,16 @@ public final class RewardCredits {
                         + " restore the snapshots from a backup");
             }
             Accounting past = replay.accounting();
-            wanted.stream().filter(income -> income.isPayable(past)).forEach(income -> found.put(income, Optional.empty()));
+            wanted.stream()
+                    .filter(income -> income.isPayable(past))
+                    .forEach(income -> found.put(income, Optional.empty()));
             replay.observing(record -> {
                 if (record.type() != RecordType.SHARE) {
                     for (Income income : wanted) {
                         if (!found.containsKey(income) && income.isPayable(past)) {
-                            found.put(income, Optional.of(income.kept(past).orElseGet(() -> postings.creditsFor(income))));
+                            found.put(
+                                    income,
+                                    Optional.of(income.kept(past).orElseGet(() -> postings.creditsFor(income))));
                         }
                     }
                     postings.clear();
@@ -171,7 +177,9 @@ public final class RewardCredits {
 
         @Override
         public void onPosting(long sequence, int account, Bucket bucket, long delta, PostingCause cause) {
-            if (bucket == Bucket.PAYABLE && delta > 0 && (cause == PostingCause.RECORD || cause == PostingCause.LOST_INCOME)) {
+            if (bucket == Bucket.PAYABLE
+                    && delta > 0
+                    && (cause == PostingCause.RECORD || cause == PostingCause.LOST_INCOME)) {
                 (cause == PostingCause.RECORD ? ofRecord : ofSheet).merge(account, delta, Math::addExact);
             }
         }

@@ -158,7 +158,9 @@ final class BatchSearch {
     }
 
     private List<Payee> withoutRefused(List<Payee> payees) {
-        return payees.stream().filter(payee -> !refused.containsKey(payee.account())).toList();
+        return payees.stream()
+                .filter(payee -> !refused.containsKey(payee.account()))
+                .toList();
     }
 
     /**

@@ -57,10 +57,13 @@ final class OpeningBalances {
         Map<Integer, Long> owed = new HashMap<>();
         AccountAmounts.Receiver add = (account, amount) -> owed.merge(balances.owner(account), amount, Math::addExact);
         AccountAmounts.Receiver subtract = (account, amount) -> add.accept(account, -amount);
-        for (int account = AccountTable.FIRST_MINER; account < accounting.accounts().size(); account++) {
+        for (int account = AccountTable.FIRST_MINER;
+                account < accounting.accounts().size();
+                account++) {
             add.accept(account, balances.balance(account, Bucket.PAYABLE) + balances.balance(account, Bucket.IMMATURE));
         }
-        unconfirmed.forEach(payment -> payment.outputs().forEach(output -> add.accept(output.account(), output.debited())));
+        unconfirmed.forEach(
+                payment -> payment.outputs().forEach(output -> add.accept(output.account(), output.debited())));
         for (BlockBook.Entry block : accounting.blocks().list()) {
             BlockShares shares = accounting.shares(block.hash());
             if (shares != null && block.status() == BlockRecord.Status.IN_CHAIN) {
@@ -89,8 +92,10 @@ final class OpeningBalances {
 
     /** Asks the wallet too, because the first round comes before the audit that journals such evidence. */
     private boolean followsEarlierLedger() {
-        return ledger.query(accounting -> !accounting.origin().unconfirmedEvidence().isEmpty())
+        return ledger.query(
+                        accounting -> !accounting.origin().unconfirmedEvidence().isEmpty())
                 || (ledger.query(EarlierLedger::isInDoubt)
-                        && EarlierLedger.payment(context.wallet(), ledger.query(EarlierLedger::beforeMillis)).isPresent());
+                        && EarlierLedger.payment(context.wallet(), ledger.query(EarlierLedger::beforeMillis))
+                                .isPresent());
     }
 }

@@ -137,8 +137,8 @@ final class PaymentVersions {
      */
     Optional<Occurrence> bumpAutomatically(Payment payment, List<Payment> openPayments) {
         if (payment.transactions().size() >= PaymentTransactions.MAX_VERSIONS) {
-            return Optional.of(Obstacle.UNCONFIRMED.withDetail("its fee was already bumped " + (PaymentTransactions.MAX_VERSIONS - 1)
-                    + " times; use `payout raise` to bump it again"));
+            return Optional.of(Obstacle.UNCONFIRMED.withDetail("its fee was already bumped "
+                    + (PaymentTransactions.MAX_VERSIONS - 1) + " times; use `payout raise` to bump it again"));
         }
         Attempt last = attempts.get(payment.id());
         long now = context.clock().nanoTime();
@@ -146,7 +146,9 @@ final class PaymentVersions {
             return Optional.of(last.outcome);
         }
         attempts.keySet().retainAll(openPayments.stream().map(Payment::id).toList());
-        attempts.put(payment.id(), new Attempt(now, Obstacle.UNCONFIRMED.withDetail("the last fee bump failed and will be retried")));
+        attempts.put(
+                payment.id(),
+                new Attempt(now, Obstacle.UNCONFIRMED.withDetail("the last fee bump failed and will be retried")));
         try {
             bumpWithinLimit(payment, openPayments);
             return Optional.empty();
@@ -235,12 +237,16 @@ final class PaymentVersions {
         try {
             return context.wallet().raise(plan, last.raw().clone(), last.fee());
         } catch (SignerRefusedException e) {
-            List<Payee> payees = ledger.query(accounting -> IntStream.range(0, plan.outputs().size())
-                    .mapToObj(i -> {
-                        int account = payment.outputs().get(i).account();
-                        return new Payee(account, accounting.accounts().name(account), plan.outputs().get(i));
-                    })
-                    .toList());
+            List<Payee> payees =
+                    ledger.query(accounting -> IntStream.range(0, plan.outputs().size())
+                            .mapToObj(i -> {
+                                int account = payment.outputs().get(i).account();
+                                return new Payee(
+                                        account,
+                                        accounting.accounts().name(account),
+                                        plan.outputs().get(i));
+                            })
+                            .toList());
             RefusalAdvice advice = RefusalAdvice.of(Refusal.of(payees, e), ledger);
             advice.logFurtherCommands();
             throw new ObstacleException(Obstacle.SIGNER_REFUSES, advice.detail());

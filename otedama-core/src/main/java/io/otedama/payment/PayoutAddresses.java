@@ -34,9 +34,11 @@ final class PayoutAddresses {
         Map<ByteBuffer, String> spellings = new HashMap<>();
         Map<String, Long> amounts = new TreeMap<>();
         for (Credit credit : ledger.query(accounting -> ofMiners(credits, accounting))) {
-            split(credit, network.rules().ticker(), nowMillis).forEach((name, amount) -> Address.tryParse(name, network)
-                    .map(address -> spellings.computeIfAbsent(ByteBuffer.wrap(address.script()), script -> address.canonical()))
-                    .ifPresent(address -> amounts.merge(address, amount, Math::addExact)));
+            split(credit, network.rules().ticker(), nowMillis)
+                    .forEach((name, amount) -> Address.tryParse(name, network)
+                            .map(address -> spellings.computeIfAbsent(
+                                    ByteBuffer.wrap(address.script()), script -> address.canonical()))
+                            .ifPresent(address -> amounts.merge(address, amount, Math::addExact)));
         }
         return amounts;
     }

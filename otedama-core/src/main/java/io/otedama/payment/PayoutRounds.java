@@ -106,7 +106,8 @@ final class PayoutRounds {
         this.maker = new PaymentMaker(context, policy, broadcastCheck, operatorHold);
         SendsNotInJournal sends = broadcastCheck.comparison().sends();
         this.refusals = new SignerRefusals(ledger);
-        this.divider = context.wallet().signer().map(signer -> new RewardDivider(context, signer, sends, refusals::retryNow));
+        this.divider =
+                context.wallet().signer().map(signer -> new RewardDivider(context, signer, sends, refusals::retryNow));
         this.receipts = new UpstreamReceipts(context, sends, divider.isPresent());
         this.schedule = new RunSchedule(context, policy);
         this.readiness = new WalletReadiness(context.wallet(), broadcastCheck.comparison());
@@ -262,8 +263,11 @@ final class PayoutRounds {
         Optional<Occurrence> refusal = refusals.problem();
         if (refusal.isPresent()) { // The refused accounts stay in the queue.
             if (unapproved.isEmpty()) {
-                setStatus(status.state(), status.reason()); // A refusal can last for days, while other payments come and go.
-                throw new ObstacleException(Obstacle.SIGNER_REFUSES, refusal.get().detail());
+                setStatus(
+                        status.state(),
+                        status.reason()); // A refusal can last for days, while other payments come and go.
+                throw new ObstacleException(
+                        Obstacle.SIGNER_REFUSES, refusal.get().detail());
             }
             setStatus(State.AWAITING_APPROVAL, describeUnapproved());
             return;
@@ -473,11 +477,14 @@ final class PayoutRounds {
     /** A missing division comes before a refusal, which it may have caused and which would then need no command. */
     private ComponentHealth withSignerProblems(ComponentHealth health) {
         Optional<Occurrence> undivided = divider.flatMap(RewardDivider::lastingFailure);
-        Optional<Occurrence> refusal = refusals.problem().filter(found -> !health.detail().contains(found.detail()));
+        Optional<Occurrence> refusal =
+                refusals.problem().filter(found -> !health.detail().contains(found.detail()));
         return Stream.concat(undivided.stream(), refusal.stream())
                 .reduce(Occurrence::and)
                 .map(problem -> health.status() == ComponentHealth.Status.UP
-                        ? explain(problem.obstacle(), ComponentHealth.degraded(health.component(), join(problem.detail(), health.detail())))
+                        ? explain(
+                                problem.obstacle(),
+                                ComponentHealth.degraded(health.component(), join(problem.detail(), health.detail())))
                         : health.saying(health.status(), join(describe(undivided), health.detail(), describe(refusal))))
                 .orElse(health);
     }

@@ -638,7 +638,8 @@ public final class PayoutRun implements PoolComponent {
         ComponentHealth walletHealth = context.wallet().health();
         boolean isExplained = walletHealth.status() == ComponentHealth.Status.UP
                 || !walletHealth.cause().isEmpty();
-        return loopHealth().with(isExplained ? walletHealth : rounds.explain(Obstacle.WALLET_UNREACHABLE, walletHealth));
+        return loopHealth()
+                .with(isExplained ? walletHealth : rounds.explain(Obstacle.WALLET_UNREACHABLE, walletHealth));
     }
 
     /**

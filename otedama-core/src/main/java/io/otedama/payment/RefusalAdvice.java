@@ -43,19 +43,23 @@ record RefusalAdvice(String detail, List<String> furtherCommands) {
                 .filter(refusal -> refusal.excess() > 0)
                 .sorted(Comparator.comparingLong(Refusal::excess).reversed().thenComparing(Refusal::address))
                 .toList();
-        String detail = "the " + ledger.network().rules().ticker() + " signer refuses to pay " + refusals.size() + " account(s)";
+        String detail = "the " + ledger.network().rules().ticker() + " signer refuses to pay " + refusals.size()
+                + " account(s)";
         if (refusals.stream().anyMatch(Refusal::isBudgetSpent)) {
             detail += ". Its budget does not cover the transaction fee: see `otedama signer status` on its host, and"
                     + " wait for the budget to refill or raise dailyLimit";
         }
         int shown = Math.min(exceeding.size(), ADDRESSES_IN_DETAIL);
         if (shown > 0) {
-            detail += ". The ledger owes more than rewards were divided to them. Check first that these amounts, in base"
-                    + " units, are really owed. If so, run on the signer's host: `" + command(exceeding.subList(0, shown), ledger) + "`";
+            detail +=
+                    ". The ledger owes more than rewards were divided to them. Check first that these amounts, in base"
+                            + " units, are really owed. If so, run on the signer's host: `"
+                            + command(exceeding.subList(0, shown), ledger) + "`";
         }
         List<String> further = new ArrayList<>();
         for (int from = shown; from < exceeding.size(); from += ADDRESSES_PER_COMMAND) {
-            further.add(command(exceeding.subList(from, Math.min(exceeding.size(), from + ADDRESSES_PER_COMMAND)), ledger));
+            further.add(
+                    command(exceeding.subList(from, Math.min(exceeding.size(), from + ADDRESSES_PER_COMMAND)), ledger));
         }
         if (!further.isEmpty()) {
             detail += ". For the other " + (exceeding.size() - shown) + ", run the latest " + further.size()
@@ -84,7 +88,9 @@ record RefusalAdvice(String detail, List<String> furtherCommands) {
     private static List<Long> occasion(List<Refusal> refusals, Accounting accounting) {
         Ledger balances = accounting.ledger();
         Set<Integer> accounts = refusals.stream().map(Refusal::account).collect(Collectors.toSet());
-        long paid = accounts.stream().mapToLong(account -> balances.balance(account, Bucket.PAID)).sum();
+        long paid = accounts.stream()
+                .mapToLong(account -> balances.balance(account, Bucket.PAID))
+                .sum();
         long pending = accounting.payments().open().stream()
                 .flatMap(payment -> payment.outputs().stream())
                 .filter(output -> accounts.contains(balances.owner(output.account())))
@@ -95,8 +101,11 @@ record RefusalAdvice(String detail, List<String> furtherCommands) {
 
     void logFurtherCommands() {
         for (int i = 0; i < furtherCommands.size(); i++) {
-            LOG.warn("SIGNER_REFUSES, command {} of {}. Check first that these amounts are really owed: {}",
-                    i + 1, furtherCommands.size(), furtherCommands.get(i));
+            LOG.warn(
+                    "SIGNER_REFUSES, command {} of {}. Check first that these amounts are really owed: {}",
+                    i + 1,
+                    furtherCommands.size(),
+                    furtherCommands.get(i));
         }
     }
 }

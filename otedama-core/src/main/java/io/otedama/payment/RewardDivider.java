@@ -92,7 +92,9 @@ final class RewardDivider {
      */
     void divideBeforePaying() {
         divideAll();
-        if (failure != null && failure.obstacle() == Obstacle.WALLET_UNREACHABLE && streak.lasting().isEmpty()) {
+        if (failure != null
+                && failure.obstacle() == Obstacle.WALLET_UNREACHABLE
+                && streak.lasting().isEmpty()) {
             throw new ObstacleException(failure.obstacle(), failure.detail());
         }
     }
@@ -107,7 +109,9 @@ final class RewardDivider {
         } catch (RuntimeException e) {
             LOG.debug("{} cannot be divided at the signer", subject, e);
             if (failure == null) {
-                Obstacle cause = Obstacle.of(e) == Obstacle.WALLET_UNREACHABLE ? Obstacle.WALLET_UNREACHABLE : Obstacle.UNDIVIDED;
+                Obstacle cause = Obstacle.of(e) == Obstacle.WALLET_UNREACHABLE
+                        ? Obstacle.WALLET_UNREACHABLE
+                        : Obstacle.UNDIVIDED;
                 failure = cause.withDetail(subject + " cannot be divided at the signer: " + e.getMessage());
             }
         }
@@ -138,7 +142,8 @@ final class RewardDivider {
         }));
     }
 
-    private void divideOpening(Reward balance, Map<Reward, List<Income>> credited, Map<Income, AccountAmounts> credits) {
+    private void divideOpening(
+            Reward balance, Map<Reward, List<Income>> credited, Map<Income, AccountAmounts> credits) {
         Map<Integer, Long> owed = balance.amount() == 0
                 ? Map.of()
                 : opening.without(sum(incomes(credited), credits).plus(aheadOfOpening));
@@ -153,7 +158,10 @@ final class RewardDivider {
             Map<Reward, List<Income>> found = new LinkedHashMap<>();
             for (Reward reward : listed) {
                 if (!reward.isOpening()) {
-                    found.put(reward, RewardCredits.find(accounting, Hash256.ofDisplay(reward.id()), reward.coinbaseOf(), reward.amount()));
+                    found.put(
+                            reward,
+                            RewardCredits.find(
+                                    accounting, Hash256.ofDisplay(reward.id()), reward.coinbaseOf(), reward.amount()));
                 }
             }
             found.values().removeIf(List::isEmpty);
@@ -175,7 +183,8 @@ final class RewardDivider {
                 .map(EarningsAccount::address)
                 .filter(address -> accounting.earnings().find(txid, address) == null)
                 .collect(Collectors.toSet()));
-        int recorded = ledger.query(accounting -> accounting.earnings().accounts().size()) - unrecorded.size();
+        int recorded =
+                ledger.query(accounting -> accounting.earnings().accounts().size()) - unrecorded.size();
         return recorded == incomes.size()
                 && context.wallet().receipts(unrecorded, Integer.MAX_VALUE).stream()
                         .noneMatch(receipt -> receipt.txid().equals(txid) && unrecorded.contains(receipt.address()));
@@ -202,8 +211,11 @@ final class RewardDivider {
         try {
             ledger.history().credits(missing).forEach((income, credits) -> {
                 if (credits.isEmpty()) { // Left undivided, the reward would be an intruder's for the taking.
-                    LOG.warn("The {} journal was pruned past the credits of a reward of {} base units, so the signer allows"
-                            + " nobody a part of it. Its miners may need `signer allow`", ledger.network().name(), income.amount());
+                    LOG.warn(
+                            "The {} journal was pruned past the credits of a reward of {} base units, so the signer allows"
+                                    + " nobody a part of it. Its miners may need `signer allow`",
+                            ledger.network().name(),
+                            income.amount());
                 }
                 replayed.put(income, credits.orElse(AccountAmounts.NONE));
             });
@@ -216,7 +228,8 @@ final class RewardDivider {
 
     private AccountAmounts sum(List<Income> incomes, Map<Income, AccountAmounts> credits) {
         return incomes.stream()
-                .map(income -> Optional.ofNullable(credits.get(income)).orElseThrow(() -> new PoolException(replayFailure)))
+                .map(income ->
+                        Optional.ofNullable(credits.get(income)).orElseThrow(() -> new PoolException(replayFailure)))
                 .reduce(AccountAmounts.NONE, AccountAmounts::plus);
     }
 
@@ -229,6 +242,10 @@ final class RewardDivider {
         Map<String, Long> amounts = RewardCredits.limitedTo(reward.amount(), largest);
         signer.divide(reward, amounts);
         onDivided.run();
-        LOG.info("Divided {} reward {} among {} address(es) at the signer", ledger.network().name(), reward.id(), amounts.size());
+        LOG.info(
+                "Divided {} reward {} among {} address(es) at the signer",
+                ledger.network().name(),
+                reward.id(),
+                amounts.size());
     }
 }

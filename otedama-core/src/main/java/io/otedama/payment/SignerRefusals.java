@@ -53,7 +53,8 @@ final class SignerRefusals {
         if (!search.refused().isEmpty() && isRetryDue()) {
             retryNs = ledger.clock().nanoTime() + RETRY_DELAY.toNanos();
         }
-        Optional<RefusalAdvice> next = byAccount.isEmpty() ? Optional.empty() : Optional.of(RefusalAdvice.of(byAccount.values(), ledger));
+        Optional<RefusalAdvice> next =
+                byAccount.isEmpty() ? Optional.empty() : Optional.of(RefusalAdvice.of(byAccount.values(), ledger));
         if (!next.equals(advice)) {
             next.ifPresent(RefusalAdvice::logFurtherCommands);
             advice = next;

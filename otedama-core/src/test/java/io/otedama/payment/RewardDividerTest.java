@@ -173,7 +173,8 @@ class RewardDividerTest {
     @Test
     void directOutputsAreInNoDivision() throws Exception {
         int bob = rig.query(accounting -> accounting.accounts().find(BOB));
-        rig.publish(new SplitRecord().encode(PayoutRig.bytes(), now(), 1, 1, REWARD, 0, new int[] {bob}, new long[] {30_000}, new long[1]));
+        rig.publish(new SplitRecord()
+                .encode(PayoutRig.bytes(), now(), 1, 1, REWARD, 0, new int[] {bob}, new long[] {30_000}, new long[1]));
         Reward opening = signer.list("opening", 1_000_000, null);
         assertDivided(signer.list(newHash().toString(), 20_000, record(1, 1, Status.IN_CHAIN)), Map.of(ALICE, 20_000L));
         assertDivided(opening, Map.of());
@@ -261,11 +262,26 @@ class RewardDividerTest {
 
     private void mineUpstream(int miner, String paysTo) throws Exception {
         rig.publish(EarningsRecord.of(now(), miner, paysTo, "daily", 3));
-        BlockTemplate own = BlockTemplate.builder().version(1).previousBlock(newHash()).height(1).bits(PayoutRig.BITS)
-                .minTime(1).curTime(2).coinbaseValue(REWARD).build();
+        BlockTemplate own = BlockTemplate.builder()
+                .version(1)
+                .previousBlock(newHash())
+                .height(1)
+                .bits(PayoutRig.BITS)
+                .minTime(1)
+                .curTime(2)
+                .coinbaseValue(REWARD)
+                .build();
         rig.publish(JobRecord.ofUpstream(now(), new PlainJob(1, newHash(), PayoutRig.BITS), paysTo, own, REWARD));
-        rig.publish(new ShareRecord().encode(PayoutRig.bytes(), now(), 1, miner, ShareRecord.upstreamFlags(miner, false),
-                newHash().toBytes(), ShareTarget.of(Difficulty.ONE, 1), PayoutRig.BITS));
+        rig.publish(new ShareRecord()
+                .encode(
+                        PayoutRig.bytes(),
+                        now(),
+                        1,
+                        miner,
+                        ShareRecord.upstreamFlags(miner, false),
+                        newHash().toBytes(),
+                        ShareTarget.of(Difficulty.ONE, 1),
+                        PayoutRig.BITS));
     }
 
     private void receive(Hash256 txid, String address, long amount, int confirmations) {

@@ -139,7 +139,8 @@ class SignerRefusalsTest {
     void takingBackTheCreditEndsTheIssue() throws Exception {
         rig.credit(1, 50_000);
         rig.dueRound();
-        rig.publish(new CorrectionRecord().encode(PayoutRig.bytes(), rig.clock.epochMillis(), 50_000, ALICE, "pool:fee", "wrong"));
+        rig.publish(new CorrectionRecord()
+                .encode(PayoutRig.bytes(), rig.clock.epochMillis(), 50_000, ALICE, "pool:fee", "wrong"));
         assertThat(rig.round().state()).isEqualTo(State.IDLE);
         assertThat(rig.run.health().code()).isEmpty();
     }
@@ -157,10 +158,15 @@ class SignerRefusalsTest {
 
     @Test
     void theCommandsForThousandsOfPayeesNameEachOnce() {
-        List<Refusal> refusals = IntStream.rangeClosed(1, 2_000).mapToObj(i -> new Refusal(i, "address" + i, i, false)).toList();
+        List<Refusal> refusals = IntStream.rangeClosed(1, 2_000)
+                .mapToObj(i -> new Refusal(i, "address" + i, i, false))
+                .toList();
         RefusalAdvice advice = RefusalAdvice.of(
-                refusals, new PaymentLedger(rig.pipeline, Network.BITCOIN_REGTEST, rig.clock, PaymentLedger.TIMEOUT_MS));
-        assertThat(advice.detail()).hasSizeLessThan(1_000).contains("address2000=2000", "other 1990", "latest 5 command");
+                refusals,
+                new PaymentLedger(rig.pipeline, Network.BITCOIN_REGTEST, rig.clock, PaymentLedger.TIMEOUT_MS));
+        assertThat(advice.detail())
+                .hasSizeLessThan(1_000)
+                .contains("address2000=2000", "other 1990", "latest 5 command");
         assertThat((advice.detail() + advice.furtherCommands()).split(" "))
                 .filteredOn(word -> word.contains("="))
                 .hasSize(2_000)

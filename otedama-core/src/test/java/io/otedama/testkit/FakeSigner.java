@@ -53,7 +53,8 @@ public final class FakeSigner implements WalletSigner {
     }
 
     public synchronized void allow(String address, long amount) {
-        allowances.merge(Hex.encode(Address.parse(address, Network.BITCOIN_REGTEST).script()), amount, Long::sum);
+        allowances.merge(
+                Hex.encode(Address.parse(address, Network.BITCOIN_REGTEST).script()), amount, Long::sum);
     }
 
     /** Returns how many new payments it was asked to sign. */

@@ -226,9 +226,10 @@ public final class StartReport {
         Duration interval = policy.interval().isZero() ? policy.checkInterval() : policy.interval();
         String threshold = CoinUnit.of(Optional.ofNullable(chain)).format(policy.threshold()) + " "
                 + (chain == null ? "coins" : chain.rules().ticker());
-        boolean hasSigner = wallet instanceof PayingWallet paying && paying.endpoint().isSigner();
-        return (hasSigner ? "through the signer at " : "from the wallet at ") + wallet.name() + ", minimum payout " + threshold + ", every "
-                + interval.toSeconds() + " s";
+        boolean hasSigner =
+                wallet instanceof PayingWallet paying && paying.endpoint().isSigner();
+        return (hasSigner ? "through the signer at " : "from the wallet at ") + wallet.name() + ", minimum payout "
+                + threshold + ", every " + interval.toSeconds() + " s";
     }
 
     /** Describes how miners are paid, or what prevents it. */

@@ -182,7 +182,14 @@ class ModuleArchitectureTest {
                 .should()
                 .dependOnClassesThat()
                 .resideInAnyPackage(
-                        "java.io..", "java.net..", "java.nio.file..", "java.time..", "com..", "org.slf4j..", "io.otedama.node..", "io.otedama.spi")
+                        "java.io..",
+                        "java.net..",
+                        "java.nio.file..",
+                        "java.time..",
+                        "com..",
+                        "org.slf4j..",
+                        "io.otedama.node..",
+                        "io.otedama.spi")
                 .check(CLASSES);
     }
 

@@ -117,7 +117,10 @@ public final class SignerChain implements AutoCloseable {
 
     /** Has the bank pay each address the amount in a new block, and returns the txid. */
     public String deposit(long amount, List<String> to) {
-        String txid = bank("sendmany", "", to.stream().collect(toMap(address -> address, address -> Amount.toCoins(amount))))
+        String txid = bank(
+                        "sendmany",
+                        "",
+                        to.stream().collect(toMap(address -> address, address -> Amount.toCoins(amount))))
                 .asText();
         assertThat(mineOnly(bank("gettransaction", txid).path("hex").asText())).isTrue();
         return txid;
@@ -125,8 +128,12 @@ public final class SignerChain implements AutoCloseable {
 
     /** Returns the confirmed UTXOs of the addresses, from the chain and not from any wallet. */
     public List<JsonNode> utxos(String... of) {
-        List<String> descriptors = Stream.of(of).map(address -> "addr(" + address + ")").toList();
-        return call("scantxoutset", "start", descriptors).required("unspents").valueStream().toList();
+        List<String> descriptors =
+                Stream.of(of).map(address -> "addr(" + address + ")").toList();
+        return call("scantxoutset", "start", descriptors)
+                .required("unspents")
+                .valueStream()
+                .toList();
     }
 
     /** The oracle: returns what the addresses have received on the chain, and not spent. */
@@ -135,12 +142,15 @@ public final class SignerChain implements AutoCloseable {
     }
 
     public static long value(List<JsonNode> utxos) {
-        return utxos.stream().mapToLong(utxo -> LitecoinWallet.units(utxo.path("amount"))).sum();
+        return utxos.stream()
+                .mapToLong(utxo -> LitecoinWallet.units(utxo.path("amount")))
+                .sum();
     }
 
     /** Returns the fees of the confirmed transactions that the pool's wallet has sent. */
     public long feesPaid() {
-        return -call("listtransactions", "*", Integer.MAX_VALUE).valueStream()
+        return -call("listtransactions", "*", Integer.MAX_VALUE)
+                .valueStream()
                 .filter(entry -> entry.has("fee") && entry.path("confirmations").asInt() > 0)
                 .map(entry -> Map.entry(entry.get("txid"), LitecoinWallet.units(entry.get("fee"))))
                 .distinct()
@@ -157,7 +167,9 @@ public final class SignerChain implements AutoCloseable {
 
     /** Returns an unsigned transaction in the pool's format, as the daemon serialises it. */
     public String transaction(List<JsonNode> utxos, Map<String, Long> outputs) {
-        List<?> inputs = utxos.stream().map(utxo -> Map.of("txid", utxo.get("txid"), "vout", utxo.get("vout"))).toList();
+        List<?> inputs = utxos.stream()
+                .map(utxo -> Map.of("txid", utxo.get("txid"), "vout", utxo.get("vout")))
+                .toList();
         List<?> amounts = outputs.entrySet().stream()
                 .map(output -> Map.of(output.getKey(), Amount.toCoins(output.getValue())))
                 .toList();

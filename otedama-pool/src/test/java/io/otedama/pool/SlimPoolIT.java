@@ -233,7 +233,11 @@ class SlimPoolIT {
                         "upstreams[0].name=big",
                         "upstreams[0].url=stratum2+tcp://" + server + "/" + AUTHORITY),
                 new Need("wallet", Variant.SIGNER, "wallet=signer://" + server),
-                new Need("merged[0].wallet", Variant.SIGNER, "merged[0].chain=namecoin", "merged[0].wallet=signer://" + server),
+                new Need(
+                        "merged[0].wallet",
+                        Variant.SIGNER,
+                        "merged[0].chain=namecoin",
+                        "merged[0].wallet=signer://" + server),
                 new Need("zmq", Variant.ZMQ, "zmq=tcp://" + server),
                 new Need("family", Variant.MONERO, "family=Monero:mode=fast"),
                 new Need("federation", Variant.FEDERATION, "federation.listen=" + FREE_PORT),

@@ -40,7 +40,8 @@ record LogLine(String checksum, Instant time, Event event) {
     /** Returns empty if the line is damaged. */
     static Optional<LogLine> parse(String previousChecksum, String text) throws IOException {
         String[] fields = text.split(" ", 4);
-        if (fields.length == 4 && fields[0].equals(checksum(previousChecksum, text.substring(fields[0].length() + 1)))) {
+        if (fields.length == 4
+                && fields[0].equals(checksum(previousChecksum, text.substring(fields[0].length() + 1)))) {
             for (Class<?> type : Event.class.getPermittedSubclasses()) {
                 if (type.getSimpleName().equals(fields[2])) {
                     Event event = (Event) JSON.readValue(fields[3], type);

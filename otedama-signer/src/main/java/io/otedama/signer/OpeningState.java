@@ -28,8 +28,9 @@ final class OpeningState {
             } else if ((transaction.isSend() || transaction.amount() > config.dailyLimit())
                     && daemon.callUnless(RpcException.NOT_FOUND, "getmempoolentry", transaction.txid())
                             .isPresent()) {
-                throw new PoolException("the wallet's transaction " + transaction.txid()
-                        + " is unconfirmed, so the opening balance is not known. Run signer init when it has confirmed");
+                throw new PoolException(
+                        "the wallet's transaction " + transaction.txid()
+                                + " is unconfirmed, so the opening balance is not known. Run signer init when it has confirmed");
             }
         }
         long balance = balance(daemon);
@@ -38,7 +39,8 @@ final class OpeningState {
         }
         Object[] type = network.rules().segwit() ? new Object[] {"bech32"} : new Object[0]; // never an MWEB address
         Address change = Address.parse(daemon.call("getrawchangeaddress", type).asText(), network);
-        return new Event.Created(UUID.randomUUID().toString(), network.name(), change.toString(), balance, finalBlock, known);
+        return new Event.Created(
+                UUID.randomUUID().toString(), network.name(), change.toString(), balance, finalBlock, known);
     }
 
     private static void requireUsable(WalletDaemon daemon, SignerConfig config) {

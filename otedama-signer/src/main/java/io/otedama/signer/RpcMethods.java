@@ -6,7 +6,6 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.otedama.chain.Address;
 import io.otedama.chain.Hex;
-import io.otedama.chain.Network;
 import io.otedama.error.AddressException;
 import io.otedama.node.rpc.ForbiddenException;
 import io.otedama.node.rpc.RpcException;
@@ -41,7 +40,8 @@ final class RpcMethods {
 
     Response respond(byte[] body) {
         alerts.onRequest();
-        ObjectNode response = JSON.objectNode().putNull("result").putNull("error").putNull("id");
+        ObjectNode response =
+                JSON.objectNode().putNull("result").putNull("error").putNull("id");
         try {
             RpcRequest request = RpcRequest.parse(body);
             response.put("id", request.id());
@@ -51,8 +51,11 @@ final class RpcMethods {
             ObjectNode error = response.putObject("error").put("code", e.code()).put("message", e.getMessage());
             if (e instanceof OverBudgetException refusal) {
                 alerts.onRefused(refusal);
-                ArrayNode payees = error.putObject("data").put("fees", refusal.isForFees()).putArray("payees");
-                refusal.payees().forEach((script, excess) -> payees.addObject().put("script", script).put("excess", excess));
+                ArrayNode payees =
+                        error.putObject("data").put("fees", refusal.isForFees()).putArray("payees");
+                refusal.payees()
+                        .forEach((script, excess) ->
+                                payees.addObject().put("script", script).put("excess", excess));
             }
         } catch (RpcException e) {
             response.putObject("error").put("code", e.code()).put("message", e.nodeMessage());
@@ -71,7 +74,9 @@ final class RpcMethods {
             case "getsignerinfo" -> overview();
             case "dividereward" -> divide(params.get(0).asText(), params.get(1));
             case "signrawtransactionwithwallet", "signrawtransaction" ->
-                JSON.objectNode().put("hex", guard.sign(method, bytes(params.get(0)))).put("complete", true);
+                JSON.objectNode()
+                        .put("hex", guard.sign(method, bytes(params.get(0))))
+                        .put("complete", true);
             case "fundrawtransaction" -> fund(params.get(0), params.get(1));
             case "getrawchangeaddress" -> JSON.textNode(guard.changeAddress().toString());
             default -> withoutHiddenFields(daemon.call(method, params.toArray()));
@@ -128,7 +133,9 @@ final class RpcMethods {
 
     private JsonNode fund(JsonNode transaction, JsonNode options) {
         RejectedRequestException.require(
-                options.path("changeAddress").asText().equals(guard.changeAddress().toString()),
+                options.path("changeAddress")
+                        .asText()
+                        .equals(guard.changeAddress().toString()),
                 "fundrawtransaction must name the change address " + guard.changeAddress());
         var unusedRequest = UnsignedTransaction.parse(bytes(transaction));
         JsonNode funded = daemon.call("fundrawtransaction", transaction, options);

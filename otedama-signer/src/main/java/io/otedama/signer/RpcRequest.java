@@ -1,5 +1,7 @@
 package io.otedama.signer;
 
+import static io.otedama.signer.policy.RejectedRequestException.require;
+
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.core.StreamReadFeature;
@@ -12,7 +14,6 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
-import static io.otedama.signer.policy.RejectedRequestException.require;
 
 /** A request of the pool that has one of the {@link RpcShapes}. Its bytes never reach the daemon, only these values. */
 record RpcRequest(long id, String method, List<JsonNode> params) {
@@ -51,7 +52,10 @@ record RpcRequest(long id, String method, List<JsonNode> params) {
                     "the signer does not allow this method; call it on the signer's host");
         }
         JsonNode params = request.path("params");
-        require(shape.test(params), "the signer accepts " + method + " only with the positional parameters that a pool uses");
-        return new RpcRequest(request.path("id").asLong(), method, params.valueStream().toList());
+        require(
+                shape.test(params),
+                "the signer accepts " + method + " only with the positional parameters that a pool uses");
+        return new RpcRequest(
+                request.path("id").asLong(), method, params.valueStream().toList());
     }
 }

@@ -1,5 +1,7 @@
 package io.otedama.signer;
 
+import static java.util.Map.entry;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import io.otedama.signer.policy.Reward;
@@ -7,7 +9,6 @@ import java.util.Map;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
-import static java.util.Map.entry;
 
 /** The methods that the pool may call, each with exactly the parameters that it uses. */
 final class RpcShapes {
@@ -26,15 +27,19 @@ final class RpcShapes {
     private static final Predicate<JsonNode> NONE = tuple();
 
     private static final Predicate<JsonNode> FUNDING_OPTIONS = fields(Map.of(
-            "add_inputs", node -> node.isBoolean() && !node.asBoolean(),
-            "feeRate", text("[0-9]{1,19}(\\.[0-9]{1,18})?"),
-            "changePosition", INDEX,
-            "changeAddress", ADDRESS,
-            "subtractFeeFromOutputs", tuple(INDEX)));
+            "add_inputs",
+            node -> node.isBoolean() && !node.asBoolean(),
+            "feeRate",
+            text("[0-9]{1,19}(\\.[0-9]{1,18})?"),
+            "changePosition",
+            INDEX,
+            "changeAddress",
+            ADDRESS,
+            "subtractFeeFromOutputs",
+            tuple(INDEX)));
 
     /** The policy rejects a negative amount, with that reason. */
-    private static final Predicate<JsonNode> DIVISION =
-            list(MAX_DIVISION_ADDRESSES, tuple(ADDRESS, RpcShapes::isLong));
+    private static final Predicate<JsonNode> DIVISION = list(MAX_DIVISION_ADDRESSES, tuple(ADDRESS, RpcShapes::isLong));
 
     static final Map<String, Predicate<JsonNode>> PARAMETERS = Map.ofEntries(
             // The signer's own methods, and those that it changes.
@@ -74,7 +79,9 @@ final class RpcShapes {
             entry("getrawtransaction", tuple(HASH, FLAG)),
             entry(
                     "createrawtransaction",
-                    tuple(tuple(fields(Map.of("txid", HASH, "vout", UINT32, "sequence", UINT32))), RpcShapes::isOneOutput)));
+                    tuple(
+                            tuple(fields(Map.of("txid", HASH, "vout", UINT32, "sequence", UINT32))),
+                            RpcShapes::isOneOutput)));
 
     private RpcShapes() {}
 
@@ -84,9 +91,10 @@ final class RpcShapes {
 
     private static boolean isOneOutput(JsonNode node) {
         return node.isObject()
-            && node.size() == 1
-            && node.propertyStream()
-                    .allMatch(output -> ADDRESS.test(TextNode.valueOf(output.getKey())) && INDEX.test(output.getValue()));
+                && node.size() == 1
+                && node.propertyStream()
+                        .allMatch(output ->
+                                ADDRESS.test(TextNode.valueOf(output.getKey())) && INDEX.test(output.getValue()));
     }
 
     private static Predicate<JsonNode> upTo(long max) {
@@ -106,7 +114,8 @@ final class RpcShapes {
     }
 
     private static Predicate<JsonNode> list(int maxSize, Predicate<JsonNode> element) {
-        return node -> node.isArray() && node.size() <= maxSize && node.valueStream().allMatch(element);
+        return node ->
+                node.isArray() && node.size() <= maxSize && node.valueStream().allMatch(element);
     }
 
     /** An object that has no other fields. The daemon reports a missing one. */

@@ -69,7 +69,9 @@ public final class Signer implements AutoCloseable {
 
     /** Returns the name of the chain for which the data was initialised. */
     public static String chainOf(Path data) {
-        return new SignerLog(data, PoolClock.system()).locked(SignerPolicy::origin).chain();
+        return new SignerLog(data, PoolClock.system())
+                .locked(SignerPolicy::origin)
+                .chain();
     }
 
     /** Reads the file of a running or stopped signer, without contacting the wallet. */
@@ -88,8 +90,8 @@ public final class Signer implements AutoCloseable {
         RejectedRequestException.require(
                 !reference.isBlank() && reference.length() <= MAX_REFERENCE_LENGTH,
                 "the reference must have 1 to " + MAX_REFERENCE_LENGTH + " characters");
-        Event.Allowed change =
-                new Event.Allowed(reference, PolicyKeys.byScript(amounts), from == null ? null : PolicyKeys.script(from));
+        Event.Allowed change = new Event.Allowed(
+                reference, PolicyKeys.byScript(amounts), from == null ? null : PolicyKeys.script(from));
         PoolClock clock = PoolClock.system();
         try (WalletDaemon daemon = new WalletDaemon(config)) {
             SignerAlerts alerts = new SignerAlerts(config.network(), clock, notice -> {});

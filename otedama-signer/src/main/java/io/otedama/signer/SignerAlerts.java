@@ -1,6 +1,5 @@
 package io.otedama.signer;
 
-import java.util.EnumMap;
 import io.otedama.chain.CoinUnit;
 import io.otedama.chain.Network;
 import io.otedama.error.NodeException;
@@ -13,6 +12,7 @@ import io.otedama.signer.policy.Spend;
 import io.otedama.spi.PoolClock;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

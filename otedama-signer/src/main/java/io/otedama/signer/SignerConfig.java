@@ -27,7 +27,9 @@ public record SignerConfig(
     public SignerConfig {
         if (dailyLimit <= 0) {
             throw new ConfigurationException(
-                    "dailyLimit", "is " + dailyLimit, "Use a number of base units that covers a day's transaction fees");
+                    "dailyLimit",
+                    "is " + dailyLimit,
+                    "Use a number of base units that covers a day's transaction fees");
         }
         income = List.copyOf(income);
     }

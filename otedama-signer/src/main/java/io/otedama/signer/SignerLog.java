@@ -1,5 +1,7 @@
 package io.otedama.signer;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.otedama.error.PoolException;
 import io.otedama.internal.ByteArrays;
 import io.otedama.internal.WholeFile;
@@ -24,7 +26,6 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import static java.nio.charset.StandardCharsets.UTF_8;
 
 /**
  * The signer's append-only file, and the policy state that results from it.
@@ -181,7 +182,8 @@ final class SignerLog {
 
     private PoolException failure(IOException e) {
         return new PoolException(
-                file + " cannot be read or written, so nothing is signed. Check its permissions and disk space: " + e, e);
+                file + " cannot be read or written, so nothing is signed. Check its permissions and disk space: " + e,
+                e);
     }
 
     private Instant now() {

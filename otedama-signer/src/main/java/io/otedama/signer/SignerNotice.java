@@ -1,6 +1,5 @@
 package io.otedama.signer;
 
-
 /** A notification for the signer's operator. It does not pass through the pool, which could suppress it. */
 public record SignerNotice(Kind kind, String message) {
     public enum Kind {

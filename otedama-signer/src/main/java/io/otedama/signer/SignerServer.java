@@ -66,7 +66,8 @@ final class SignerServer implements AutoCloseable {
         this.methods = methods;
         try {
             // An unresolved address would mean all interfaces.
-            InetAddress host = address.isUnresolved() ? InetAddress.getByName(address.getHostString()) : address.getAddress();
+            InetAddress host =
+                    address.isUnresolved() ? InetAddress.getByName(address.getHostString()) : address.getAddress();
             listener = new ServerSocket(address.getPort(), MAX_CONNECTIONS, host);
         } catch (IOException e) {
             throw new PoolException(
@@ -141,7 +142,8 @@ final class SignerServer implements AutoCloseable {
         }
         if (body.getContentLength() > RpcRequest.MAX_BYTES) {
             return new Response(
-                    HttpStatus.SC_REQUEST_TOO_LONG, "the request is larger than " + (RpcRequest.MAX_BYTES >> 20) + " MiB");
+                    HttpStatus.SC_REQUEST_TOO_LONG,
+                    "the request is larger than " + (RpcRequest.MAX_BYTES >> 20) + " MiB");
         }
         if (body.getContentLength() <= SMALL_REQUEST_BYTES) {
             return methods.apply(body.getContent().readAllBytes());

@@ -1,5 +1,7 @@
 package io.otedama.signer;
 
+import static io.otedama.signer.policy.RejectedRequestException.require;
+
 import io.otedama.chain.CompactSize;
 import io.otedama.chain.Hash256;
 import io.otedama.chain.Hex;
@@ -17,7 +19,6 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import static io.otedama.signer.policy.RejectedRequestException.require;
 
 /**
  * A transaction that has nothing but inputs and outputs: no input scripts, witness, MWEB data or trailing bytes.
@@ -81,7 +82,10 @@ record UnsignedTransaction(List<TxOutPoint> inputs, List<Output> outputs, boolea
     Spend toSpend(long inputValue, String changeScript) {
         require(hasPoolFormat, "the transaction must have version 2, lock time 0 and sequence numbers fffffffd");
         require(
-                outputs.stream().filter(output -> output.script.equals(changeScript)).count() <= 1,
+                outputs.stream()
+                                .filter(output -> output.script.equals(changeScript))
+                                .count()
+                        <= 1,
                 "the transaction has more than one change output");
         Map<String, Long> payees = new LinkedHashMap<>();
         outputs.forEach(output -> payees.merge(output.script, output.amount, Amounts::add));

@@ -1,10 +1,10 @@
 package io.otedama.signer;
 
-import java.util.regex.Pattern;
-import io.otedama.chain.Hash256;
-import io.otedama.chain.Address;
-import java.util.Set;
+import static io.otedama.signer.policy.RejectedRequestException.require;
+
 import com.fasterxml.jackson.databind.JsonNode;
+import io.otedama.chain.Address;
+import io.otedama.chain.Hash256;
 import io.otedama.chain.Hex;
 import io.otedama.chain.Network;
 import io.otedama.error.NodeException;
@@ -18,10 +18,11 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import static io.otedama.signer.policy.RejectedRequestException.require;
 
 /** The signer's own node and its wallet, which are trusted. A failed call throws a {@link NodeException}. Thread-safe. */
 final class WalletDaemon implements AutoCloseable {
@@ -117,7 +118,8 @@ final class WalletDaemon implements AutoCloseable {
                 .filter(address -> Address.isValid(address.toString(), network))
                 .map(address -> describe(address.toString()))
                 // Older daemons have an account for each of their addresses that is not change.
-                .filter(found -> !found.path("ischange").asBoolean(found.path("ismine").asBoolean() && !found.has("account")))
+                .filter(found ->
+                        !found.path("ischange").asBoolean(found.path("ismine").asBoolean() && !found.has("account")))
                 .isPresent();
     }
 
@@ -145,13 +147,15 @@ final class WalletDaemon implements AutoCloseable {
             require(utxo.isObject(), "input " + input + " is not a confirmed UTXO");
             require(
                     !utxo.path("coinbase").asBoolean()
-                            || utxo.path("confirmations").asInt() >= network.rules().coinbaseMaturity(),
+                            || utxo.path("confirmations").asInt()
+                                    >= network.rules().coinbaseMaturity(),
                     "input " + input + " is immature");
             boolean isOwn = isOwnScript.computeIfAbsent(
                     utxo.at("/scriptPubKey/hex").asText(),
-                    script -> BARE_KEY.matcher(script).matches() || PolicyKeys.address(script, network)
-                            .filter(address -> owns(address.toString()))
-                            .isPresent());
+                    script -> BARE_KEY.matcher(script).matches()
+                            || PolicyKeys.address(script, network)
+                                    .filter(address -> owns(address.toString()))
+                                    .isPresent());
             require(isOwn, "input " + input + " does not belong to the wallet");
             value = Amounts.add(value, units(utxo.path("value")));
         }
@@ -163,7 +167,8 @@ final class WalletDaemon implements AutoCloseable {
         JsonNode signed = callUnlocked(method, Hex.encode(transaction));
         require(
                 signed.path("complete").asBoolean(),
-                "the wallet cannot sign all inputs: " + signed.at("/errors/0/error").asText());
+                "the wallet cannot sign all inputs: "
+                        + signed.at("/errors/0/error").asText());
         return signed.required("hex").asText();
     }
 
@@ -172,7 +177,8 @@ final class WalletDaemon implements AutoCloseable {
         Supplier<char[]> passphrase = config.passphrase();
         try {
             if (passphrase != null) {
-                var unused = callUnless(NOT_ENCRYPTED, "walletpassphrase", new String(passphrase.get()), UNLOCK_SECONDS);
+                var unused =
+                        callUnless(NOT_ENCRYPTED, "walletpassphrase", new String(passphrase.get()), UNLOCK_SECONDS);
             }
             return call(method, params);
         } finally {

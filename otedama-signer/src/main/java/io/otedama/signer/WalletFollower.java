@@ -42,7 +42,8 @@ final class WalletFollower {
         SignerPolicy policy = log.policy();
         int followedHeight = daemon.height(policy.followedBlock());
         if (daemon.height(tip) < followedHeight) {
-            throw new NodeException("the signer's node is still syncing; wait until it has reached the tip of the chain");
+            throw new NodeException(
+                    "the signer's node is still syncing; wait until it has reached the tip of the chain");
         }
         WalletHistory history = WalletHistory.after(policy.followedBlock(), daemon, config);
         List<Transaction> transactions = history.transactions().stream()
@@ -50,7 +51,9 @@ final class WalletFollower {
                 .toList();
         followRewards(transactions); // first, because the sends may have used their allowances
         transactions.stream().filter(Transaction::isSend).forEach(this::followSend);
-        decodedSends.keySet().retainAll(transactions.stream().map(Transaction::txid).collect(Collectors.toSet()));
+        decodedSends
+                .keySet()
+                .retainAll(transactions.stream().map(Transaction::txid).collect(Collectors.toSet()));
         // Going back, as a reindexing node does, would turn the income from before signer init into new rewards.
         if (daemon.height(history.finalBlock()) > followedHeight) {
             log.append(new Event.Followed(history.finalBlock()));
@@ -81,7 +84,8 @@ final class WalletFollower {
     boolean isMature(Reward reward) {
         return log.policy().hasApplied(reward.id())
                 && (!reward.coinbase()
-                        || daemon.confirmations(reward.block()) >= config.network().rules().coinbaseMaturity());
+                        || daemon.confirmations(reward.block())
+                                >= config.network().rules().coinbaseMaturity());
     }
 
     private void followSend(Transaction send) {
@@ -108,12 +112,14 @@ final class WalletFollower {
         List<String> inputs = decoded.path("vin")
                 .valueStream()
                 .filter(input -> input.has("txid"))
-                .map(input -> input.path("txid").asText() + ":" + input.path("vout").asText())
+                .map(input ->
+                        input.path("txid").asText() + ":" + input.path("vout").asText())
                 .toList();
         Map<String, Long> payees = new LinkedHashMap<>();
         for (JsonNode output : decoded.path("vout")) {
             if (output.has("scriptPubKey")) {
-                payees.merge(output.at("/scriptPubKey/hex").asText(), daemon.units(output.path("value")), Math::addExact);
+                payees.merge(
+                        output.at("/scriptPubKey/hex").asText(), daemon.units(output.path("value")), Math::addExact);
             }
         }
         boolean paysChange = payees.remove(changeScript) != null;

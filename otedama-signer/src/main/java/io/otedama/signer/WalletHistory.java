@@ -1,8 +1,8 @@
 package io.otedama.signer;
 
-import io.otedama.error.NodeException;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.otedama.chain.Address;
+import io.otedama.error.NodeException;
 import io.otedama.signer.policy.Reward;
 import io.otedama.signer.policy.SignerPolicy;
 import java.util.ArrayList;
@@ -64,7 +64,8 @@ record WalletHistory(List<Transaction> transactions, String finalBlock) {
             return daemon.call("listsinceblock", block, SignerPolicy.FINAL_DEPTH, false);
         } catch (NodeException e) { // The call has no pages.
             throw new NodeException(
-                    "the wallet's recent history cannot be read: " + e.getMessage() + ". If it is too large, move the coins"
+                    "the wallet's recent history cannot be read: " + e.getMessage()
+                            + ". If it is too large, move the coins"
                             + " to a new wallet, and run signer init while the pool is known to be clean",
                     e);
         }
@@ -85,8 +86,11 @@ record WalletHistory(List<Transaction> transactions, String finalBlock) {
                 txid,
                 isConfirmed ? confirmations : 0,
                 block,
-                entries.stream().anyMatch(entry -> entry.required("category").asText().equals("send")),
-                outputs.values().stream().map(entry -> daemon.units(entry.path("amount"))).reduce(0L, Math::addExact),
+                entries.stream()
+                        .anyMatch(entry -> entry.required("category").asText().equals("send")),
+                outputs.values().stream()
+                        .map(entry -> daemon.units(entry.path("amount")))
+                        .reduce(0L, Math::addExact),
                 first.path("generated").asBoolean(),
                 outputs.values().stream()
                         .flatMap(entry -> Address.tryParse(entry.path("address").asText(), config.network()).stream())

@@ -60,7 +60,8 @@ final class GuardedWallet implements AutoCloseable {
                 .walletPassphrase(passphrase)
                 .build();
         server = RegtestServer.start(chain);
-        Network network = RecordCopy.with(regtest, Map.of("rules", regtest.rules().withMaturity(MATURITY)));
+        Network network =
+                RecordCopy.with(regtest, Map.of("rules", regtest.rules().withMaturity(MATURITY)));
         Function<List<Address>, SignerConfig> withIncome = addresses -> new SignerConfig(
                 NodeEndpoint.parse(server.url()),
                 passphrase.isEmpty() ? null : passphrase::toCharArray,
@@ -98,7 +99,8 @@ final class GuardedWallet implements AutoCloseable {
     }
 
     Address stranger(int number) {
-        return PolicyKeys.address("76a914%040x88ac".formatted(number), chain.network()).orElseThrow();
+        return PolicyKeys.address("76a914%040x88ac".formatted(number), chain.network())
+                .orElseThrow();
     }
 
     TxOutPoint findBlock() {
@@ -129,7 +131,9 @@ final class GuardedWallet implements AutoCloseable {
     }
 
     String sign(TxOutPoint coinbase, Address payee, long amount) {
-        return call("signrawtransactionwithwallet", payment(coinbase, payee, amount)).path("hex").asText();
+        return call("signrawtransactionwithwallet", payment(coinbase, payee, amount))
+                .path("hex")
+                .asText();
     }
 
     String pay(TxOutPoint coinbase, Address payee, long amount) {
@@ -138,8 +142,10 @@ final class GuardedWallet implements AutoCloseable {
 
     /** Sends a whole coinbase as the operator would, past the signer. */
     String sendManually(TxOutPoint coinbase, Address payee) {
-        String unsigned = Transactions.unsigned(List.of(coinbase), List.of(new Output(PolicyKeys.script(payee), reward() - FEE)));
-        return daemon.call("sendrawtransaction", daemon.sign("signrawtransactionwithwallet", Hex.decode(unsigned))).asText();
+        String unsigned =
+                Transactions.unsigned(List.of(coinbase), List.of(new Output(PolicyKeys.script(payee), reward() - FEE)));
+        return daemon.call("sendrawtransaction", daemon.sign("signrawtransactionwithwallet", Hex.decode(unsigned)))
+                .asText();
     }
 
     void divide(Object reward, Address payee, long amount) {

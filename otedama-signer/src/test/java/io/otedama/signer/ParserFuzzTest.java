@@ -1,5 +1,7 @@
 package io.otedama.signer;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import com.code_intelligence.jazzer.junit.FuzzTest;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.otedama.chain.Hex;
@@ -15,7 +17,6 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.provider.MethodSource;
-import static org.assertj.core.api.Assertions.assertThat;
 
 /** Any input is either rejected or means exactly what the signer has read. No other exception is thrown. */
 class ParserFuzzTest {
@@ -34,9 +35,7 @@ class ParserFuzzTest {
                 {"id":3,"method":"fundrawtransaction","params":["0200",{"feeRate":"0.0001","subtractFeeFromOutputs":[0]}]}
                 {"id":4,"method":"createrawtransaction","params":[[{"vout":1,"sequence":5}],{"mBob":1}]}
                 {"id":5,"method":"lockunspent","params":[true,[{"vout":1}]]}
-                """
-                .lines()
-                .map(line -> line.getBytes(StandardCharsets.UTF_8));
+                """.lines().map(line -> line.getBytes(StandardCharsets.UTF_8));
     }
 
     @MethodSource("transactions")
@@ -51,8 +50,10 @@ class ParserFuzzTest {
             return;
         }
         accepted++;
-        assertThat(Transactions.unsigned(transaction.inputs(), transaction.outputs())).isEqualTo(Hex.encode(input));
-        assertThat(spend.payees().values().stream().reduce(spend.fee(), Math::addExact)).isEqualTo(Long.MAX_VALUE);
+        assertThat(Transactions.unsigned(transaction.inputs(), transaction.outputs()))
+                .isEqualTo(Hex.encode(input));
+        assertThat(spend.payees().values().stream().reduce(spend.fee(), Math::addExact))
+                .isEqualTo(Long.MAX_VALUE);
     }
 
     @MethodSource("requests")
@@ -65,8 +66,8 @@ class ParserFuzzTest {
             return;
         }
         accepted++;
-        byte[] rebuilt =
-                JSON.writeValueAsBytes(Map.of("id", request.id(), "method", request.method(), "params", request.params()));
+        byte[] rebuilt = JSON.writeValueAsBytes(
+                Map.of("id", request.id(), "method", request.method(), "params", request.params()));
         assertThat(RpcRequest.parse(rebuilt)).isEqualTo(request);
         assertThat(new String(rebuilt, StandardCharsets.UTF_8)).isASCII().doesNotContain("\\");
     }
@@ -86,6 +87,8 @@ class ParserFuzzTest {
         int start = random.nextInt(valid.length);
         int end = Math.min(valid.length, start + random.nextInt(3));
         return ByteArrays.concat(
-                Arrays.copyOf(valid, start), random.bytes(random.nextInt(3)), Arrays.copyOfRange(valid, end, valid.length));
+                Arrays.copyOf(valid, start),
+                random.bytes(random.nextInt(3)),
+                Arrays.copyOfRange(valid, end, valid.length));
     }
 }

@@ -1,5 +1,8 @@
 package io.otedama.signer;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
 import io.otedama.signer.policy.RejectedRequestException;
 import java.nio.charset.StandardCharsets;
 import java.util.Collections;
@@ -7,15 +10,10 @@ import java.util.function.IntFunction;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 class RpcRequestTest {
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', textBlock = """
             batches        | [{"id":1,"method":"help","params":[]}]
             one JSON       | ''
             not valid JSON | {"id":1,"method":"help","method":"dumpwallet","params":[]}
@@ -37,7 +35,9 @@ class RpcRequestTest {
             positional     | {"id":1,"method":"dividereward","params":["opening",[["a",9223372036854775808]]]}
             """)
     void isRejectedWithItsReason(String reason, String body) {
-        assertThatThrownBy(() -> parse(body)).isInstanceOf(RejectedRequestException.class).hasMessageContaining(reason);
+        assertThatThrownBy(() -> parse(body))
+                .isInstanceOf(RejectedRequestException.class)
+                .hasMessageContaining(reason);
     }
 
     @Test
@@ -45,7 +45,8 @@ class RpcRequestTest {
         IntFunction<String> division = count -> "{\"id\":1,\"method\":\"dividereward\",\"params\":[\"opening\",["
                 + String.join(",", Collections.nCopies(count, "[\"a\",1]")) + "]]}";
 
-        assertThat(parse(division.apply(RpcShapes.MAX_DIVISION_ADDRESSES)).params()).hasSize(2);
+        assertThat(parse(division.apply(RpcShapes.MAX_DIVISION_ADDRESSES)).params())
+                .hasSize(2);
         assertThatThrownBy(() -> parse(division.apply(RpcShapes.MAX_DIVISION_ADDRESSES + 1)))
                 .isInstanceOf(RejectedRequestException.class);
     }

@@ -1,5 +1,8 @@
 package io.otedama.signer;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
 import io.otedama.error.NodeException;
 import io.otedama.signer.SignerNotice.Kind;
 import io.otedama.signer.policy.Reward;
@@ -10,8 +13,6 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 class SignerAlertsTest {
     private GuardedWallet wallet;
@@ -43,9 +44,11 @@ class SignerAlertsTest {
     void refusedScriptCannotStandInForAnotherSubject() {
         String txid = wallet.sendManually(wallet.utxos.get(1), wallet.stranger(3));
         String payment = wallet.payment(wallet.utxos.get(0), wallet.stranger(2), 1_000)
-                .replace("0020" + PolicyKeys.script(wallet.guard.changeAddress()).substring(4), txid)
+                .replace(
+                        "0020" + PolicyKeys.script(wallet.guard.changeAddress()).substring(4), txid)
                 .replace("22" + txid, "20" + txid);
-        assertThatThrownBy(() -> wallet.call("signrawtransactionwithwallet", payment)).hasMessageContaining(txid);
+        assertThatThrownBy(() -> wallet.call("signrawtransactionwithwallet", payment))
+                .hasMessageContaining(txid);
 
         wallet.mine(1);
         pass(1);
@@ -56,7 +59,8 @@ class SignerAlertsTest {
     @Test
     void undividedRewardAndAbsentPoolAreReportedAfterAnHour() {
         String own = wallet.findBlock().txid().toString();
-        String upstreams = wallet.mineTo(PolicyKeys.script(wallet.income)).txid().toString();
+        String upstreams =
+                wallet.mineTo(PolicyKeys.script(wallet.income)).txid().toString();
         wallet.mine(6);
         pass(0);
         pass(59);
@@ -65,7 +69,11 @@ class SignerAlertsTest {
         pass(1);
         pass(1);
         assertThat(messages(Kind.POOL_OFFLINE)).hasSize(1);
-        assertThat(messages(Kind.UNDIVIDED)).singleElement().asString().contains(own).doesNotContain(upstreams);
+        assertThat(messages(Kind.UNDIVIDED))
+                .singleElement()
+                .asString()
+                .contains(own)
+                .doesNotContain(upstreams);
 
         wallet.mine(GuardedWallet.MATURITY);
         pass(0);
@@ -82,7 +90,8 @@ class SignerAlertsTest {
         pass(24 * 60);
 
         assertThat(messages(Kind.DAILY_REPORT)).hasSize(2);
-        assertThat(messages(Kind.DAILY_REPORT).get(0)).contains("divided 1", "from 1 reward", "sent 1.01", "used 0.0101");
+        assertThat(messages(Kind.DAILY_REPORT).get(0))
+                .contains("divided 1", "from 1 reward", "sent 1.01", "used 0.0101");
         assertThat(messages(Kind.DAILY_REPORT).get(1)).contains("from 0 reward");
     }
 
@@ -109,6 +118,9 @@ class SignerAlertsTest {
     }
 
     private List<String> messages(Kind kind) {
-        return wallet.notices.stream().filter(notice -> notice.kind() == kind).map(SignerNotice::message).toList();
+        return wallet.notices.stream()
+                .filter(notice -> notice.kind() == kind)
+                .map(SignerNotice::message)
+                .toList();
     }
 }

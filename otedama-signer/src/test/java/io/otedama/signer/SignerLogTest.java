@@ -1,7 +1,9 @@
 package io.otedama.signer;
 
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.ParameterizedTest;
+import static java.util.Map.entry;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
 import io.otedama.chain.Address;
 import io.otedama.signer.SignerNotice.Kind;
 import io.otedama.signer.policy.Reward;
@@ -22,9 +24,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import static java.util.Map.entry;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** A lost, damaged or outdated file never leads to a signature in silence. */
 class SignerLogTest {
@@ -65,10 +66,7 @@ class SignerLogTest {
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', textBlock = """
             not on bitcoin-regtest | getblockhash      | "00"
             syncing                | getblockchaininfo | {"headers":20,"blocks":13}
             rescanning             | getwalletinfo     | {"scanning":{"progress":0.5}}
@@ -123,7 +121,8 @@ class SignerLogTest {
         String txid = wallet.pay(wallet.utxos.get(1), eve, 1_000);
 
         Files.write(wallet.file(), copy);
-        String id = new SignerLog(data, wallet.clock).locked(SignerPolicy::origin).id();
+        String id =
+                new SignerLog(data, wallet.clock).locked(SignerPolicy::origin).id();
         new DecisionMark(wallet.daemon, wallet.config.network()).set(id, 0);
         wallet.restart();
 
@@ -186,7 +185,8 @@ class SignerLogTest {
         SignerStatus status = Signer.status(wallet.config);
 
         assertThat(status.allowances())
-                .containsOnly(entry(eve.toString(), 50_000L), entry(wallet.stranger(2).toString(), 10_000L));
+                .containsOnly(
+                        entry(eve.toString(), 50_000L), entry(wallet.stranger(2).toString(), 10_000L));
         assertThat(status.budget()).isEqualTo(GuardedWallet.LIMIT - 9_000);
         assertThat(status.exposure()).isEqualTo(GuardedWallet.FEE);
         assertThat(status.undivided()).containsOnlyKeys(Reward.OPENING);
@@ -198,6 +198,8 @@ class SignerLogTest {
 
     private void assertSignsNothing(String reason) {
         assertThatThrownBy(this::sign).hasMessageStartingWith("503").hasMessageContaining(reason);
-        assertThat(wallet.notices).anyMatch(notice -> notice.kind() == Kind.FAILING && notice.message().contains(reason));
+        assertThat(wallet.notices)
+                .anyMatch(notice ->
+                        notice.kind() == Kind.FAILING && notice.message().contains(reason));
     }
 }

@@ -1,29 +1,25 @@
 package io.otedama.signer;
 
-import java.io.DataInputStream;
-import io.otedama.security.TlsKeeper;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
 import io.otedama.internal.SafeClose;
-import io.otedama.spi.PoolClock;
 import io.otedama.testkit.TestCertificate;
+import java.io.DataInputStream;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.security.KeyStore;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
-import javax.net.ssl.TrustManagerFactory;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 class SignerServerTest {
     private static final InetSocketAddress FREE_PORT = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
@@ -61,13 +57,15 @@ class SignerServerTest {
 
         assertThat(post(connect(tls), "/", largest.length(), largest)).isEqualTo(200);
         assertThat(post(connect(tls), "/", largest.length() + 1, "")).isEqualTo(413);
-        assertThat(post(connect(tls), "/wallet/cold", REQUEST.length(), REQUEST)).isEqualTo(404);
+        assertThat(post(connect(tls), "/wallet/cold", REQUEST.length(), REQUEST))
+                .isEqualTo(404);
     }
 
     @Test
     void idleStrangersDoNotLockThePoolOut() throws IOException {
         for (int i = 0; i < SignerServer.MAX_CONNECTIONS; i++) {
-            resources.add(new Socket(signer.address().getAddress(), signer.address().getPort()));
+            resources.add(
+                    new Socket(signer.address().getAddress(), signer.address().getPort()));
         }
 
         assertThat(post(connect(tls), "/", REQUEST.length(), REQUEST)).isEqualTo(200);
@@ -84,7 +82,8 @@ class SignerServerTest {
     }
 
     private Socket connect(SSLContext context) throws IOException {
-        Socket socket = context.getSocketFactory().createSocket(signer.address().getAddress(), signer.address().getPort());
+        Socket socket = context.getSocketFactory()
+                .createSocket(signer.address().getAddress(), signer.address().getPort());
         resources.add(socket);
         return socket;
     }

@@ -1,5 +1,9 @@
 package io.otedama.signer;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.params.provider.Arguments.arguments;
+
 import io.otedama.chain.Hash256;
 import io.otedama.chain.Hex;
 import io.otedama.signer.UnsignedTransaction.Output;
@@ -13,9 +17,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.junit.jupiter.params.provider.Arguments.arguments;
 
 class UnsignedTransactionTest {
     private static final TxOutPoint INPUT = new TxOutPoint(Hash256.ofDisplay("11".repeat(32)), 7);
@@ -25,7 +26,9 @@ class UnsignedTransactionTest {
     @Test
     void everyOutputButTheChangeIsAPayee() {
         assertThat(spend(VALID)).isEqualTo(new Spend(List.of(INPUT.toString()), Map.of("aa", 17L), 3));
-        assertThat(spend(paying(new Output("aa".repeat(UnsignedTransaction.MAX_SCRIPT_BYTES), 100))).fee()).isZero();
+        assertThat(spend(paying(new Output("aa".repeat(UnsignedTransaction.MAX_SCRIPT_BYTES), 100)))
+                        .fee())
+                .isZero();
     }
 
     static Stream<Arguments> invalid() {
@@ -56,7 +59,9 @@ class UnsignedTransactionTest {
     @ParameterizedTest(name = "{0}")
     @MethodSource("invalid")
     void isRejectedWithItsReason(String reason, String hex) {
-        assertThatThrownBy(() -> spend(hex)).isInstanceOf(RejectedRequestException.class).hasMessageContaining(reason);
+        assertThatThrownBy(() -> spend(hex))
+                .isInstanceOf(RejectedRequestException.class)
+                .hasMessageContaining(reason);
     }
 
     private static String paying(Output... outputs) {

@@ -1,13 +1,15 @@
 package io.otedama.signer;
 
+import static io.otedama.signer.GuardedWallet.FEE;
+import static io.otedama.signer.GuardedWallet.LIMIT;
+import static io.otedama.signer.GuardedWallet.MATURITY;
+import static java.util.Map.entry;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.fasterxml.jackson.databind.JsonNode;
-import io.otedama.signer.policy.SignerPolicy;
-import java.util.function.Consumer;
-import org.junit.jupiter.params.provider.ValueSource;
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.ParameterizedTest;
 import io.otedama.chain.Address;
 import io.otedama.chain.Hash256;
 import io.otedama.chain.Hex;
@@ -17,6 +19,7 @@ import io.otedama.signer.SignerNotice.Kind;
 import io.otedama.signer.UnsignedTransaction.Output;
 import io.otedama.signer.policy.RejectedRequestException;
 import io.otedama.signer.policy.Reward;
+import io.otedama.signer.policy.SignerPolicy;
 import io.otedama.spi.TxOutPoint;
 import io.otedama.testkit.Tags;
 import java.nio.file.Path;
@@ -24,18 +27,15 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import static io.otedama.signer.GuardedWallet.FEE;
-import static io.otedama.signer.GuardedWallet.LIMIT;
-import static io.otedama.signer.GuardedWallet.MATURITY;
-import static java.util.Map.entry;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The rules that depend on the wallet and the chain. */
 class WalletGuardTest {
@@ -64,7 +64,8 @@ class WalletGuardTest {
     @Test
     void blockIsPaidOnceAndOnlyWhenItIsMature() {
         TxOutPoint block = wallet.findBlock();
-        assertThatThrownBy(() -> wallet.divide(block.txid(), alice, wallet.reward() + 1)).hasMessageContaining("total");
+        assertThatThrownBy(() -> wallet.divide(block.txid(), alice, wallet.reward() + 1))
+                .hasMessageContaining("total");
         wallet.divide(block.txid(), alice, COIN);
         wallet.mine(MATURITY - 2);
         assertThatThrownBy(() -> wallet.sign(utxo, alice, COIN)).hasMessageContaining(OVER_BUDGET);
@@ -101,7 +102,8 @@ class WalletGuardTest {
     @Test
     void orphanedBlocksAreNeitherListedNorCounted() {
         wallet.divide(wallet.findBlock().txid(), alice, COIN);
-        String undivided = wallet.mineTo(PolicyKeys.script(wallet.income)).txid().toString();
+        String undivided =
+                wallet.mineTo(PolicyKeys.script(wallet.income)).txid().toString();
         assertThat(wallet.listedRewards()).contains(undivided);
 
         wallet.chain.reorg(2);
@@ -132,7 +134,9 @@ class WalletGuardTest {
         wallet.mine(MATURITY);
         RegtestTransaction payment = RegtestTransaction.parse(Hex.decode(Transactions.unsigned(
                 List.of(foreign),
-                Stream.of(addresses).map(address -> new Output(PolicyKeys.script(address), COIN)).toList())));
+                Stream.of(addresses)
+                        .map(address -> new Output(PolicyKeys.script(address), COIN))
+                        .toList())));
         wallet.daemon.call("sendrawtransaction", Hex.encode(payment.toBytes()), 0);
         wallet.mine(1);
         return payment.txid().toString();
@@ -169,9 +173,11 @@ class WalletGuardTest {
     @Test
     void sendIsFinalOnlyIfTheChainHasIt() {
         wallet.pay(utxo, alice, 1_000);
-        String emptyBlock = wallet.chain.mineOn(wallet.chain.tip().hash()).hash().toString();
+        String emptyBlock =
+                wallet.chain.mineOn(wallet.chain.tip().hash()).hash().toString();
         wallet.mine(1);
-        editNextHistory(entries -> ((ObjectNode) entries.get(0)).put("confirmations", 6).put("blockhash", emptyBlock));
+        editNextHistory(
+                entries -> ((ObjectNode) entries.get(0)).put("confirmations", 6).put("blockhash", emptyBlock));
 
         assertThat(wallet.status().openAnchors()).containsExactly(utxo);
     }
@@ -194,7 +200,8 @@ class WalletGuardTest {
         wallet.server.failCalls("getblock", 1, -1, "Block not available (pruned data)");
 
         assertThat(wallet.listedRewards()).contains(block.txid().toString());
-        assertThat(new SignerLog(wallet.config.data(), wallet.clock).locked(SignerPolicy::followedBlock)).isEqualTo(hash);
+        assertThat(new SignerLog(wallet.config.data(), wallet.clock).locked(SignerPolicy::followedBlock))
+                .isEqualTo(hash);
     }
 
     @Test
@@ -235,7 +242,10 @@ class WalletGuardTest {
     }
 
     private ObjectNode receiptLike(JsonNode entry) {
-        return entry.<ObjectNode>deepCopy().put("category", "receive").put("address", wallet.income.toString()).put("amount", 1);
+        return entry.<ObjectNode>deepCopy()
+                .put("category", "receive")
+                .put("address", wallet.income.toString())
+                .put("amount", 1);
     }
 
     private void editNextHistory(Consumer<ArrayNode> edit) {
@@ -271,7 +281,8 @@ class WalletGuardTest {
 
     @Test
     void extendedPublicKeysStayOnTheSignersHost() {
-        wallet.server.fakeAnswers("getaddressinfo", 1, "{\"parent_desc\":\"xpub\",\"a\":[{\"parent_descs\":[\"xpub\"]}]}");
+        wallet.server.fakeAnswers(
+                "getaddressinfo", 1, "{\"parent_desc\":\"xpub\",\"a\":[{\"parent_descs\":[\"xpub\"]}]}");
 
         assertThat(wallet.call("getaddressinfo", alice.toString())).hasToString("{\"a\":[{}]}");
     }
@@ -280,7 +291,8 @@ class WalletGuardTest {
     void missingChangeCountsAsFee() {
         String burning = Transactions.unsigned(List.of(utxo), List.of(new Output(PolicyKeys.script(alice), 1_000)));
 
-        assertThatThrownBy(() -> wallet.call("signrawtransactionwithwallet", burning)).hasMessageContaining("\"fees\":true");
+        assertThatThrownBy(() -> wallet.call("signrawtransactionwithwallet", burning))
+                .hasMessageContaining("\"fees\":true");
     }
 
     @Test
@@ -333,8 +345,10 @@ class WalletGuardTest {
 
     @Test
     void operatorsAllowanceReachesTheRunningSigner() {
-        assertThat(Signer.allow(wallet.config, "refund ☃\n7", List.of(entry(alice, COIN)), null)).isTrue();
-        assertThat(Signer.allow(wallet.config, "refund ☃\n7", List.of(entry(alice, COIN)), null)).isFalse();
+        assertThat(Signer.allow(wallet.config, "refund ☃\n7", List.of(entry(alice, COIN)), null))
+                .isTrue();
+        assertThat(Signer.allow(wallet.config, "refund ☃\n7", List.of(entry(alice, COIN)), null))
+                .isFalse();
 
         assertThat(wallet.sign(utxo, alice, COIN)).isNotEmpty();
         assertThatThrownBy(() -> wallet.sign(utxo, alice, 2 * COIN)).hasMessageContaining(OVER_BUDGET);
@@ -346,7 +360,8 @@ class WalletGuardTest {
         List<?> twice = List.of(List.of(address, 1), List.of(address.toUpperCase(Locale.ROOT), 1));
         Address mainnet = Address.ofScript(alice.script(), Network.BITCOIN).orElseThrow();
 
-        assertThatThrownBy(() -> wallet.call("dividereward", Reward.OPENING, twice)).hasMessageContaining("twice");
+        assertThatThrownBy(() -> wallet.call("dividereward", Reward.OPENING, twice))
+                .hasMessageContaining("twice");
         assertThatThrownBy(() -> wallet.divide(Reward.OPENING, mainnet, 1)).hasMessageContaining("-32602");
         assertThat(wallet.listedRewards()).containsExactly(Reward.OPENING);
     }
@@ -355,11 +370,13 @@ class WalletGuardTest {
     void fundingMustNameTheChangeAddressAndReturnsNothingSigned() {
         String payment = wallet.payment(utxo, alice, COIN);
         Map<String, ?> options = Map.of("changeAddress", wallet.call("getrawchangeaddress"));
-        assertThatThrownBy(() -> wallet.call("fundrawtransaction", payment, Map.of())).hasMessageContaining("must name");
+        assertThatThrownBy(() -> wallet.call("fundrawtransaction", payment, Map.of()))
+                .hasMessageContaining("must name");
 
         wallet.server.fakeAnswers("fundrawtransaction", 1, "{\"hex\":\"020000000008" + payment.substring(8) + "\"}");
 
-        assertThatThrownBy(() -> wallet.call("fundrawtransaction", payment, options)).hasMessageContaining("MWEB");
+        assertThatThrownBy(() -> wallet.call("fundrawtransaction", payment, options))
+                .hasMessageContaining("MWEB");
     }
 
     @Test
@@ -375,7 +392,8 @@ class WalletGuardTest {
     @Test
     void unreachableOrReplacedWalletIsAnOutage() {
         wallet.server.fakeAnswers("getaddressinfo", 1, "{\"ismine\":false}");
-        assertThatThrownBy(() -> wallet.sign(utxo, alice, 1_000)).hasMessageStartingWith("503 the wallet does not have");
+        assertThatThrownBy(() -> wallet.sign(utxo, alice, 1_000))
+                .hasMessageStartingWith("503 the wallet does not have");
 
         wallet.server.dropCalls("getbestblockhash", 2);
         assertThatThrownBy(() -> wallet.sign(utxo, alice, 1_000)).hasMessageStartingWith("503");
@@ -399,9 +417,14 @@ class WalletGuardTest {
         try (GuardedWallet older = new GuardedWallet(directory.resolve("older"), dogecoin, "secret").init()) {
             String payment = older.payment(older.utxos.get(0), older.stranger(1), 1_000_000);
 
-            assertThat(older.call("signrawtransaction", payment).path("hex").asText()).hasSizeGreaterThan(payment.length());
+            assertThat(older.call("signrawtransaction", payment).path("hex").asText())
+                    .hasSizeGreaterThan(payment.length());
             assertThat(older.call("getwalletinfo").has("unlocked_until")).isFalse();
-            assertThat(older.daemon.call("getwalletinfo").required("unlocked_until").asLong()).isZero();
+            assertThat(older.daemon
+                            .call("getwalletinfo")
+                            .required("unlocked_until")
+                            .asLong())
+                    .isZero();
         }
     }
 }

@@ -464,9 +464,11 @@ class StarterTest {
 
     @Test
     void signerSettingsAreRead(@TempDir Path data) {
-        assertThatThrownBy(() -> start("--otedama.wallet=signer://", "--otedama.wallet-key=" + data.resolve("wallet.key")))
+        assertThatThrownBy(
+                        () -> start("--otedama.wallet=signer://", "--otedama.wallet-key=" + data.resolve("wallet.key")))
                 .rootCause()
-                .hasMessageContainingAll("otedama.wallet: is not signer://HOST:PORT", "otedama.walletKey: ", "does not exist");
+                .hasMessageContainingAll(
+                        "otedama.wallet: is not signer://HOST:PORT", "otedama.walletKey: ", "does not exist");
     }
 
     @Test

@@ -48,6 +48,13 @@ class SignerMonthIT {
         assertThat(result.received()).isPositive();
         assertThat(String.join("\n", result.notes()))
                 .doesNotContain("SIGNER_REFUSES", "notifies REFUSED")
-                .contains("scheme=TIDES", "an upstream pays", "the operator starts node", "divisions of orphans", "bumps the fee", "cancels payment", "restores the continuous backup");
+                .contains(
+                        "scheme=TIDES",
+                        "an upstream pays",
+                        "the operator starts node",
+                        "divisions of orphans",
+                        "bumps the fee",
+                        "cancels payment",
+                        "restores the continuous backup");
     }
 }

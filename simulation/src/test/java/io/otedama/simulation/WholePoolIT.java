@@ -514,9 +514,10 @@ class WholePoolIT {
     @Test
     @Tag(Tags.LONG)
     void aRestoreDoesNotShortenAnAddressDelay() {
-        Result result = Shrinker.runOrFail(
-                Scenario.of(442184784, "scheme=tides,signer=false,regions=false,mainnet=false,approvals=false,standbyNode=false")
-                        .withHistory(Event.parse("359:restore")));
+        Result result = Shrinker.runOrFail(Scenario.of(
+                        442184784,
+                        "scheme=tides,signer=false,regions=false,mainnet=false,approvals=false,standbyNode=false")
+                .withHistory(Event.parse("359:restore")));
 
         assertThat(result.notes()).anyMatch(note -> note.contains("-of-a-thief"));
         assertThat(result.notes()).anyMatch(note -> note.contains("the operator resumes"));

@@ -73,7 +73,8 @@ class SignerGuideIT extends GuideRunner {
                 StandardCopyOption.COPY_ATTRIBUTES);
         pool = restartWith(pool, poolSettings);
         server.run(release.text());
-        await().untilAsserted(() -> assertThat(vault.run(status.text()).output()).contains(allowances.text()));
+        await().untilAsserted(
+                        () -> assertThat(vault.run(status.text()).output()).contains(allowances.text()));
 
         String corrected = Substitutions.REGTEST_ADDRESS;
         server.run("otedama ledger correct --from pool:fee --amount 50000000 --reason goodwill --to " + corrected);
@@ -99,12 +100,16 @@ class SignerGuideIT extends GuideRunner {
         await("no pending payment").until(() -> server.run(hold.text()).output().contains("confirmed: 1"));
         String txid = server.run(send.text()).output().strip();
         node.generate(6);
-        BigDecimal fee = new ObjectMapper().readTree(node.cli("-rpcwallet=pool gettransaction " + txid)).get("fee").decimalValue();
+        BigDecimal fee = new ObjectMapper()
+                .readTree(node.cli("-rpcwallet=pool gettransaction " + txid))
+                .get("fee")
+                .decimalValue();
         server.fillIn("FEE", fee.negate().movePointRight(8).toBigIntegerExact().toString());
         server.run(bookFee.text());
     }
 
     private static void awaitTotal(RunningPool pool, String adminKey, Daemon node, String coins) {
-        await().untilAsserted(() -> assertThat(pool.awaitPayment(adminKey, node, MINER)).isEqualByComparingTo(coins));
+        await().untilAsserted(() ->
+                assertThat(pool.awaitPayment(adminKey, node, MINER)).isEqualByComparingTo(coins));
     }
 }

@@ -51,7 +51,8 @@ public final class SignerNotifier implements AutoCloseable {
     private void add(Notification.Kind kind, String message) {
         String text = chain + ": " + message;
         // The ID is derived from the facts, so the text is one of them.
-        outbox.add(List.of(new Notification(kind, System.currentTimeMillis(), text, Map.of("chain", chain, "text", text))));
+        outbox.add(List.of(
+                new Notification(kind, System.currentTimeMillis(), text, Map.of("chain", chain, "text", text))));
     }
 
     @Override

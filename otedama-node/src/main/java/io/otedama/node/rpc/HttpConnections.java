@@ -44,7 +44,8 @@ final class HttpConnections {
      */
     HttpConnections(RpcLimits limits, boolean warm, @Nullable SSLContext signerTls) {
         if (signerTls != null) {
-            tls = new DefaultClientTlsStrategy(signerTls, HostnameVerificationPolicy.CLIENT, NoopHostnameVerifier.INSTANCE);
+            tls = new DefaultClientTlsStrategy(
+                    signerTls, HostnameVerificationPolicy.CLIENT, NoopHostnameVerifier.INSTANCE);
         }
         ConnectionConfig connection = ConnectionConfig.custom()
                 .setConnectTimeout(Timeout.of(limits.connectTimeout()))

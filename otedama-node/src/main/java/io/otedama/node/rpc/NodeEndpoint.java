@@ -29,7 +29,12 @@ public final class NodeEndpoint {
     }
 
     private NodeEndpoint(
-            String scheme, String host, int port, String path, Credentials credentials, @Nullable SSLContext signerTls) {
+            String scheme,
+            String host,
+            int port,
+            String path,
+            Credentials credentials,
+            @Nullable SSLContext signerTls) {
         this.signerTls = signerTls;
         this.scheme = scheme;
         this.host = host;
@@ -66,7 +71,8 @@ public final class NodeEndpoint {
      */
     @Internal
     public static NodeEndpoint signer(String host, int port, SSLContext tls) {
-        return new NodeEndpoint("https", host, port, "/", new UserPassword("", "", ":"), Objects.requireNonNull(tls, "tls"));
+        return new NodeEndpoint(
+                "https", host, port, "/", new UserPassword("", "", ":"), Objects.requireNonNull(tls, "tls"));
     }
 
     /** Returns whether this is a {@link #signer} rather than a daemon. */

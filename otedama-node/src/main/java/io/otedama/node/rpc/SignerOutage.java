@@ -21,7 +21,9 @@ final class SignerOutage {
 
     /** @param signer its {@code host:port} */
     static NodeException of(String signer, IOException e, String method, Duration timeout) {
-        if (e instanceof ConnectException || e instanceof NoRouteToHostException || e instanceof ConnectTimeoutException) {
+        if (e instanceof ConnectException
+                || e instanceof NoRouteToHostException
+                || e instanceof ConnectTimeoutException) {
             return failure(
                     signer,
                     "cannot be reached",
@@ -42,7 +44,8 @@ final class SignerOutage {
         if (e instanceof SSLException || e instanceof SocketException || e instanceof NoHttpResponseException) {
             return failure(
                     signer,
-                    "ended the TLS connection during " + method + " (" + RpcMessage.excerpt(String.valueOf(e.getMessage())) + ")",
+                    "ended the TLS connection during " + method + " ("
+                            + RpcMessage.excerpt(String.valueOf(e.getMessage())) + ")",
                     "Check that the signer is running at this address, and that walletKey is " + KEY,
                     e);
         }

@@ -33,7 +33,11 @@ final class CoinSelection {
      * @param spendFirst UTXOs to select whether or not they are needed
      * @param inCoins formats base units for a message
      */
-    CoinSelection(List<UnspentCoin> coins, Set<TxOutPoint> anchors, Set<TxOutPoint> spendFirst, LongFunction<String> inCoins) {
+    CoinSelection(
+            List<UnspentCoin> coins,
+            Set<TxOutPoint> anchors,
+            Set<TxOutPoint> spendFirst,
+            LongFunction<String> inCoins) {
         this.inCoins = inCoins;
         remaining = new ArrayList<>(coins);
         remaining.sort(Comparator.comparing((UnspentCoin coin) -> !anchors.contains(coin.outPoint()))
@@ -43,7 +47,8 @@ final class CoinSelection {
                 .thenComparingInt(coin -> coin.outPoint().index()));
         while (!remaining.isEmpty()
                 && selected.size() < MAX_INPUTS
-                && (anchors.contains(remaining.get(0).outPoint()) || spendFirst.contains(remaining.get(0).outPoint()))) {
+                && (anchors.contains(remaining.get(0).outPoint())
+                        || spendFirst.contains(remaining.get(0).outPoint()))) {
             selectNext();
         }
     }

@@ -178,7 +178,8 @@ public final class CoreWallet implements Wallet, AutoCloseable {
         return execute(() -> {
             Set<TxOutPoint> inputsToSpendFirst = history.abandonedInputs();
             inputsToSpendFirst.addAll(spendFirst);
-            return transactionBuilder.make(plan, signerRpc.map(SignerRpc::anchors).orElse(Set.of()), inputsToSpendFirst);
+            return transactionBuilder.make(
+                    plan, signerRpc.map(SignerRpc::anchors).orElse(Set.of()), inputsToSpendFirst);
         });
     }
 

@@ -1,11 +1,10 @@
 package io.otedama.node.wallet;
 
-import java.util.regex.Pattern;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.otedama.chain.ChainRules;
 import io.otedama.internal.RecentMap;
 import java.util.Set;
-import java.util.stream.Collectors;
+import java.util.regex.Pattern;
 
 /**
  * Detects outputs that the wallet lists as confirmed although the chain does not have them. Litecoin Core confirms a
@@ -45,7 +44,10 @@ final class PhantomOutputs {
             return false;
         }
         JsonNode output = rpc.call("gettxout", txid, entry.path("vout").asLong(), false);
-        if (output.isNull() && MWEB_FLAG.matcher(rpc.call("gettransaction", txid).path("hex").asText()).lookingAt()) {
+        if (output.isNull()
+                && MWEB_FLAG
+                        .matcher(rpc.call("gettransaction", txid).path("hex").asText())
+                        .lookingAt()) {
             return true;
         }
         if (output.isNull() || output.path("confirmations").asInt() >= WalletRpc.SETTLED_DEPTH) {

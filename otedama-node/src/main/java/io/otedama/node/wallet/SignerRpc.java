@@ -65,8 +65,10 @@ final class SignerRpc {
         }
         for (int i = 0; i < planned.size(); i++) {
             long fee = planned.get(i).amount() - sent.get(i).amount();
-            excess.computeIfPresent(Hex.encode(planned.get(i).script()), (script, units) -> units > 0 ? units + fee : 0);
+            excess.computeIfPresent(
+                    Hex.encode(planned.get(i).script()), (script, units) -> units > 0 ? units + fee : 0);
         }
-        return new SignerRefusedException(String.valueOf(e.getMessage()), excess, e.data().path("fees").asBoolean());
+        return new SignerRefusedException(
+                String.valueOf(e.getMessage()), excess, e.data().path("fees").asBoolean());
     }
 }

@@ -127,7 +127,8 @@ final class TransactionMaker {
         return total;
     }
 
-    private FundedPlan selectAndFund(TransactionPlan plan, Set<TxOutPoint> anchors, Set<TxOutPoint> spendFirst, long rate) {
+    private FundedPlan selectAndFund(
+            TransactionPlan plan, Set<TxOutPoint> anchors, Set<TxOutPoint> spendFirst, long rate) {
         CoinSelection coins = new CoinSelection(rpc.unspent(), anchors, spendFirst, inCoins);
         boolean walletPays = plan.feePayer() == FeePayer.WALLET;
         int bytesWithoutInputs = PaymentTransaction.serialise(List.of(), plan.outputs()).length;
@@ -278,7 +279,8 @@ final class TransactionMaker {
                         ? new Replacement(original, change, added, OptionalLong.empty(), newFee + changeAmount)
                         : new Replacement(original, change, added, OptionalLong.of(changeAmount), newFee);
             }
-            extraCoins = extraCoins == null ? new CoinSelection(rpc.unspent(), Set.of(), Set.of(), inCoins) : extraCoins;
+            extraCoins =
+                    extraCoins == null ? new CoinSelection(rpc.unspent(), Set.of(), Set.of(), inCoins) : extraCoins;
             extraCoins.selectNext();
             added = extraCoins.inputs();
             value = original.outputValue() + fee + extraCoins.value();

@@ -172,7 +172,7 @@ final class WalletRpc {
             if (entry.path("vout").isIntegralNumber()
                     && entry.path("spendable").asBoolean(true)
                     && filter.test(entry)
- && !isPhantom(entry)) {
+                    && !isPhantom(entry)) {
                 tryDecode(() -> new UnspentCoin(
                                 outPoint("listunspent", entry),
                                 units("listunspent", entry.path("amount")),

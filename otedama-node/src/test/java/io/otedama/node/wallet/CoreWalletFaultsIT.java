@@ -322,7 +322,13 @@ class CoreWalletFaultsIT {
     /** An rpcwhitelist written for an older version lacks these methods. */
     @Test
     void paymentDoesNotNeedFeeBumpMethods() {
-        daemon.server().forbid(Set.of("getmempoolinfo", "getnetworkinfo", "getrawchangeaddress", "getaddressinfo", "validateaddress"));
+        daemon.server()
+                .forbid(Set.of(
+                        "getmempoolinfo",
+                        "getnetworkinfo",
+                        "getrawchangeaddress",
+                        "getaddressinfo",
+                        "validateaddress"));
         assertThat(wallet().prepare(plan()).fee()).isPositive();
         daemon.server().forbid(Set.of("fundrawtransaction"));
         assertThat(failure(() -> wallet().prepare(plan()))).hasMessageContaining("rpcwhitelist");

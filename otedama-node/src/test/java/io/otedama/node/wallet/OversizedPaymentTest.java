@@ -24,8 +24,8 @@ class OversizedPaymentTest {
                 .toList();
 
         new CoinSelection(coins, Set.of(), Set.of(), Long::toString).cover(CoinSelection.MAX_INPUTS, 0);
-        assertThatThrownBy(
-                        () -> new CoinSelection(coins, Set.of(), Set.of(), Long::toString).cover(CoinSelection.MAX_INPUTS + 1, 0))
+        assertThatThrownBy(() -> new CoinSelection(coins, Set.of(), Set.of(), Long::toString)
+                        .cover(CoinSelection.MAX_INPUTS + 1, 0))
                 .isInstanceOf(PaymentTooLargeException.class);
     }
 

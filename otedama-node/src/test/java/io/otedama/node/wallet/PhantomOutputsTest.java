@@ -1,5 +1,7 @@
 package io.otedama.node.wallet;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.otedama.chain.Address;
 import io.otedama.chain.Hash256;
 import io.otedama.chain.Hex;
@@ -15,12 +17,12 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import static org.assertj.core.api.Assertions.assertThat;
 
 class PhantomOutputsTest {
     private static final Network NETWORK = Network.LITECOIN_REGTEST;
-    private static final String ADDRESS =
-            Address.ofScript(Hex.decode("0014" + "11".repeat(20)), NETWORK).orElseThrow().canonical();
+    private static final String ADDRESS = Address.ofScript(Hex.decode("0014" + "11".repeat(20)), NETWORK)
+            .orElseThrow()
+            .canonical();
 
     private static final String REAL = "aa".repeat(32);
     private static final String PHANTOM = "bb".repeat(32);
@@ -31,14 +33,15 @@ class PhantomOutputsTest {
         try (FakeNode node = new FakeNode(NETWORK);
                 JsonRpcClient client = new JsonRpcClient(node.endpoint(), RpcLimits.DEFAULT)) {
             node.fault("listunspent", request -> FakeNode.reply(request, 200, entries(REAL, PHANTOM), null));
-            node.fault("listtransactions", request -> FakeNode.reply(request, 200, entries(REAL, PHANTOM, SPENT), null));
+            node.fault(
+                    "listtransactions", request -> FakeNode.reply(request, 200, entries(REAL, PHANTOM, SPENT), null));
             node.fault("gettransaction", request -> {
                 String flags = request.at("/params/0").asText().equals(SPENT) ? "01" : "09";
                 return FakeNode.reply(request, 200, Map.of("hex", "0200000000" + flags + "01"), null);
             });
             node.fault("gettxout", request -> {
                 boolean exists = request.at("/params/0").asText().equals(REAL);
-return                 FakeNode.reply(request, 200, exists ? Map.of("confirmations", 8) : null, null);
+                return FakeNode.reply(request, 200, exists ? Map.of("confirmations", 8) : null, null);
             });
             WalletRpc rpc = new WalletRpc(client, NETWORK.rules(), PoolClock.system());
 
@@ -56,8 +59,25 @@ return                 FakeNode.reply(request, 200, exists ? Map.of("confirmatio
 
     private static List<?> entries(String... txids) {
         return Stream.of(txids)
-                .map(txid -> Map.of("txid", txid, "vout", 1, "amount", 137, "confirmations", 8, "category", "receive",
-                        "address", ADDRESS, "blockhash", "dd".repeat(32), "blockheight", 5, "blocktime", 9))
+                .map(txid -> Map.of(
+                        "txid",
+                        txid,
+                        "vout",
+                        1,
+                        "amount",
+                        137,
+                        "confirmations",
+                        8,
+                        "category",
+                        "receive",
+                        "address",
+                        ADDRESS,
+                        "blockhash",
+                        "dd".repeat(32),
+                        "blockheight",
+                        5,
+                        "blocktime",
+                        9))
                 .toList();
     }
 }

@@ -46,7 +46,8 @@ class SignerWalletTest {
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final String SIGN = "signrawtransactionwithwallet";
 
-    private final TestCertificate key = TestCertificate.of("EC", "192.0.2.1", Duration.ofDays(1)); // Not the host's address.
+    private final TestCertificate key =
+            TestCertificate.of("EC", "192.0.2.1", Duration.ofDays(1)); // Not the host's address.
     private final Map<String, Map<String, ?>> responses = new ConcurrentHashMap<>();
     private final AtomicInteger connections = new AtomicInteger();
     private volatile String outage = "";
@@ -97,7 +98,11 @@ class SignerWalletTest {
         Map<String, Object> response = new HashMap<>(Map.of("id", request.path("id")));
         try {
             response.putAll(Objects.requireNonNullElseGet(
-                    responses.get(method), () -> Map.of("result", daemon.call(method, request.path("params").valueStream().toArray()))));
+                    responses.get(method),
+                    () -> Map.of(
+                            "result",
+                            daemon.call(
+                                    method, request.path("params").valueStream().toArray()))));
         } catch (RpcException e) {
             response.put("error", Map.of("code", e.code(), "message", e.nodeMessage()));
         }
@@ -108,7 +113,8 @@ class SignerWalletTest {
     }
 
     private TransactionPlan plan(FeePayer payer) {
-        return new TransactionPlan(List.of(new PaymentOutput(daemon.stranger(), 700_000)), FeeRate.fixed(2_000), payer, 100_000);
+        return new TransactionPlan(
+                List.of(new PaymentOutput(daemon.stranger(), 700_000)), FeeRate.fixed(2_000), payer, 100_000);
     }
 
     /** Chooses a new change address, and returns its script. */
@@ -124,7 +130,8 @@ class SignerWalletTest {
 
     @Test
     void changeAlwaysGoesToTheSignersCurrentAddress() throws IOException {
-        Files.writeString(directory.resolve("change"), daemon.call("getrawchangeaddress").asText());
+        Files.writeString(
+                directory.resolve("change"), daemon.call("getrawchangeaddress").asText());
         byte[] first = initialise();
         TransactionPlan plan = plan(FeePayer.WALLET);
         PreparedTransaction payment = wallet.prepare(plan);
@@ -140,8 +147,13 @@ class SignerWalletTest {
         TxOutPoint preferred = wallet.prepare(plan(FeePayer.WALLET)).inputs().get(0);
         TxOutPoint anchor = wallet.prepare(plan(FeePayer.WALLET)).inputs().get(0);
         wallet.unlock(List.of(preferred, anchor));
-        responses.put("getsignerinfo", Map.of("result", Map.of("anchors", List.of(Map.of("txid", anchor.txid().toString(), "vout", anchor.index())))));
-        assertThat(wallet.prepare(plan(FeePayer.WALLET), Set.of(preferred)).inputs()).containsExactly(anchor, preferred);
+        responses.put(
+                "getsignerinfo",
+                Map.of(
+                        "result",
+                        Map.of("anchors", List.of(Map.of("txid", anchor.txid().toString(), "vout", anchor.index())))));
+        assertThat(wallet.prepare(plan(FeePayer.WALLET), Set.of(preferred)).inputs())
+                .containsExactly(anchor, preferred);
     }
 
     @Test
@@ -150,10 +162,17 @@ class SignerWalletTest {
         PreparedTransaction trial = wallet.prepare(plan);
         wallet.unlock(trial.inputs());
         String script = Hex.encode(plan.outputs().get(0).script());
-        Map<String, ?> data = Map.of("fees", false, "payees", List.of(Map.of("script", script, "excess", trial.outputs().get(0).amount())));
+        Map<String, ?> data = Map.of(
+                "fees",
+                false,
+                "payees",
+                List.of(Map.of(
+                        "script", script, "excess", trial.outputs().get(0).amount())));
         responses.put(SIGN, Map.of("error", Map.of("code", SignerRpc.REFUSED, "message", "refused", "data", data)));
         assertThatThrownBy(() -> wallet.prepare(plan))
-                .isInstanceOfSatisfying(SignerRefusedException.class, e -> assertThat(e.excess()).isEqualTo(Map.of(script, 700_000L)));
+                .isInstanceOfSatisfying(
+                        SignerRefusedException.class,
+                        e -> assertThat(e.excess()).isEqualTo(Map.of(script, 700_000L)));
         assertThat(daemon.call("listlockunspent")).isEmpty();
     }
 

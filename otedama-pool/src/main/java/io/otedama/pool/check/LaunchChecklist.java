@@ -28,8 +28,10 @@ record LaunchChecklist(PoolSettings settings, Network network) {
         if (settings.notifyTargets().isEmpty()) {
             missing.add("notifications: nobody would learn of a block or a health issue. Add a recipient to notify");
         }
-        if (settings.wallet() instanceof PayingWallet wallet && !wallet.endpoint().isSigner()) {
-            missing.add("signer: whoever breaks into this host can empty the wallet. Move it to a signer on a second host");
+        if (settings.wallet() instanceof PayingWallet wallet
+                && !wallet.endpoint().isSigner()) {
+            missing.add(
+                    "signer: whoever breaks into this host can empty the wallet. Move it to a signer on a second host");
         }
         if (canRunTrials() && !hasAcceptedTrial()) {
             missing.add("trial-block: no node has accepted a block from a miner's share yet. "

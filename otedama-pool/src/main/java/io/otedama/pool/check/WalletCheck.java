@@ -233,7 +233,10 @@ final class WalletCheck {
             return;
         }
         if (wallet.endpoint().isSigner()) { // It does not list its node's wallets.
-            problems.add(WALLET, String.valueOf(error.getMessage()), "On the signer's host, load the wallet that signer.yaml names");
+            problems.add(
+                    WALLET,
+                    String.valueOf(error.getMessage()),
+                    "On the signer's host, load the wallet that signer.yaml names");
             return;
         }
         List<String> loaded = walletNames(client, "listwallets", "");

@@ -40,8 +40,15 @@ final class ServiceSettings {
     private static final String RPC_USER = "otedama";
 
     /** The other keys whose value is a file. */
-    private static final Set<String> FILE_KEYS =
-            Set.of("chains", "firmware", "authorityKey", "walletKey", "merged.walletKey", "tls.certificate", "tls.key", "dashboard.logo");
+    private static final Set<String> FILE_KEYS = Set.of(
+            "chains",
+            "firmware",
+            "authorityKey",
+            "walletKey",
+            "merged.walletKey",
+            "tls.certificate",
+            "tls.key",
+            "dashboard.logo");
 
     /** The keys whose values may contain plug-in parameters. */
     private static final List<String> PLUGIN_KEYS = List.of("login", "listeners", "metrics", "family", "payout");

@@ -34,10 +34,13 @@ final class ClusterAuthority {
         TlsFiles files = new TlsFiles(directory.resolve("member.crt"), directory.resolve("member.key"));
         KeyAuthority.Identity node = authority.issue(nodeName, host);
         try {
-            Files.writeString(certificate(directory), pem("CERTIFICATE", node.authority().getEncoded()));
-            Files.writeString(files.certificates(), pem("CERTIFICATE", node.certificate().getEncoded()));
+            Files.writeString(
+                    certificate(directory), pem("CERTIFICATE", node.authority().getEncoded()));
+            Files.writeString(
+                    files.certificates(), pem("CERTIFICATE", node.certificate().getEncoded()));
             Files.deleteIfExists(files.key());
-            SecretFile.create(files.key(), pem("PRIVATE KEY", node.key().getEncoded()).getBytes(StandardCharsets.US_ASCII));
+            SecretFile.create(
+                    files.key(), pem("PRIVATE KEY", node.key().getEncoded()).getBytes(StandardCharsets.US_ASCII));
             return files;
         } catch (CertificateEncodingException | IOException e) {
             throw new PoolException("the certificates in " + directory + " cannot be written: " + e, e);

@@ -167,7 +167,9 @@ public final class NodeReader {
     static void loadNamedChains(Section root) {
         Path file = root.inputFile("chains");
         if (file != null) {
-            root.problems().attempt(fileAndLine -> fileAndLine, () -> CoreNode.builder().chains(file));
+            root.problems()
+                    .attempt(
+                            fileAndLine -> fileAndLine, () -> CoreNode.builder().chains(file));
         }
     }
 

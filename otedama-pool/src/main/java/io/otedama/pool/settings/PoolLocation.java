@@ -209,7 +209,7 @@ public final class PoolLocation {
                     SignerUrl.MOVE_PASSPHRASE);
         }
         return found.map(endpoint -> new PayingWallet(
-                        endpoint, PaymentPolicy.defaults(), passphrase == null ? null : passphrase::toCharArray));
+                endpoint, PaymentPolicy.defaults(), passphrase == null ? null : passphrase::toCharArray));
     }
 
     private Optional<NodeEndpoint> configuredEndpoint(OfflineCoin coin) {
@@ -223,7 +223,9 @@ public final class PoolLocation {
         if (SignerUrl.isSigner(url)) {
             return readCoin(coin, section -> SignerUrl.endpoint(section, "--wallet", url))
                     .orElseThrow(() -> new ConfigurationException(
-                            "--config", "is needed to reach a signer", "Name the settings that have this coin's walletKey"));
+                            "--config",
+                            "is needed to reach a signer",
+                            "Name the settings that have this coin's walletKey"));
         }
         Problems problems = new Problems(key -> "--" + key);
         NodeEndpoint endpoint = PayingWallet.endpoint("wallet", url, problems);

@@ -97,7 +97,8 @@ public record SignerSettings(
     }
 
     private static long readDailyLimit(Section root) {
-        String remedy = "Give the base units that transaction fees and corrections may take a day, such as " + EXAMPLE_LIMIT;
+        String remedy =
+                "Give the base units that transaction fees and corrections may take a day, such as " + EXAMPLE_LIMIT;
         root.require(DAILY_LIMIT, remedy);
         long limit = root.baseUnits(DAILY_LIMIT, EXAMPLE_LIMIT);
         if (limit <= 0) {
@@ -114,7 +115,8 @@ public record SignerSettings(
     public List<Address> incomeOn(Network chain) {
         Problems problems = new Problems(key -> key);
         List<Address> addresses = IntStream.range(0, income.size())
-                .mapToObj(i -> problems.attempt(key -> key, () -> Address.ofSetting(INCOME + '[' + i + ']', income.get(i), chain)))
+                .mapToObj(i -> problems.attempt(
+                        key -> key, () -> Address.ofSetting(INCOME + '[' + i + ']', income.get(i), chain)))
                 .filter(Objects::nonNull)
                 .toList();
         problems.throwIfAny();

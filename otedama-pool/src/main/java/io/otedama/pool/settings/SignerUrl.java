@@ -49,15 +49,18 @@ final class SignerUrl {
         Matcher parts = URL.matcher(bare(url));
         int port = parts.matches() ? HostPorts.port(parts.group("port")) : -1;
         if (!HostPorts.isPort(port)) {
-            coin.problems().add(
-                    urlKey,
-                    "is not " + FORM,
-                    "Write the signer's listen address without a user, password or path, such as signer://10.0.0.9:3360");
+            coin.problems()
+                    .add(
+                            urlKey,
+                            "is not " + FORM,
+                            "Write the signer's listen address without a user, password or path, such as signer://10.0.0.9:3360");
             return null;
         }
         return key == null
                 ? null
-                : coin.problems().attempt(
-                        ignored -> urlKey, () -> NodeEndpoint.signer(HostPorts.host(parts.group("host")), port, key.tls()));
+                : coin.problems()
+                        .attempt(
+                                ignored -> urlKey,
+                                () -> NodeEndpoint.signer(HostPorts.host(parts.group("host")), port, key.tls()));
     }
 }

@@ -65,7 +65,9 @@ public final class WalletKey {
         Matcher key = KEY.matcher(SavedText.decode(content(file)));
         if (!key.matches()) {
             throw new ConfigurationException(
-                    SETTING, file + " is not a wallet key, which is one line of " + 2 * BYTES + " hexadecimal digits", COPY);
+                    SETTING,
+                    file + " is not a wallet key, which is one line of " + 2 * BYTES + " hexadecimal digits",
+                    COPY);
         }
         return new WalletKey(Hex.decode(key.group(1).toLowerCase(Locale.ROOT)));
     }
@@ -78,13 +80,15 @@ public final class WalletKey {
             return SecretFile.read(file, "wallet key", MAX_FILE_BYTES);
         } catch (NoSuchFileException e) {
             // Someone may have written the key itself in place of its file.
-            String name = KEY.matcher(String.valueOf(file.getFileName())).matches() ? "names a file that" : file.toString();
+            String name =
+                    KEY.matcher(String.valueOf(file.getFileName())).matches() ? "names a file that" : file.toString();
             throw new ConfigurationException(SETTING, name + " does not exist", COPY);
         } catch (IOException e) {
             throw new ConfigurationException(
                     SETTING, file + " cannot be read: " + e, "Make the user who runs this command its owner");
         } catch (PoolException e) {
-            throw new ConfigurationException(SETTING, String.valueOf(e.getMessage()), "Check that this is the right file");
+            throw new ConfigurationException(
+                    SETTING, String.valueOf(e.getMessage()), "Check that this is the right file");
         }
     }
 

@@ -85,7 +85,8 @@ public final class KeyAuthority {
                     Extension.subjectAlternativeName,
                     false,
                     new GeneralNames(new GeneralName(nameType, host.replaceAll("[\\[\\]]", ""))));
-            SubjectPublicKeyInfo key = SubjectPublicKeyInfo.getInstance(keys.getPublic().getEncoded());
+            SubjectPublicKeyInfo key =
+                    SubjectPublicKeyInfo.getInstance(keys.getPublic().getEncoded());
             return new Identity(
                     keys.getPrivate(),
                     sign(new X500Name("CN=" + holder), key, subjectAltName, signingKey),

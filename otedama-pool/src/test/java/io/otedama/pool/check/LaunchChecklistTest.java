@@ -119,8 +119,10 @@ class LaunchChecklistTest {
 
     @Test
     void aWalletThatThePoolCanSpendLacksASigner() throws IOException {
-        try (RegtestServer node = RegtestServer.start(RegtestChain.builder().network(MAINNET).build())) {
-            assertThat(missing(settings(MAINNET, "payout: prop:fee=100\nnodes: " + node.url() + "\nwallet: " + node.url())))
+        try (RegtestServer node =
+                RegtestServer.start(RegtestChain.builder().network(MAINNET).build())) {
+            assertThat(missing(settings(
+                            MAINNET, "payout: prop:fee=100\nnodes: " + node.url() + "\nwallet: " + node.url())))
                     .contains("signer");
         }
     }

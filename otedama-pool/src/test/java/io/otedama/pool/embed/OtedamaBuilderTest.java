@@ -268,7 +268,8 @@ class OtedamaBuilderTest {
         OtedamaBuilder fromFile = file(all);
         OtedamaBuilder fromCode = key.call().apply(file(others));
 
-        // The files of chains and walletKey leave no trace in the settings, and family conflicts with the other keys of this Bitcoin
+        // The files of chains and walletKey leave no trace in the settings, and family conflicts with the other keys of
+        // this Bitcoin
         // pool.
         if (List.of("chains", "walletKey", "family").contains(key.name())) {
             assertThat(problems(fromCode)).isEqualTo(problems(fromFile));

@@ -20,7 +20,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** The pool's side of the settings. In these texts, {@code @} stands for a reserved port, and {@code ;} ends a line. */
 class SignerUrlTest {
-    private static final String MERGED = "merged:;- chain: namecoin-regtest;  nodes: NODE;  address: mipcBbFg9gMiCh81Kj8tqqdgoZub1ZJRfn;";
+    private static final String MERGED =
+            "merged:;- chain: namecoin-regtest;  nodes: NODE;  address: mipcBbFg9gMiCh81Kj8tqqdgoZub1ZJRfn;";
 
     private final ReservedPort port = new ReservedPort();
 
@@ -38,7 +39,10 @@ class SignerUrlTest {
         String yaml = "nodes: NODE;address: bcrt1qw508d6qejxtdg4y5r3zarvary0c5xw7kygt080;payout: pplns;" + lines;
         return Files.writeString(
                 directory.resolve("pool.yaml"),
-                yaml.replace(';', '\n').replace("@", port.address()).replace("NODE", "http://u:p@" + port.address()).replace("KEY", key.toString()));
+                yaml.replace(';', '\n')
+                        .replace("@", port.address())
+                        .replace("NODE", "http://u:p@" + port.address())
+                        .replace("KEY", key.toString()));
     }
 
     @Test
@@ -50,8 +54,10 @@ class SignerUrlTest {
         assertThat(List.of(
                         settings.wallet(),
                         settings.merged().get(0).wallet(),
-                        location.wallet(OfflineCoin.OWN, Optional.empty(), "signer://" + port.address(), null).orElseThrow(),
-                        location.wallet(OfflineCoin.of(settings.merged().get(0).chain()), Optional.empty(), null, null).orElseThrow()))
+                        location.wallet(OfflineCoin.OWN, Optional.empty(), "signer://" + port.address(), null)
+                                .orElseThrow(),
+                        location.wallet(OfflineCoin.of(settings.merged().get(0).chain()), Optional.empty(), null, null)
+                                .orElseThrow()))
                 .allSatisfy(wallet -> {
                     assertThat(wallet.name()).isEqualTo(port.address());
                     assertThat(wallet.identity()).isEqualTo("a signer");

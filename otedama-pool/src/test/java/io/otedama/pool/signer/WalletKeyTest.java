@@ -36,11 +36,14 @@ class WalletKeyTest {
 
     private static String handshake(WalletKey serverKey, WalletKey clientKey) throws Exception {
         InetAddress loopback = InetAddress.getLoopbackAddress();
-        try (SSLServerSocket server = (SSLServerSocket) serverKey.tls().getServerSocketFactory().createServerSocket(0, 1, loopback);
-                SSLSocket client = (SSLSocket) clientKey.tls().getSocketFactory().createSocket(loopback, server.getLocalPort());
+        try (SSLServerSocket server = (SSLServerSocket)
+                        serverKey.tls().getServerSocketFactory().createServerSocket(0, 1, loopback);
+                SSLSocket client =
+                        (SSLSocket) clientKey.tls().getSocketFactory().createSocket(loopback, server.getLocalPort());
                 SSLSocket accepted = (SSLSocket) server.accept()) {
             accepted.setNeedClientAuth(true);
-            CompletableFuture<String> protocol = CompletableFuture.supplyAsync(() -> accepted.getSession().getProtocol());
+            CompletableFuture<String> protocol =
+                    CompletableFuture.supplyAsync(() -> accepted.getSession().getProtocol());
             client.startHandshake();
             return protocol.get();
         }

@@ -245,7 +245,8 @@ final class WalletCalls {
             }
             if (debit > 0) {
                 entry.put("fee", Json.coins(found.transaction().outputValue() - debit));
-            } else if (found.transaction().isCoinbase() && depth < state.consensus().coinbaseMaturity()) {
+            } else if (found.transaction().isCoinbase()
+                    && depth < state.consensus().coinbaseMaturity()) {
                 entry.put("category", depth == 0 ? "orphan" : "immature");
             }
         }

@@ -16,7 +16,8 @@ import org.junit.jupiter.api.Test;
 class WalletHistoryTest {
     private static final String MINER = "bcrt1qdavt4j2sd7dlhqsavtnfxvzppw6k7qy97tmnu9";
 
-    private final RegtestChain chain = RegtestChain.builder().coinbaseMaturity(3).build();
+    private final RegtestChain chain =
+            RegtestChain.builder().coinbaseMaturity(3).build();
     private final RegtestServer server = RegtestServer.start(chain);
     private final RpcCaller rpc = new RpcCaller(server);
     private final WalletUser wallet = new WalletUser(rpc);
@@ -50,7 +51,8 @@ class WalletHistoryTest {
         JsonNode since = rpc.result("listsinceblock", orphan);
         assertThat(entries(since, "transactions")).containsExactlyInAnyOrder("orphan 0", "immature 2", "immature 1");
         assertThat(entries(since, "removed")).containsExactly("orphan 0");
-        assertThat(rpc.result("listsinceblock", orphan, 1, false, false).has("removed")).isFalse();
+        assertThat(rpc.result("listsinceblock", orphan, 1, false, false).has("removed"))
+                .isFalse();
     }
 
     @Test
@@ -59,7 +61,8 @@ class WalletHistoryTest {
         RegtestTransaction replacement = RegtestTransaction.parse(Hex.decode(wallet.sign(MINER, "2")));
         wallet.pay(MINER, "1");
         chain.mineOn(chain.tip().hash(), List.of(replacement));
-        assertThat(entries(rpc.result("listsinceblock", hashAt(3)), "transactions")).contains("send 1", "send -1");
+        assertThat(entries(rpc.result("listsinceblock", hashAt(3)), "transactions"))
+                .contains("send 1", "send -1");
         assertThat(rpc.result("listsinceblock", hashAt(4)).path("transactions")).isEmpty();
     }
 
@@ -68,7 +71,10 @@ class WalletHistoryTest {
         String reward = chain.mineBlocks(3).get(0).coinbase().txid().toString();
         wallet.pay(MINER, "1");
         assertThat(rpc.result("gettxout", reward, 0, true).isNull()).isTrue();
-        assertThat(rpc.result("gettxout", reward, 0, false).path("confirmations").intValue()).isEqualTo(3);
+        assertThat(rpc.result("gettxout", reward, 0, false)
+                        .path("confirmations")
+                        .intValue())
+                .isEqualTo(3);
     }
 
     @Test
@@ -79,7 +85,8 @@ class WalletHistoryTest {
         JsonNode foreign = rpc.result("getaddressinfo", MINER);
         assertThat(foreign.path("labels")).hasToString("[\"second\"]");
         assertThat(foreign.has("ismine")).isFalse();
-        assertThat(rpc.result("getaddressinfo", rpc.result("getnewaddress")).path("ismine")).hasToString("true");
+        assertThat(rpc.result("getaddressinfo", rpc.result("getnewaddress")).path("ismine"))
+                .hasToString("true");
     }
 
     @Test

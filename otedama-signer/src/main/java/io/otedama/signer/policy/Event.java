@@ -42,5 +42,8 @@ public sealed interface Event {
      *
      * @param from the address whose allowance is lowered by their total, if any
      */
-    record Allowed(String reference, Map<String, Long> amounts, @Nullable String from) implements Event {}
+    record Allowed(
+            String reference,
+            Map<String, Long> amounts,
+            @Nullable String from) implements Event {}
 }

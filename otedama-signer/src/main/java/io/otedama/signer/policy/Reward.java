@@ -1,6 +1,5 @@
 package io.otedama.signer.policy;
 
-
 /**
  * Income of the wallet that the pool may divide once.
  *

@@ -1,5 +1,7 @@
 package io.otedama.signer.policy;
 
+import static io.otedama.signer.policy.RejectedRequestException.require;
+
 import io.otedama.chain.Hex;
 import io.otedama.internal.Sha256;
 import java.nio.charset.StandardCharsets;
@@ -20,7 +22,6 @@ import java.util.TreeMap;
 import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import static io.otedama.signer.policy.RejectedRequestException.require;
 
 /**
  * Each reward is divided once, and an address is paid only what was divided to it. Everything else shares one budget.
@@ -83,8 +84,8 @@ public final class SignerPolicy {
         Reward reward = undivided(recent).stream()
                 .filter(candidate -> candidate.id().equals(id))
                 .findAny()
-                .orElseThrow(() -> new RejectedRequestException(
-                        id + " is not a reward: a confirmed coinbase or payment to an income address since signer init"));
+                .orElseThrow(() -> new RejectedRequestException(id
+                        + " is not a reward: a confirmed coinbase or payment to an income address since signer init"));
         long total = Amounts.total(amounts);
         require(total <= reward.amount(), "the amounts total " + total + ", but the reward is " + reward.amount());
         return Optional.of(new Event.Divided(reward, amounts));
@@ -107,7 +108,11 @@ public final class SignerPolicy {
         List<Spend> all = new ArrayList<>(open);
         all.add(spend);
         require(
-                all.stream().mapToLong(each -> (long) each.inputs().size() + each.payees().size()).sum() <= MAX_OPEN_ENTRIES,
+                all.stream()
+                                .mapToLong(each -> (long) each.inputs().size()
+                                        + each.payees().size())
+                                .sum()
+                        <= MAX_OPEN_ENTRIES,
                 "the open signatures would have more than " + MAX_OPEN_ENTRIES + " inputs and payees; wait for their"
                         + " confirmations, or spend the open inputs of signer status on the signer's host");
         Outflow outflow = Outflow.of(all);
@@ -145,8 +150,8 @@ public final class SignerPolicy {
         long total = Amounts.total(change.amounts());
         String from = change.from();
         if (from != null) {
-            long unused =
-                    allowances.getOrDefault(from, 0L) - Outflow.of(open).payees().getOrDefault(from, 0L);
+            long unused = allowances.getOrDefault(from, 0L)
+                    - Outflow.of(open).payees().getOrDefault(from, 0L);
             require(
                     total <= unused,
                     "the old address has an unused allowance of " + Math.max(0, unused) + " base units, less than "
@@ -251,7 +256,11 @@ public final class SignerPolicy {
 
     /** Returns the largest fee of the open signatures with exactly these inputs; 0 if there is none. */
     public long largestSignedFee(List<String> inputs) {
-        return open.stream().filter(signature -> signature.inputs().equals(inputs)).mapToLong(Spend::fee).max().orElse(0);
+        return open.stream()
+                .filter(signature -> signature.inputs().equals(inputs))
+                .mapToLong(Spend::fee)
+                .max()
+                .orElse(0);
     }
 
     /** Returns whether a transaction spends an anchor that was ever signed. */

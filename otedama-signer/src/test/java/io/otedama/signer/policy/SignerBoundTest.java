@@ -1,5 +1,7 @@
 package io.otedama.signer.policy;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.otedama.chain.SeededRandom;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -10,7 +12,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.ToLongFunction;
 import org.junit.jupiter.api.Test;
-import static org.assertj.core.api.Assertions.assertThat;
 
 /**
  * A client asks for random divisions and signatures, keeps the signatures, and has them mined and reorganised in any
@@ -60,7 +61,10 @@ class SignerBoundTest {
             switch (random.nextInt(14)) {
                 case 0 -> rewards.add(new Reward("reward" + ids++, REWARD, "", true, false));
                 case 1 -> divide();
-                case 2 -> policy.maturing().stream().findFirst().ifPresent(division -> mature(division.reward().id()));
+                case 2 ->
+                    policy.maturing().stream()
+                            .findFirst()
+                            .ifPresent(division -> mature(division.reward().id()));
                 case 3 -> passHours(random.nextInt(48));
                 case 4 -> mineKeptSignatures();
                 case 5 -> reorganise();

@@ -1,15 +1,16 @@
 package io.otedama.signer.policy;
 
+import static java.util.Map.entry;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowableOfType;
+
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import static java.util.Map.entry;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 class SignerPolicyTest {
     private static final long LIMIT = 100;
@@ -43,7 +44,8 @@ class SignerPolicyTest {
         policy.apply(new Event.Received(BLOCK));
 
         assertThat(policy.divide("block", Map.of(), List.of())).isEmpty();
-        assertThat(catchThrowableOfType(RejectedRequestException.class, () -> divide("block", Map.of("eve", 1L))).code())
+        assertThat(catchThrowableOfType(RejectedRequestException.class, () -> divide("block", Map.of("eve", 1L)))
+                        .code())
                 .isEqualTo(RejectedRequestException.DIVIDED_DIFFERENTLY);
         assertThat(policy.undivided(List.of(BLOCK))).extracting(Reward::id).containsExactly(Reward.OPENING);
     }
@@ -61,8 +63,10 @@ class SignerPolicyTest {
         policy.apply(new Event.Received(BLOCK));
 
         assertThatThrownBy(() -> divide("block", Map.of("a", 1_000L, "b", 1L))).hasMessageContaining("total 1001");
-        assertThatThrownBy(() -> divide("block", Map.of("a", 2_000L, "b", -1_500L))).hasMessageContaining("negative");
-        assertThatThrownBy(() -> divide("block", Map.of("a", Long.MAX_VALUE, "b", 1L))).hasMessageContaining("overflow");
+        assertThatThrownBy(() -> divide("block", Map.of("a", 2_000L, "b", -1_500L)))
+                .hasMessageContaining("negative");
+        assertThatThrownBy(() -> divide("block", Map.of("a", Long.MAX_VALUE, "b", 1L)))
+                .hasMessageContaining("overflow");
         assertThatThrownBy(() -> divide("deposit", Map.of())).hasMessageContaining("not a reward");
         assertThat(policy.undivided(List.of())).contains(BLOCK);
     }
@@ -200,7 +204,8 @@ class SignerPolicyTest {
                 .hasMessageContaining("different change");
         assertThatThrownBy(() -> policy.allow(new Event.Allowed("move", Map.of("new", 701L), "old")))
                 .hasMessageContaining("unused allowance of 700");
-        policy.apply(policy.allow(new Event.Allowed("move", Map.of("new", 700L), "old")).orElseThrow());
+        policy.apply(policy.allow(new Event.Allowed("move", Map.of("new", 700L), "old"))
+                .orElseThrow());
         assertThat(policy.allowances()).containsOnly(entry("old", 300L), entry("new", 700L));
     }
 

@@ -43,12 +43,16 @@ final class Application {
         world.on(World.Hook.STARTED, this::onStart);
         world.on(World.Hook.AFTER_MINING, () -> storeUntil(world.step()));
         world.on(World.Hook.RESTORED, this::onRestore);
-        world.restores().onApproval(draft -> customers.forEach(customer -> addUndividedDebt(customer, draft.coin(), draft.credit(customer.miner))));
+        world.restores()
+                .onApproval(draft -> customers.forEach(
+                        customer -> addUndividedDebt(customer, draft.coin(), draft.credit(customer.miner))));
     }
 
     /** Notes a credit to a name that no division at a signer backs. */
     void addUndividedDebt(Customer customer, Coin coin, long amount) {
-        payTo(customer, coin).keySet().forEach(address -> world.undividedDebts(coin).add(coin.addressOf(address), amount));
+        payTo(customer, coin)
+                .keySet()
+                .forEach(address -> world.undividedDebts(coin).add(coin.addressOf(address), amount));
     }
 
     List<Customer> customers() {
@@ -144,7 +148,9 @@ final class Application {
             if (stored.isPresent() && !hasSameAddresses(stored.get().payout(ticker(coin)), payout(customer, coin))) {
                 delayedUntilSteps.put(customer, world.step() + delaySteps + 1);
                 // The unpaid balance moves to these addresses, but its allowances do not
-                payout(customer, coin).payTo().forEach(part -> world.undividedDebts(coin).addAnyAmount(part.address()));
+                payout(customer, coin)
+                        .payTo()
+                        .forEach(part -> world.undividedDebts(coin).addAnyAmount(part.address()));
             }
             if (!customer.isHeld) {
                 destinations.release(customer.miner);

@@ -69,8 +69,10 @@ final class RegionalServer implements Site {
         this.backups = world.directory().resolve(name + "-backups");
         world.on(World.Hook.BACKED_UP, () -> recentBlocks.removeIf(block -> block.step < contactStep));
         // They are booked again by other shares or terms, but a signer keeps their first division
-        world.on(World.Hook.RESTORED, () -> recentBlocks.forEach(
-                block -> world.undividedDebts(block.coin).addForEveryAddress(block.coin.reward(block.hash))));
+        world.on(
+                World.Hook.RESTORED,
+                () -> recentBlocks.forEach(
+                        block -> world.undividedDebts(block.coin).addForEveryAddress(block.coin.reward(block.hash))));
     }
 
     @Override

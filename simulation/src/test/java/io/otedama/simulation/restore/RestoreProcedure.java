@@ -46,8 +46,11 @@ public final class RestoreProcedure implements Feature {
                         issue -> operators.get(world.coinOf(issue)).reconcile());
         world.restores().onSheet(Restores.Stage.PREPARATION, this::cancelReplacedPayments);
         // The lost ledger may have divided these rewards differently, and the first division is final
-        world.restores().onApproval(draft -> draft.shown().rows()
-                .forEach(row -> world.undividedDebts(draft.coin()).add(row.account(), draft.credit(row.account()))));
+        world.restores()
+                .onApproval(draft -> draft.shown()
+                        .rows()
+                        .forEach(row ->
+                                world.undividedDebts(draft.coin()).add(row.account(), draft.credit(row.account()))));
         if (world.coin() instanceof RegtestCoin coin) {
             boolean ignoresThefts = world.choices().chance("ignoresThefts", 50);
             world.restores().onSheet(Restores.Stage.ENTRIES, draft -> checkKinds(coin, draft, ignoresThefts));

@@ -19,7 +19,10 @@ final class FeeBumps implements Feature {
         world.addFault("fee-bump", fault -> isWanted = true);
         world.on(World.Hook.AFTER_MINING, () -> {
             if (isWanted) {
-                world.poolCoin(world.coin()).treasury().operatorLedger().preview(new NewestPayment())
+                world.poolCoin(world.coin())
+                        .treasury()
+                        .operatorLedger()
+                        .preview(new NewestPayment())
                         .filter(id -> id != lastTried)
                         .ifPresent(this::bump);
             }
@@ -28,7 +31,12 @@ final class FeeBumps implements Feature {
 
     private void bump(long id) {
         lastTried = id;
-        if (world.operator().attempt(() -> world.poolCoin(world.coin()).payouts().orElseThrow().raise(id).join())) {
+        if (world.operator()
+                .attempt(() -> world.poolCoin(world.coin())
+                        .payouts()
+                        .orElseThrow()
+                        .raise(id)
+                        .join())) {
             isWanted = false;
             world.note("the operator bumps the fee of payment " + id);
         }
@@ -37,10 +45,11 @@ final class FeeBumps implements Feature {
     private record NewestPayment() implements OperatorAction<Optional<Long>> {
         @Override
         public Optional<Long> preview(CoinLedger ledger) {
-            return ledger.gate().ask(accounting -> accounting.payments().open().stream()
-                    .filter(payment -> !payment.isByHand())
-                    .map(Payment::id)
-                    .max(Long::compare));
+            return ledger.gate()
+                    .ask(accounting -> accounting.payments().open().stream()
+                            .filter(payment -> !payment.isByHand())
+                            .map(Payment::id)
+                            .max(Long::compare));
         }
 
         @Override

@@ -78,7 +78,8 @@ final class SignerHost implements AutoCloseable {
 
     private SignerConfig config() {
         Network network = Network.named(coin.name()).orElseThrow();
-        List<Address> addresses = income.stream().map(address -> Address.parse(address, network)).toList();
+        List<Address> addresses =
+                income.stream().map(address -> Address.parse(address, network)).toList();
         return new SignerConfig(NodeEndpoint.parse(walletUrl), null, network, data, dailyLimit, addresses);
     }
 
@@ -112,9 +113,23 @@ final class SignerHost implements AutoCloseable {
     /** Runs a command of {@code otedama} on this host. */
     List<String> command(String words) {
         Path file = world.directory().resolve(coin.name() + "-signer.yaml");
-        world.settings().copyOf("chains").save(file, Map.of(
-                "wallet", walletUrl, "listen", link.address(), "data", data.toString(), "dailyLimit", dailyLimit, "income", income));
-        return Commands.run(Stream.concat(Stream.of(words.split(" ")), Stream.of("--config", file.toString(), "--log-level", "warn"))
+        world.settings()
+                .copyOf("chains")
+                .save(
+                        file,
+                        Map.of(
+                                "wallet",
+                                walletUrl,
+                                "listen",
+                                link.address(),
+                                "data",
+                                data.toString(),
+                                "dailyLimit",
+                                dailyLimit,
+                                "income",
+                                income));
+        return Commands.run(Stream.concat(
+                        Stream.of(words.split(" ")), Stream.of("--config", file.toString(), "--log-level", "warn"))
                 .toArray(String[]::new));
     }
 

@@ -86,7 +86,8 @@ final class SignerInvariants {
     /** Finds a missing division even if it is small enough for the budget. */
     private void checkExcess(String address, long excess) {
         if (!isOwed(address, excess)) {
-            throw new AssertionError("nothing explains a payment to " + address + " beyond its allowance: " + host.status());
+            throw new AssertionError(
+                    "nothing explains a payment to " + address + " beyond its allowance: " + host.status());
         }
     }
 
@@ -105,7 +106,8 @@ final class SignerInvariants {
             poolDownStep = world.step();
         } else if (!world.isReachable(coin)
                 || world.restores().awaitsSheet(coin)
-                || Issue.of(world.host().health()).stream().anyMatch(issue -> UNCREDITED.matcher(issue.key()).find())) {
+                || Issue.of(world.host().health()).stream()
+                        .anyMatch(issue -> UNCREDITED.matcher(issue.key()).find())) {
             uncreditedStep = world.step();
         }
     }
@@ -117,14 +119,18 @@ final class SignerInvariants {
             case FAILING -> isRecent(nodeDownStep);
             case POOL_OFFLINE -> isRecent(poolDownStep);
             case UNDIVIDED -> isRecent(poolDownStep) || isRecent(outageStep) || isRecent(uncreditedStep);
-            case UNSIGNED_SEND -> coin.thefts().stream().map(String::valueOf).anyMatch(notice.message()::contains)
-                    || (world.excuses().covers(DEEP_REORGANISATION) && host.earlierSends().stream().anyMatch(notice.message()::contains));
+            case UNSIGNED_SEND ->
+                coin.thefts().stream().map(String::valueOf).anyMatch(notice.message()::contains)
+                        || (world.excuses().covers(DEEP_REORGANISATION)
+                                && host.earlierSends().stream().anyMatch(notice.message()::contains));
         };
     }
 
     /** The debts and fees must be enough to use up the budget, and each address that is named must be owed its excess. */
     private boolean isRefusalExplained(String text) {
         return debts.mostInTotal() > host.dailyLimit() - coin.feesOfWallet() - coin.stolen()
-                && EXCESS.matcher(text).results().allMatch(named -> isOwed(named.group(1), Long.parseLong(named.group(2))));
+                && EXCESS.matcher(text)
+                        .results()
+                        .allMatch(named -> isOwed(named.group(1), Long.parseLong(named.group(2))));
     }
 }

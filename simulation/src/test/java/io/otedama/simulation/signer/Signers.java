@@ -92,8 +92,11 @@ public final class Signers implements Feature {
      * funds, and income from regions and upstreams reaches the wallet before it reaches the balances.
      */
     private long missingFromOpening(SignerHost host, boolean isPrimary) {
-        boolean hasLateCredits = world.choices().isChosen("regions") || (isPrimary && world.choices().isChosen("upstreams"));
-        return host.coin().stolen() + host.coin().feesOfWallet() + (hasLateCredits ? host.status().undivided().get("opening") : 0);
+        boolean hasLateCredits = world.choices().isChosen("regions")
+                || (isPrimary && world.choices().isChosen("upstreams"));
+        return host.coin().stolen()
+                + host.coin().feesOfWallet()
+                + (hasLateCredits ? host.status().undivided().get("opening") : 0);
     }
 
     /** The operator first resolves whatever puts the balances in doubt. */
@@ -102,7 +105,8 @@ public final class Signers implements Feature {
                 && world.coins().stream().allMatch(world::isReachable)
                 && (!world.host().isUp()
                         || Issue.of(world.host().health()).stream()
-                                .noneMatch(issue -> issue.component().matches("(restore|payments|blocks|outcomes/funds).*")));
+                                .noneMatch(issue ->
+                                        issue.component().matches("(restore|payments|blocks|outcomes/funds).*")));
     }
 
     private void offer(String name, BiConsumer<SignerHost, SplittableRandom> action) {

@@ -221,7 +221,8 @@ final class Daemon implements AutoCloseable {
             highestCoinbaseValue.accumulateAndGet(template.path("coinbasevalue").asLong(), Math::max);
         }
         if (method.equals("fundrawtransaction") && !response.body().hasNonNull("error")) {
-            highestFundedFee.accumulateAndGet(Json.baseUnits(JSON.valueToTree(response.body()).at("/result/fee")), Math::max);
+            highestFundedFee.accumulateAndGet(
+                    Json.baseUnits(JSON.valueToTree(response.body()).at("/result/fee")), Math::max);
         }
         if (method.equals("createauxblock")) {
             JsonNode candidate = JSON.valueToTree(response.body()).path("result");

@@ -32,7 +32,9 @@ public final class UndividedDebts {
     }
 
     public long mostAt(String address) {
-        return isUnlimited || unlimited.contains(address) ? Long.MAX_VALUE : toEveryAddress + amounts.getOrDefault(address, 0L);
+        return isUnlimited || unlimited.contains(address)
+                ? Long.MAX_VALUE
+                : toEveryAddress + amounts.getOrDefault(address, 0L);
     }
 
     public long mostInTotal() {

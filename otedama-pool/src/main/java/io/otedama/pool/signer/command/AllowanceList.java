@@ -63,7 +63,8 @@ final class AllowanceList {
         } catch (BoundedFile.TooLargeException e) {
             throw new ConfigurationException(argument, e.problem(), "Split the list");
         } catch (IOException | ConfigurationException e) {
-            throw new ConfigurationException(argument, "cannot be read", "Put the name of a readable text file after the @");
+            throw new ConfigurationException(
+                    argument, "cannot be read", "Put the name of a readable text file after the @");
         }
     }
 
@@ -73,7 +74,9 @@ final class AllowanceList {
             String written = word.group();
             if (!word.find() || !AMOUNT.matcher(word.group()).matches()) {
                 throw new ConfigurationException(
-                        place, "'" + RepeatLog.clean(line) + "' is not an address with a whole amount above zero", FORM);
+                        place,
+                        "'" + RepeatLog.clean(line) + "' is not an address with a whole amount above zero",
+                        FORM);
             }
             Address address = Address.ofSetting(place, written, chain);
             if (byScript.put(Hex.encode(address.script()), Map.entry(address, Long.parseLong(word.group()))) != null) {

@@ -16,7 +16,8 @@ import picocli.CommandLine.Parameters;
 /** The {@code signer allow} command. */
 @Command(
         name = "allow",
-        description = "Lets the pool pay addresses more than was divided to them. The signer may be running or stopped.",
+        description =
+                "Lets the pool pay addresses more than was divided to them. The signer may be running or stopped.",
         footer = {
             "",
             "First confirm each address and amount without the pool's host: an intruder there can write its messages.",
@@ -27,7 +28,8 @@ final class SignerAllowCommand extends SignerCommand {
     @Parameters(
             arity = "1..*",
             paramLabel = "ADDRESS=AMOUNT",
-            description = "The base units to add to an address's allowance, or @FILE with one such line for each address.")
+            description =
+                    "The base units to add to an address's allowance, or @FILE with one such line for each address.")
     private List<String> arguments = List.of();
 
     @Option(
@@ -54,7 +56,8 @@ final class SignerAllowCommand extends SignerCommand {
             return;
         }
         long total = amounts.stream().mapToLong(Map.Entry::getValue).sum();
-        output().printMessage("The pool may now pay " + CoinUnit.of(chain).format(total, chain.rules().ticker()) + " more to "
+        output().printMessage("The pool may now pay "
+                + CoinUnit.of(chain).format(total, chain.rules().ticker()) + " more to "
                 + (amounts.size() == 1 ? amounts.get(0).getKey().toString() : amounts.size() + " addresses"));
         output().printResult("signer: allowed=" + total);
     }

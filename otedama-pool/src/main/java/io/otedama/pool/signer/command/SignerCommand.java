@@ -25,8 +25,15 @@ abstract class SignerCommand extends PoolCommand {
     public final Integer call() {
         SignerSettings settings = SignerSettings.read(file, System.getenv());
         Network chain = chain(settings);
-        run(settings, new SignerConfig(
-                settings.wallet(), settings.passphrase(), chain, settings.data(), settings.dailyLimit(), settings.incomeOn(chain)));
+        run(
+                settings,
+                new SignerConfig(
+                        settings.wallet(),
+                        settings.passphrase(),
+                        chain,
+                        settings.data(),
+                        settings.dailyLimit(),
+                        settings.incomeOn(chain)));
         return ExitCode.OK;
     }
 
@@ -47,14 +54,17 @@ abstract class SignerCommand extends PoolCommand {
         Path keyFile = data.resolve("wallet.key");
         if (Files.notExists(keyFile)) {
             WalletKey key = WalletKey.create(keyFile);
-            output().printMessage("Created " + keyFile + ". Copy it to the pool's host, and name the copy in walletKey");
+            output().printMessage(
+                            "Created " + keyFile + ". Copy it to the pool's host, and name the copy in walletKey");
             return key;
         }
         try {
             return WalletKey.read(keyFile);
         } catch (ConfigurationException e) {
             throw new ConfigurationException(
-                    "data", e.problems().get(0).problem(), "Correct that, or delete the file: `signer run` then creates a new key");
+                    "data",
+                    e.problems().get(0).problem(),
+                    "Correct that, or delete the file: `signer run` then creates a new key");
         }
     }
 }

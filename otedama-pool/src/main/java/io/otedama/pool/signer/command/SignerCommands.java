@@ -7,5 +7,10 @@ import picocli.CommandLine.Command;
 @Command(
         name = "signer",
         description = "Guards the pool's wallet on a second host, so that a break-in at the pool cannot empty it.",
-        subcommands = {SignerInitCommand.class, SignerRunCommand.class, SignerStatusCommand.class, SignerAllowCommand.class})
+        subcommands = {
+            SignerInitCommand.class,
+            SignerRunCommand.class,
+            SignerStatusCommand.class,
+            SignerAllowCommand.class
+        })
 public final class SignerCommands extends CommandGroup {}

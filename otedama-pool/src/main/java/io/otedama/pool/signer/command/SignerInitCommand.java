@@ -17,7 +17,10 @@ import picocli.CommandLine.Command;
 @Command(
         name = "init",
         description = "Creates the signer's data, and the key that the pool needs. It never overwrites either.",
-        footer = {"", "The pool divides the wallet's present balance once, so run this only while you trust the pool's host."})
+        footer = {
+            "",
+            "The pool divides the wallet's present balance once, so run this only while you trust the pool's host."
+        })
 final class SignerInitCommand extends SignerCommand {
     @Override
     Network chain(SignerSettings settings) {

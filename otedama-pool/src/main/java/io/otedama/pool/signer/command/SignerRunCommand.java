@@ -14,17 +14,20 @@ import picocli.CommandLine.Command;
 /** The {@code signer run} command. */
 @Command(
         name = "run",
-        description = "Serves the pool until it is stopped. While the signer is stopped, the pool mines but cannot pay.",
+        description =
+                "Serves the pool until it is stopped. While the signer is stopped, the pool mines but cannot pay.",
         footer = {"", "Prints 'signer: listening on HOST:PORT'. Stops on SIGINT and SIGTERM."})
 final class SignerRunCommand extends SignerCommand {
     @Override
     void run(SignerSettings settings, SignerConfig config) {
         SSLContext tls = key(config.data()).tls();
-        try (SignerNotifier notifier =
-                        new SignerNotifier(config.network().name(), settings.notifyTargets(), DataDirectory.NEWS.in(config.data()));
-                Signer signer = Signer.start(config, settings.listen(), tls, PoolClock.system(), notice -> send(notice, notifier))) {
+        try (SignerNotifier notifier = new SignerNotifier(
+                        config.network().name(), settings.notifyTargets(), DataDirectory.NEWS.in(config.data()));
+                Signer signer = Signer.start(
+                        config, settings.listen(), tls, PoolClock.system(), notice -> send(notice, notifier))) {
             notifier.start();
-            output().printResult("signer: listening on " + ListenAddress.format(settings.listen(), signer.address().getPort()));
+            output().printResult("signer: listening on "
+                    + ListenAddress.format(settings.listen(), signer.address().getPort()));
             stopSignal().requested().join();
         }
     }

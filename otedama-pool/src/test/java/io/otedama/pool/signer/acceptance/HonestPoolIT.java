@@ -37,7 +37,8 @@ class HonestPoolIT extends SignerFixture {
 
         mineAndPayOneBlock();
 
-        assertThat(chain.call("getwalletinfo").required("unlocked_until").asLong()).isZero();
+        assertThat(chain.call("getwalletinfo").required("unlocked_until").asLong())
+                .isZero();
         assertThat(ask("getwalletinfo").has("unlocked_until")).isFalse();
     }
 
@@ -88,7 +89,9 @@ class HonestPoolIT extends SignerFixture {
         String hosts = chain.newAddress();
         String bob = chain.newAddress();
         Payout split = Payout.to(hers, 9_000).and(hosts, 1_000);
-        pool.accounts().put(Account.named("alice").withPayout(chain.network().rules().ticker(), split)).join();
+        pool.accounts()
+                .put(Account.named("alice").withPayout(chain.network().rules().ticker(), split))
+                .join();
         long earned = mine("alice") + mine(bob) + mine("alice") + mine(bob);
         mine("alice");
         await().until(() -> ask("getsignerinfo").required("rewards").isEmpty());
@@ -128,7 +131,8 @@ class HonestPoolIT extends SignerFixture {
                 .data(directory.resolve("hub"))
                 .start());
         // Without an address of its own, the pool has only the upstream's work.
-        startPool(settings("pplns", signerPort).replaceFirst("address: .*\n", "") + """
+        startPool(settings("pplns", signerPort).replaceFirst("address: .*\n", "")
+                + """
                 upstreams:
                 - {name: hub, url: "stratum+tcp://127.0.0.1:%d", user: %s, paysTo: %s, pays: blocks}
                 """.formatted(hub.stratumAddress().getPort(), chain.newAddress(), incomeAddress));

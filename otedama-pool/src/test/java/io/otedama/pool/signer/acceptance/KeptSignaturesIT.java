@@ -62,7 +62,8 @@ class KeptSignaturesIT extends SignerFixture {
                 case 0 -> receive();
                 case 1, 2 -> requestDivision();
                 case 3, 4, 5, 6 -> mineAnyKept();
-                case 7, 8 -> IntStream.rangeClosed(0, random.nextInt(FINAL_DEPTH)).forEach(block -> chain.mineOnly());
+                case 7, 8 ->
+                    IntStream.rangeClosed(0, random.nextInt(FINAL_DEPTH)).forEach(block -> chain.mineOnly());
                 case 9 -> passAnHour();
                 default -> requestSignature();
             }
@@ -105,7 +106,8 @@ class KeptSignaturesIT extends SignerFixture {
     private Map<String, Long> randomAmounts() {
         Map<String, Long> amounts = new TreeMap<>();
         do {
-            amounts.put(payees.get(random.nextInt(payees.size())), FEE + random.nextLong(limit >> random.nextInt(1, 6)));
+            amounts.put(
+                    payees.get(random.nextInt(payees.size())), FEE + random.nextLong(limit >> random.nextInt(1, 6)));
         } while (random.nextBoolean());
         return amounts;
     }
@@ -156,7 +158,8 @@ class KeptSignaturesIT extends SignerFixture {
 
     /** Prefixes the script of a legacy input, if there is one. No signature covers it, and a miner may include that. */
     private String alterTxid(String signed) {
-        for (String script : chain.call("decoderawtransaction", signed).path("vin").findValuesAsText("hex")) {
+        for (String script :
+                chain.call("decoderawtransaction", signed).path("vin").findValuesAsText("hex")) {
             int bytes = script.length() / 2;
             if (bytes > 100) { // A shorter one belongs to a SegWit input.
                 count("altered");

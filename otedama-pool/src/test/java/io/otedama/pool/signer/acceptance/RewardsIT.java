@@ -32,7 +32,9 @@ class RewardsIT extends SignerFixture {
         for (int depth = 1; depth <= FINAL_DEPTH + 1; depth++) {
             chain.generate(1);
             assertThat(rewards()).singleElement().satisfies(reward -> {
-                assertThat(reward.required("amount").asLong()).isEqualTo(chain.received(incomeAddress)).isEqualTo(10 * COIN);
+                assertThat(reward.required("amount").asLong())
+                        .isEqualTo(chain.received(incomeAddress))
+                        .isEqualTo(10 * COIN);
                 assertThat(reward.required("coinbase").asBoolean()).isFalse();
             });
         }
@@ -71,6 +73,10 @@ class RewardsIT extends SignerFixture {
 
     /** Returns the undivided rewards, apart from the opening balance. */
     private List<JsonNode> rewards() {
-        return ask("getsignerinfo").required("rewards").valueStream().filter(reward -> reward.has("blockhash")).toList();
+        return ask("getsignerinfo")
+                .required("rewards")
+                .valueStream()
+                .filter(reward -> reward.has("blockhash"))
+                .toList();
     }
 }

@@ -87,14 +87,16 @@ final class RpcProxy implements AutoCloseable {
         }
         byte[] credentials = (LitecoinNode.USER + ":" + LitecoinNode.PASSWORD).getBytes(UTF_8);
         byte[] body = request.getBytes(UTF_8);
-        connection.setRequestProperty("Authorization", "Basic " + Base64.getEncoder().encodeToString(credentials));
+        connection.setRequestProperty(
+                "Authorization", "Basic " + Base64.getEncoder().encodeToString(credentials));
         connection.setRequestProperty("Connection", "close");
         connection.setFixedLengthStreamingMode(body.length); // Otherwise the JDK repeats a failed request.
         connection.setDoOutput(true);
         try {
             connection.getOutputStream().write(body);
             int status = connection.getResponseCode();
-            InputStream in = status == HttpURLConnection.HTTP_OK ? connection.getInputStream() : connection.getErrorStream();
+            InputStream in =
+                    status == HttpURLConnection.HTTP_OK ? connection.getInputStream() : connection.getErrorStream();
             return new Response(status, in == null ? "" : new String(in.readAllBytes(), UTF_8));
         } finally {
             connection.disconnect();

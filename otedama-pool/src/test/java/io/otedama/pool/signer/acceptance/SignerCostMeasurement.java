@@ -40,9 +40,16 @@ class SignerCostMeasurement extends SignerFixture {
         measureLargeRequests();
         millis.forEach((name, samples) -> {
             Collections.sort(samples);
-            System.out.printf(Locale.ROOT, "| %s | %,d ms | %,d ms | %d |%n", name, samples.get(samples.size() / 2), Collections.max(samples), samples.size());
+            System.out.printf(
+                    Locale.ROOT,
+                    "| %s | %,d ms | %,d ms | %d |%n",
+                    name,
+                    samples.get(samples.size() / 2),
+                    Collections.max(samples),
+                    samples.size());
         });
-        System.out.println("load average: " + ManagementFactory.getOperatingSystemMXBean().getSystemLoadAverage());
+        System.out.println(
+                "load average: " + ManagementFactory.getOperatingSystemMXBean().getSystemLoadAverage());
     }
 
     private void measurePayouts() throws IOException {
@@ -53,7 +60,8 @@ class SignerCostMeasurement extends SignerFixture {
         // The wallet's history grows with each payout, and this order gives both sides the same on average.
         List<Boolean> turns = List.of(false, true, true, false);
         for (boolean hasSigner : turns) {
-            String name = hasSigner ? "The same payout through the signer" : "A payout to 10 addresses, without a signer";
+            String name =
+                    hasSigner ? "The same payout through the signer" : "A payout to 10 addresses, without a signer";
             measurePayouts(name, hasSigner ? settings("pplns", signerPort) : direct, allowances.keySet());
         }
         assertThat(chain.received(allowances.keySet().toArray(String[]::new)))
@@ -65,7 +73,10 @@ class SignerCostMeasurement extends SignerFixture {
         for (int i = -WARM_UP_PAYOUTS; i < PAYOUTS; i++) {
             creditFromNothing(payees, PAID);
             if (i >= 0) {
-                time(name, () -> assertThat(pool.payouts().runNow().join().openPayments()).isOne());
+                time(
+                        name,
+                        () -> assertThat(pool.payouts().runNow().join().openPayments())
+                                .isOne());
             }
             payOnce();
         }
@@ -81,7 +92,10 @@ class SignerCostMeasurement extends SignerFixture {
             String reward = chain.call("getblock", block).requiredAt("/tx/0").asText();
             time("Dividing a block among 100,000 addresses", () -> divide(reward, all));
         }
-        List<String> own = Stream.generate(() -> chain.call("getnewaddress", "", "bech32").asText()).limit(50).toList();
+        List<String> own = Stream.generate(
+                        () -> chain.call("getnewaddress", "", "bech32").asText())
+                .limit(50)
+                .toList();
         IntStream.range(0, 20).forEach(deposit -> chain.deposit(COIN / 100, own));
         List<JsonNode> utxos = chain.utxos(own.toArray(String[]::new));
         chain.mature();

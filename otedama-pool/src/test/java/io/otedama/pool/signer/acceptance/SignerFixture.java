@@ -1,6 +1,5 @@
 package io.otedama.pool.signer.acceptance;
 
-import java.time.Duration;
 import static java.util.stream.Collectors.toMap;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
@@ -34,6 +33,7 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.Collection;
@@ -112,14 +112,16 @@ abstract class SignerFixture {
     /** Runs {@code signer init} for a signer that reaches its daemon on this port. */
     void initSigner(int daemonPort) throws IOException {
         String wallet = SignerChain.url(daemonPort) + "/wallet/pool";
-        Files.writeString(signerSettings(), """
+        Files.writeString(
+                signerSettings(),
+                """
                 wallet: %s
                 listen: 127.0.0.1:%d
                 data: %s
                 dailyLimit: %d
                 income: [%s]
                 """.formatted(wallet, signerPort, signerData(), limit, incomeAddress)
-                + (passphrase == null ? "" : "walletPassphrase: " + new String(passphrase.get())));
+                        + (passphrase == null ? "" : "walletPassphrase: " + new String(passphrase.get())));
         command("otedama signer init");
         tls = WalletKey.read(signerData().resolve("wallet.key")).tls();
         List<Address> income = List.of(Address.parse(incomeAddress, chain.network()));
@@ -142,7 +144,9 @@ abstract class SignerFixture {
 
     /** Runs a command line on the signer's host. */
     void command(String line) {
-        CommandRun run = CommandRun.of(Stream.concat(Stream.of(line.split(" ")).skip(1), Stream.of("--config", signerSettings().toString()))
+        CommandRun run = CommandRun.of(Stream.concat(
+                        Stream.of(line.split(" ")).skip(1),
+                        Stream.of("--config", signerSettings().toString()))
                 .toArray(String[]::new));
         assertThat(run.exitCode()).as("%s: %s", line, run).isZero();
     }
@@ -157,7 +161,12 @@ abstract class SignerFixture {
     }
 
     void divide(String reward, Map<String, Long> amounts) {
-        ask("dividereward", reward, amounts.entrySet().stream().map(part -> List.of(part.getKey(), part.getValue())).toList());
+        ask(
+                "dividereward",
+                reward,
+                amounts.entrySet().stream()
+                        .map(part -> List.of(part.getKey(), part.getValue()))
+                        .toList());
     }
 
     /** Returns an unsigned payment whose change goes to the signer's change address. */
@@ -184,7 +193,8 @@ abstract class SignerFixture {
 
     /** Deposits UTXOs of one amount in the wallet, and returns them. */
     List<JsonNode> newUtxos(int count, long amount) {
-        String[] addresses = Stream.generate(() -> chain.call("getnewaddress", "", "bech32").asText())
+        String[] addresses = Stream.generate(
+                        () -> chain.call("getnewaddress", "", "bech32").asText())
                 .limit(count)
                 .toArray(String[]::new);
         chain.deposit(amount, List.of(addresses));
@@ -208,7 +218,8 @@ abstract class SignerFixture {
     /** Returns the settings of a pool that reaches the signer on this port. */
     String settings(String scheme, int port) {
         return miningSettings(scheme)
-                + "wallet: signer://127.0.0.1:%d\nwalletKey: %s\n".formatted(port, signerData().resolve("wallet.key"));
+                + "wallet: signer://127.0.0.1:%d\nwalletKey: %s\n"
+                        .formatted(port, signerData().resolve("wallet.key"));
     }
 
     /** Starts a pool that pays only on request. */
@@ -235,15 +246,18 @@ abstract class SignerFixture {
     /** Matures all rewards, and waits until the pool owes the accounts all of theirs. */
     void mature(String... accounts) {
         chain.mature();
-        await().until(() -> Stream.of(accounts).allMatch(account -> pool.balance(account)
-                .filter(balance -> balance.immature() == 0 && balance.payable() > 0)
-                .isPresent()));
+        await().until(() -> Stream.of(accounts)
+                .allMatch(account -> pool.balance(account)
+                        .filter(balance -> balance.immature() == 0 && balance.payable() > 0)
+                        .isPresent()));
     }
 
     /** Credits addresses with a deposit that never arrived. */
     void creditFromNothing(Collection<String> addresses, long amount) {
         PoolCoin coin = pool.pool().coins().get(0);
-        coin.treasury().deposit(new Deposit("pool:fee", 2 * amount * addresses.size(), "never arrived")); // It also pays the fees.
+        coin.treasury()
+                .deposit(new Deposit(
+                        "pool:fee", 2 * amount * addresses.size(), "never arrived")); // It also pays the fees.
         addresses.forEach(address -> coin.corrections().write(new Correction("pool:fee", address, amount, "gift")));
     }
 
@@ -256,8 +270,12 @@ abstract class SignerFixture {
 
     /** Waits until the pool's health reports a problem with this code. */
     Trouble awaitTrouble(String code) {
-        return await().until(() -> pool.health().troubles(), all -> all.stream().anyMatch(one -> code.equals(one.code())))
-                .stream().filter(one -> code.equals(one.code())).findFirst().orElseThrow();
+        return await()
+                .until(() -> pool.health().troubles(), all -> all.stream().anyMatch(one -> code.equals(one.code())))
+                .stream()
+                .filter(one -> code.equals(one.code()))
+                .findFirst()
+                .orElseThrow();
     }
 
     /** Asserts that nothing was refused, and that the budget has paid for no more than transaction fees. */

@@ -98,12 +98,16 @@ class SignerKillIT extends SignerFixture {
         do {
             synchronized (proxy) { // The signer seems to hang meanwhile, which must not stop mining.
                 advance();
-                killOnce(victim, point -> (!IS_SHORT || MAIN_METHODS.stream().anyMatch(method -> point.endsWith(" " + method))) && killedAt.add(point));
+                killOnce(
+                        victim,
+                        point -> (!IS_SHORT || MAIN_METHODS.stream().anyMatch(method -> point.endsWith(" " + method)))
+                                && killedAt.add(point));
             }
             awaitPayment();
         } while (++payouts == killedAt.size());
 
-        System.out.printf("%s: killed the %s at %d points: %s%n", coin, victim, killedAt.size(), new TreeSet<>(killedAt));
+        System.out.printf(
+                "%s: killed the %s at %d points: %s%n", coin, victim, killedAt.size(), new TreeSet<>(killedAt));
         for (String method : MAIN_METHODS) {
             assertThat(killedAt).contains("before " + method, "after " + method);
         }
@@ -120,11 +124,19 @@ class SignerKillIT extends SignerFixture {
 
     private void startWhatIsDown() throws InterruptedException {
         if (!running.containsKey(Victim.SIGNER)) {
-            PoolProcess process = track(PoolProcess.start(PoolMain.class, "signer", "run", "--config", signerSettings().toString()));
+            PoolProcess process = track(PoolProcess.start(
+                    PoolMain.class,
+                    "signer",
+                    "run",
+                    "--config",
+                    signerSettings().toString()));
             process.awaitLine(line -> line.contains("listening on"));
             running.put(Victim.SIGNER, process);
         }
-        running.computeIfAbsent(Victim.POOL, absent -> track(PoolProcess.start(EagerPool.class, directory.resolve("pool.yaml").toString())));
+        running.computeIfAbsent(
+                Victim.POOL,
+                absent -> track(PoolProcess.start(
+                        EagerPool.class, directory.resolve("pool.yaml").toString())));
     }
 
     private void advance() throws Exception {
@@ -154,7 +166,12 @@ class SignerKillIT extends SignerFixture {
     private void awaitPayment() throws InterruptedException {
         await().pollInSameThread().untilAsserted(() -> {
             startWhatIsDown();
-            assertThat(chain.call("getrawmempool")).as(() -> running.values().stream().map(PoolProcess::err).toList().toString()).isNotEmpty();
+            assertThat(chain.call("getrawmempool"))
+                    .as(() -> running.values().stream()
+                            .map(PoolProcess::err)
+                            .toList()
+                            .toString())
+                    .isNotEmpty();
         });
         synchronized (proxy) {
             proxy.drops = point -> false;

@@ -75,7 +75,8 @@ class SignerRequestsIT extends SignerFixture {
 
     /** Returns a certificate with the same names as the pool's, from another secret. */
     private static KeyManager[] otherKey() throws Exception {
-        KeyAuthority.Identity other = new KeyAuthority("otedama signer", new byte[32]).issue("wallet", "signer.invalid");
+        KeyAuthority.Identity other =
+                new KeyAuthority("otedama signer", new byte[32]).issue("wallet", "signer.invalid");
         KeyStore store = KeyStore.getInstance("JKS");
         store.load(null, null);
         store.setKeyEntry("other", other.key(), new char[0], new Certificate[] {other.certificate()});
@@ -85,18 +86,23 @@ class SignerRequestsIT extends SignerFixture {
     }
 
     private void assertRejected(String path, String request, String reason) throws IOException {
-        assertThat(RpcProxy.post(tls, signerPort, path, request).body()).containsIgnoringCase(reason).doesNotContain(chain.tip());
+        assertThat(RpcProxy.post(tls, signerPort, path, request).body())
+                .containsIgnoringCase(reason)
+                .doesNotContain(chain.tip());
     }
 
     private void callEveryMethod() {
-        List<String> listed = chain.call("help").asText().lines()
+        List<String> listed = chain.call("help")
+                .asText()
+                .lines()
                 .filter(line -> line.matches("[a-z].*"))
                 .map(line -> line.split(" ", 2)[0])
                 .toList();
         assertThat(listed).containsAll(ALLOWED).contains("sendtoaddress", "walletpassphrase", "stop");
         List<String> hidden = List.of("invalidateblock", "setmocktime", "generatetoaddress");
         for (String method : Stream.concat(listed.stream(), hidden.stream()).toList()) {
-            boolean isUnknown = catchThrowable(() -> ask(method)) instanceof RpcException e && e.code() == RpcException.UNKNOWN_METHOD;
+            boolean isUnknown = catchThrowable(() -> ask(method)) instanceof RpcException e
+                    && e.code() == RpcException.UNKNOWN_METHOD;
             assertThat(isUnknown).as("%s is rejected", method).isNotEqualTo(ALLOWED.contains(method));
         }
     }
@@ -146,7 +152,9 @@ class SignerRequestsIT extends SignerFixture {
         divide(chain.utxos(poolAddress).get(0).path("txid").asText(), all);
         chain.mineOnly(sign(payment(utxos, paid, FEE)));
 
-        assertThat(chain.received(paid.keySet().toArray(String[]::new))).isEqualTo(sum(paid)).isGreaterThan(limit);
+        assertThat(chain.received(paid.keySet().toArray(String[]::new)))
+                .isEqualTo(sum(paid))
+                .isGreaterThan(limit);
         chain.generate(FINAL_DEPTH);
         assertOnlyFeesUsedTheBudget();
         assertThat(status().allowances()).hasSize(98_000);

@@ -54,7 +54,8 @@ class WrongLedgerIT extends SignerFixture {
 
         assertThat(chain.received(mallory)).isEqualTo(10 * COIN);
         assertThat(status().allowances()).isEmpty();
-        await().until(() -> pool.health().troubles().stream().noneMatch(one -> refusal.code().equals(one.code())));
+        await().until(() -> pool.health().troubles().stream()
+                .noneMatch(one -> refusal.code().equals(one.code())));
     }
 
     @ParameterizedTest
@@ -63,7 +64,9 @@ class WrongLedgerIT extends SignerFixture {
     void aChangedAddressIsPaidOnlyAfterItsAllowanceIsMoved(String coin) throws Exception {
         start(coin);
         String ticker = chain.network().rules().ticker();
-        Account account = pool.accounts().put(Account.named("alice").withPayout(ticker, Payout.to(alice))).join();
+        Account account = pool.accounts()
+                .put(Account.named("alice").withPayout(ticker, Payout.to(alice)))
+                .join();
         long earned = mine("alice");
         mature("alice");
         pool.payouts().refresh().join();

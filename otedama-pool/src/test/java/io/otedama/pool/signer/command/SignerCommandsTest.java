@@ -45,7 +45,14 @@ class SignerCommandsTest {
     @BeforeEach
     void describeSigner() {
         settings.putAll(Map.of(
-                "wallet", node.url(), "listen", "127.0.0.1:0", "data", directory.resolve("signer").toString(), "dailyLimit", "70000"));
+                "wallet",
+                node.url(),
+                "listen",
+                "127.0.0.1:0",
+                "data",
+                directory.resolve("signer").toString(),
+                "dailyLimit",
+                "70000"));
     }
 
     @AfterEach
@@ -57,8 +64,12 @@ class SignerCommandsTest {
     private String[] line(String... words) throws IOException {
         Path file = Files.write(
                 directory.resolve("signer.yaml"),
-                settings.entrySet().stream().map(key -> key.getKey() + ": " + key.getValue()).toList());
-        return Stream.of(List.of("signer"), List.of(words), List.of("--config=" + file)).flatMap(List::stream).toArray(String[]::new);
+                settings.entrySet().stream()
+                        .map(key -> key.getKey() + ": " + key.getValue())
+                        .toList());
+        return Stream.of(List.of("signer"), List.of(words), List.of("--config=" + file))
+                .flatMap(List::stream)
+                .toArray(String[]::new);
     }
 
     private List<String> succeed(String... words) throws IOException {
@@ -125,8 +136,17 @@ class SignerCommandsTest {
     @ParameterizedTest
     @ValueSource(
             strings = {
-                BOB, BOB + "=0.5", BOB + "=-1", BOB + "=0", BOB + "=1,500", BOB + "=1,500,500", BOB + "=5 BTC",
-                BOB + "=9999999999999999999", BOB + "x=1", "BCRT1QW508D6QEJXTDG4Y5R3ZARVARY0C5XW7KYGT080=1", "--from " + BOB
+                BOB,
+                BOB + "=0.5",
+                BOB + "=-1",
+                BOB + "=0",
+                BOB + "=1,500",
+                BOB + "=1,500,500",
+                BOB + "=5 BTC",
+                BOB + "=9999999999999999999",
+                BOB + "x=1",
+                "BCRT1QW508D6QEJXTDG4Y5R3ZARVARY0C5XW7KYGT080=1",
+                "--from " + BOB
             })
     void oneInvalidLineAllowsNothing(String invalid) throws IOException {
         List<String> before = succeed("init");
@@ -155,7 +175,8 @@ class SignerCommandsTest {
         try (CommandThread signer = CommandThread.start(line("run"))) {
             signer.awaitLine(LISTENING);
 
-            await().untilAsserted(() -> assertThat(String.join("", bodies)).contains("signer-report", "signer-alarm", "bitcoin-regtest: "));
+            await().untilAsserted(() ->
+                    assertThat(String.join("", bodies)).contains("signer-report", "signer-alarm", "bitcoin-regtest: "));
         } finally {
             webhook.stop(0);
         }
@@ -189,23 +210,28 @@ class SignerCommandsTest {
     }
 
     private void copyKey() throws IOException {
-        Files.copy(directory.resolve("signer/wallet.key"), directory.resolve("copy.key"), StandardCopyOption.COPY_ATTRIBUTES);
+        Files.copy(
+                directory.resolve("signer/wallet.key"),
+                directory.resolve("copy.key"),
+                StandardCopyOption.COPY_ATTRIBUTES);
     }
 
     /** Checks a pool while the signer runs. */
     private CommandRun check(String moreSettings) throws Exception {
         try (CommandThread signer = CommandThread.start(line("run"))) {
             String address = signer.awaitLine(LISTENING);
-            Path file = Files.write(directory.resolve("pool.yaml"), List.of(
-                    "nodes: " + node.url(),
-                    "address: " + ALICE,
-                    "payout: prop:fee=100",
-                    "listen: 127.0.0.1:0",
-                    "http: off",
-                    "data: " + directory.resolve("pool"),
-                    "wallet: signer://" + address,
-                    "walletKey: " + directory.resolve("copy.key"),
-                    moreSettings.replace("SIGNER", address)));
+            Path file = Files.write(
+                    directory.resolve("pool.yaml"),
+                    List.of(
+                            "nodes: " + node.url(),
+                            "address: " + ALICE,
+                            "payout: prop:fee=100",
+                            "listen: 127.0.0.1:0",
+                            "http: off",
+                            "data: " + directory.resolve("pool"),
+                            "wallet: signer://" + address,
+                            "walletKey: " + directory.resolve("copy.key"),
+                            moreSettings.replace("SIGNER", address)));
             return CommandRun.of("check", "--config=" + file);
         }
     }
