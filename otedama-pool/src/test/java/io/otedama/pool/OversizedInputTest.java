@@ -111,6 +111,15 @@ class OversizedInputTest {
         assertThatThrownBy(pool::build).hasMessageContainingAll("OTEDAMA_WALLET_FILE", file.toString(), "larger than");
     }
 
+    /** These settings are also read to find the libraries that they need. */
+    @ParameterizedTest
+    @ValueSource(strings = {"OTEDAMA_WALLET_FILE", "OTEDAMA_STORE_FILE", "OTEDAMA_BACKUP_TO_FILE"})
+    void unreadableSecretIsNotTakenForAnUnsetOne(String variable) throws IOException {
+        String missing = directory.resolve("missing").toString();
+        OtedamaBuilder pool = Otedama.builder(settings("")).environment(Map.of(variable, missing));
+        assertThatThrownBy(pool::build).hasMessageContainingAll(variable, missing);
+    }
+
     @Test
     void fileFullOfErrorsReportsOnlyTheFirstFew() throws IOException {
         Path junk = Files.writeString(directory.resolve("junk.txt"), "junk\n".repeat(5_000));

@@ -40,6 +40,8 @@ public final class EnvironmentSettings {
     private final Set<String> overriddenKeys;
     private final Set<Path> inputFiles = new TreeSet<>();
 
+    private @Nullable Problems lastProblems;
+
     /**
      * A single-line value, which may be a comma-separated list.
      *
@@ -132,6 +134,11 @@ public final class EnvironmentSettings {
     Text value(String key, Problems problems) {
         String name = effectiveName(key);
         keys.add(name);
+        // An earlier pass over the settings may have ignored its problems, so each one tries a failed variable again.
+        if (!problems.equals(lastProblems)) {
+            lastProblems = problems;
+            values.values().removeIf(Optional::isEmpty);
+        }
         return isOverridden(key)
                 ? null
                 : values.computeIfAbsent(name, unread -> Optional.ofNullable(read(name, problems)))
