@@ -3,6 +3,7 @@ package io.otedama.simulation.signer;
 import io.otedama.internal.SafeClose;
 import io.otedama.internal.Threads;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -19,7 +20,7 @@ final class SignerLink implements AutoCloseable {
     private final ServerSocket listener;
     private final Set<Socket> sockets = ConcurrentHashMap.newKeySet();
     private InetSocketAddress signer;
-    private boolean isPoolIsolated;
+    private volatile boolean isPoolIsolated;
 
     SignerLink() {
         try {
@@ -40,11 +41,15 @@ final class SignerLink implements AutoCloseable {
         sockets.forEach(this::disconnect);
     }
 
+    /**
+     * A connection breaks only with its next bytes. The call that triggers a kill must not fail before that kill is
+     * complete, or the simulation would go on mining with a pool whose disk is already lost.
+     */
     synchronized void setPoolIsolated(boolean isIsolated) {
-        isPoolIsolated = isIsolated;
-        if (isIsolated) {
+        if (isPoolIsolated && !isIsolated) {
             sockets.forEach(this::disconnect);
         }
+        isPoolIsolated = isIsolated;
     }
 
     private void acceptAll() {
@@ -73,7 +78,11 @@ final class SignerLink implements AutoCloseable {
     private void forward(Socket from, Socket to) {
         try {
             to.setTcpNoDelay(true);
-            from.getInputStream().transferTo(to.getOutputStream());
+            InputStream in = from.getInputStream();
+            byte[] buffer = new byte[8_192];
+            for (int count = in.read(buffer); count >= 0 && !isPoolIsolated; count = in.read(buffer)) {
+                to.getOutputStream().write(buffer, 0, count);
+            }
         } catch (IOException e) {
             // Both ends learn of it below.
         }
