@@ -25,11 +25,10 @@ class SignerMonthIT {
             + "accounts=true,names=true,miner-1=split,miner-2=shared,miner-3=address,routineAccountChanges=false,"
             + "scheme=pplns,direct=true,cluster=true,witness=true,upstreams=true,sources=split_with_own,firstFollowsSuggestions=true";
 
-    /** A payment can be cancelled only once it has lost an input. Few blocks are the pool's, so few reorganisations orphan one. */
-    private static final List<Event> CYCLE = Event.parse(
-            "30:fee-bump,60:reorganisation,66:reorganisation,72:reorganisation,78:reorganisation,84:reorganisation,100:kill,"
-                    + "140:signer-outage,200:stolen-input,300:fee-spike,400:kill-while-paying,480:lost-disk,"
-                    + "540:signer-kill-while-paying,620:downtime,720:signer-node-outage");
+    /** A payment can be cancelled only once it has lost an input. */
+    private static final List<Event> CYCLE = Event.parse("30:fee-bump,40:orphaned-division,84:reorganisation,100:kill,"
+            + "140:signer-outage,200:stolen-input,300:fee-spike,400:kill-while-paying,480:lost-disk,"
+            + "540:signer-kill-while-paying,620:downtime,720:signer-node-outage");
 
     /** At this step, the seed draws {@code tides}. */
     private static final Event CHANGE_OF_SCHEME = new Event(2177, "change-scheme");

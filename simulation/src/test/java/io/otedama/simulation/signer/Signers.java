@@ -14,6 +14,8 @@ import java.util.function.BiConsumer;
 
 /** Every wallet is behind a signer, from the start or from some hour on, and the signers' hosts fail. */
 public final class Signers implements Feature {
+    private static final int ORPHAN_DEPTH = 4;
+
     private final List<SignerHost> hosts = new ArrayList<>();
     private World world;
     private int firstStep;
@@ -51,6 +53,7 @@ public final class Signers implements Feature {
         offer("signer-outage", this::beginOutage);
         offer("signer-node-outage", this::beginNodeOutage);
         offer("signer-kill-while-paying", this::killAtNextPayment);
+        offer("orphaned-division", (host, fault) -> orphanNextDivision(host, World.STEPS_PER_DAY));
         new FeeBumps().install(world);
         world.operator().waitsOn("^Check that the signer and its daemon are running");
     }
@@ -132,6 +135,17 @@ public final class Signers implements Feature {
         world.note("the node of " + host + " is down for " + steps + " steps");
         host.setNodeUp(false);
         world.after(steps, () -> host.setNodeUp(true));
+    }
+
+    private void orphanNextDivision(SignerHost host, int stepsLeft) {
+        long maturing = host.status().maturing();
+        world.after(1, () -> {
+            if (world.host().isUp() && host.status().maturing() > maturing) {
+                world.reorganise(host.coin(), ORPHAN_DEPTH);
+            } else if (stepsLeft > 0) {
+                orphanNextDivision(host, stepsLeft - 1);
+            }
+        });
     }
 
     private void killAtNextPayment(SignerHost host, SplittableRandom fault) {
