@@ -63,7 +63,7 @@ class WholePoolIT {
         Result result = simulate(
                 1,
                 "signer=true,signerFromHour=0,scheme=pplns,direct=false,merged=true,miners=2",
-                "10:kill-while-paying,30:fee-bump,34:reorganisation,40:signer-kill-while-paying,70:signer-outage");
+                "10:kill-while-paying,32:fee-bump,34:reorganisation,40:signer-kill-while-paying,70:signer-outage");
 
         assertThat(String.join("\n", result.notes()))
                 .contains("the pool is killed at", "coin is killed at", "bumps the fee", "WALLET_UNREACHABLE")
