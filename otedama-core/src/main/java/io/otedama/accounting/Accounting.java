@@ -456,6 +456,11 @@ public final class Accounting implements AutoCloseable {
         return state.rules.supportsReconciliation();
     }
 
+    /** Returns whether every reader of the journal supports the records of BOOT format 12. */
+    public boolean supportsHosting() {
+        return state.rules.supportsHosting();
+    }
+
     public Reconciliations reconciliations() {
         return state.reconciliations;
     }

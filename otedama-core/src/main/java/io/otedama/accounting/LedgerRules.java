@@ -37,6 +37,7 @@ import io.otedama.spi.BootRecord;
  *   <li>Version 12 starts with BOOT format 10. The state keeps a cluster's API credentials, and who has placed a hold.
  *   <li>Version 13 starts with BOOT format 11. After a restore, the state keeps how much of each balance is older than the
  *       restore, and a reconciliation sheet can be approved.
+ *   <li>Version 14 starts with BOOT format 12. Accounts can have an owner's link and an opening balance.
  * </ul>
  */
 final class LedgerRules {
@@ -52,7 +53,8 @@ final class LedgerRules {
     static final int FUNDS = 11;
     static final int ACCESS = 12;
     static final int RECONCILIATION = 13;
-    static final int NEWEST = RECONCILIATION;
+    static final int HOSTING = 14;
+    static final int NEWEST = HOSTING;
 
     private int version = OLDEST;
 
@@ -67,7 +69,9 @@ final class LedgerRules {
                     + " on, the journal uses the accounting rules of a newer version of Otedama. Run that"
                     + " version or a later one");
         }
-        if (boot.supportsReconciliation()) {
+        if (boot.supportsHosting()) {
+            upgradeTo(HOSTING);
+        } else if (boot.supportsReconciliation()) {
             upgradeTo(RECONCILIATION);
         } else if (boot.tracksAccess()) {
             upgradeTo(ACCESS);
@@ -133,6 +137,10 @@ final class LedgerRules {
 
     boolean supportsReconciliation() {
         return version >= RECONCILIATION;
+    }
+
+    boolean supportsHosting() {
+        return version >= HOSTING;
     }
 
     boolean supportsRegions() {

@@ -42,6 +42,7 @@ public final class BootRecord extends RecordView {
     private static final byte FORMAT_FUNDS = 9;
     private static final byte FORMAT_ACCESS = 10;
     private static final byte FORMAT_RECONCILIATION = 11;
+    private static final byte FORMAT_HOSTING = 12;
 
     /**
      * Format 3.
@@ -61,7 +62,7 @@ public final class BootRecord extends RecordView {
 
     /** Returns the newest format that this version writes and reads. */
     public static int newestFormat() {
-        return FORMAT_RECONCILIATION;
+        return FORMAT_HOSTING;
     }
 
     public BootRecord encode(ByteBuffer bytes, long epochMillis, long bootNumber, Hash256 genesis, String poolName) {
@@ -153,6 +154,12 @@ public final class BootRecord extends RecordView {
     @Internal
     public boolean supportsReconciliation() {
         return format() >= FORMAT_RECONCILIATION;
+    }
+
+    /** Returns whether the records of a hosting business may follow, such as accounts with an owner's link. */
+    @Internal
+    public boolean supportsHosting() {
+        return format() >= FORMAT_HOSTING;
     }
 
     public long bootNumber() {
