@@ -16,6 +16,7 @@ import io.otedama.gateway.http.ApiRouter;
 import io.otedama.gateway.http.ConnectionChannels;
 import io.otedama.gateway.http.ConnectionWatch;
 import io.otedama.gateway.http.Logo;
+import io.otedama.gateway.http.OpenApi;
 import io.otedama.gateway.http.OriginRule;
 import io.otedama.gateway.http.ProblemException;
 import io.otedama.gateway.http.ProblemType;
@@ -100,6 +101,7 @@ final class GatewayAssembly implements AutoCloseable {
     private final RepeatLog log = new RepeatLog(LOG);
     private final AtomicBoolean ticking = new AtomicBoolean();
     private final long timer;
+    private @Nullable String openApiDocument;
 
     // Accessed only by the periodic task.
     private Set<PoolControl.Alarm> alarmsSeen = Set.of();
@@ -186,7 +188,8 @@ final class GatewayAssembly implements AutoCloseable {
                         new AccountListRoutes(pool, parts.clock()).routes(),
                         new AccountRoutes(pool, parts.clock()).routes(),
                         new KeyRoutes(pool, authenticator, parts.clock()).routes(),
-                        new MetaRoutes(events, new HealthProbe(pool, parts.clock()), metrics, config.access()).routes())
+                        new MetaRoutes(events, new HealthProbe(pool, parts.clock()), metrics, config.access())
+                                .routes(this::openApiDocument))
                 .flatMap(List::stream)
                 .map(route -> RegionRoutes.restrict(route, views.coin().role()));
         return pool.elsewhere().isEmpty()
@@ -242,6 +245,13 @@ final class GatewayAssembly implements AutoCloseable {
     PoolSource.About about(String address) {
         PoolSource.About about = pool.elsewhere().orElse(localAbout);
         return new PoolSource.About(about.card(), about.startedAt(), address, authenticator.published());
+    }
+
+    private synchronized String openApiDocument() {
+        if (openApiDocument == null) {
+            openApiDocument = OpenApi.document(routes());
+        }
+        return openApiDocument;
     }
 
     /** Returns all routes, so that tests can check that each is documented and access-controlled. */

@@ -7,7 +7,6 @@ import com.networknt.schema.InputFormat;
 import com.networknt.schema.Schema;
 import com.networknt.schema.SchemaRegistry;
 import com.networknt.schema.SpecificationVersion;
-import io.otedama.gateway.route.MetaRoutes;
 import java.net.http.HttpResponse;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,15 +19,23 @@ import java.util.concurrent.ConcurrentHashMap;
 final class OpenApiDocument {
     private static final Set<String> METHODS = Set.of("get", "post", "put", "delete");
 
+    private static final String SERVED = fetch();
+
     private final JsonNode document;
     private final SchemaRegistry registry = SchemaRegistry.withDefaultDialect(SpecificationVersion.DRAFT_2020_12);
     private final Map<String, Schema> schemas = new ConcurrentHashMap<>();
 
     OpenApiDocument() {
         try {
-            document = GatewayRig.JSON.readTree(MetaRoutes.openApiDocument());
+            document = GatewayRig.JSON.readTree(SERVED);
         } catch (JsonProcessingException e) {
             throw new IllegalStateException(e);
+        }
+    }
+
+    private static String fetch() {
+        try (GatewayRig rig = GatewayRig.open(builder -> builder)) {
+            return rig.get("/api/v1/openapi.json").body();
         }
     }
 

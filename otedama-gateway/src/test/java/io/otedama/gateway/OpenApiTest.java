@@ -475,13 +475,16 @@ class OpenApiTest {
         }
         assertThat(DOCUMENT.operations()).isEqualTo(routes);
         for (ApiRoute route : rig.gateway.routes()) {
+            assertThat(route.summary()).as(route.path()).isNotBlank();
+            assertThat(DOCUMENT.successStatuses(route.method() + " " + route.path()))
+                    .as(route.path())
+                    .isNotEmpty();
             assertThat(DOCUMENT.queryKeys(route.method() + " " + route.path()))
-                    .as("the query of " + route.path())
-                    .containsExactlyInAnyOrderElementsOf(route.query());
-            assertThat(DOCUMENT.bodyKeys(route.method() + " " + route.path()))
-                    .as("the body of " + route.path())
-                    .containsExactlyInAnyOrderElementsOf(route.keys());
+                    .as(route.path())
+                    .isEqualTo(route.query())
+                    .doesNotHaveDuplicates();
         }
+        assertThat(DOCUMENT.json().findValuesAsText("operationId")).doesNotHaveDuplicates();
     }
 
     /** Ignoring a misspelled key such as {@code --dry-run}, the command-line spelling, would really move the funds. */

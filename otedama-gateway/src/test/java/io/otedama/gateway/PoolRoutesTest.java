@@ -194,7 +194,8 @@ class PoolRoutesTest {
         assertThat(script.statusCode()).isEqualTo(200);
         assertThat(script.body()).contains("uPlot");
         assertThat(script.headers().firstValue("Content-Type")).contains("text/javascript; charset=utf-8");
-        assertThat(rig.get("/assets/..%2f..%2fio/otedama/gateway/openapi.json").statusCode())
+        assertThat(rig.get("/assets/..%2f..%2fio/otedama/gateway/openapi/document.json")
+                        .statusCode())
                 .isEqualTo(404);
         assertThat(rig.get("/assets/nothing.js").statusCode()).isEqualTo(404);
     }

@@ -66,7 +66,7 @@ class LinksTest {
         assertThat(broken).isEmpty();
         assertThat(texts.keySet())
                 .map(file -> file.getFileName().toString())
-                .contains("PoolPlan.java", "openapi.json", "app.js", "alerts.yaml", "postinst");
+                .contains("PoolPlan.java", "document.json", "app.js", "alerts.yaml", "postinst");
     }
 
     @Test

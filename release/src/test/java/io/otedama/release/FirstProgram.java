@@ -6,7 +6,6 @@ import static org.awaitility.Awaitility.await;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.otedama.chain.Address;
-import io.otedama.gateway.route.MetaRoutes;
 import io.otedama.node.regtest.RegtestChain;
 import io.otedama.node.regtest.RegtestServer;
 import io.otedama.node.regtest.TxOutput;
@@ -147,7 +146,7 @@ final class FirstProgram {
         String key =
                 Files.readString(project.resolve("pool/first-admin-key.txt")).strip();
         List<String> paths = new ObjectMapper()
-                .readTree(MetaRoutes.openApiDocument()).get("paths").properties().stream()
+                .readTree(get("/api/v1/openapi.json")).get("paths").properties().stream()
                         .filter(path -> path.getValue().has("get"))
                         .map(path -> path.getKey().replaceAll("\\{\\w+}", MINER))
                         .filter(path -> path.startsWith("/api/"))

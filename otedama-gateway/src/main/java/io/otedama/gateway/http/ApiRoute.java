@@ -2,20 +2,17 @@ package io.otedama.gateway.http;
 
 import io.otedama.gateway.view.Page;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * One operation of the API: its method, path, required permission, accepted parameters and handler.
- *
- * @param method GET, POST, PUT or DELETE
- * @param path in OpenAPI notation, such as {@code /api/v1/blocks/{hash}}
- * @param keys the fields that its JSON body may have; empty if it takes no body
- * @param query the query parameters that it accepts
+ * One operation of the API. Its declaration drives the router, the validation of requests and the {@link OpenApi} document.
+ * Immutable: each method that declares something returns a copy.
  */
-public record ApiRoute(
-        String method, String path, Permission permission, List<String> keys, List<String> query, Handler handler) {
+public final class ApiRoute {
     /** The query parameter that selects a coin. */
     public static final String COIN = "coin";
 
@@ -36,9 +33,38 @@ public record ApiRoute(
         Reply handle(ApiRequest request);
     }
 
-    public ApiRoute {
-        keys = List.copyOf(keys);
-        query = List.copyOf(query);
+    private final String method;
+    private final String path;
+    private Permission permission;
+    private Handler handler;
+    private String summary = "";
+    private String operationId = "";
+    private boolean isDeprecated;
+    private List<Parameter> parameters = List.of();
+    private String bodySchema = "";
+    private boolean isBodyRequired;
+    private List<Response> responses = List.of();
+    private List<Integer> problems = List.of();
+
+    private ApiRoute(String method, String path, Permission permission, Handler handler) {
+        this.method = method;
+        this.path = path;
+        this.permission = permission;
+        this.handler = handler;
+    }
+
+    private ApiRoute with(Consumer<ApiRoute> change) {
+        ApiRoute copy = new ApiRoute(method, path, permission, handler);
+        copy.summary = summary;
+        copy.operationId = operationId;
+        copy.isDeprecated = isDeprecated;
+        copy.parameters = parameters;
+        copy.bodySchema = bodySchema;
+        copy.isBodyRequired = isBodyRequired;
+        copy.responses = responses;
+        copy.problems = problems;
+        change.accept(copy);
+        return copy;
     }
 
     /**
@@ -57,45 +83,161 @@ public record ApiRoute(
 
     /** Creates a GET route whose response is not JSON or has its own status code. */
     public static ApiRoute read(String path, Permission permission, Handler handler) {
-        return new ApiRoute("GET", path, permission, List.of(), List.of(), handler);
+        return new ApiRoute("GET", path, permission, handler);
     }
 
-    /**
-     * Creates a POST route.
-     *
-     * @param keys the allowed body fields; empty if it takes no body
-     */
-    public static ApiRoute post(String path, List<String> keys, Handler handler) {
-        return new ApiRoute("POST", path, Permission.ADMIN_WRITE, keys, List.of(), handler);
+    /** Creates a POST route that requires {@code admin:write}. */
+    public static ApiRoute post(String path, Handler handler) {
+        return new ApiRoute("POST", path, Permission.ADMIN_WRITE, handler);
     }
 
-    public static ApiRoute put(String path, List<String> keys, Handler handler) {
-        return new ApiRoute("PUT", path, Permission.ADMIN_WRITE, keys, List.of(), handler);
+    /** Creates a PUT route that requires {@code admin:write}. */
+    public static ApiRoute put(String path, Handler handler) {
+        return new ApiRoute("PUT", path, Permission.ADMIN_WRITE, handler);
     }
 
+    /** Creates a DELETE route that requires {@code admin:write}. */
     public static ApiRoute delete(String path, Handler handler) {
-        return new ApiRoute("DELETE", path, Permission.ADMIN_WRITE, List.of(), List.of(), handler);
+        return new ApiRoute("DELETE", path, Permission.ADMIN_WRITE, handler);
     }
 
-    /** Returns a copy that also accepts these query parameters. */
-    public ApiRoute withQueryParameters(String... parameters) {
-        List<String> all = Stream.concat(query.stream(), Stream.of(parameters)).toList();
-        return new ApiRoute(method, path, permission, keys, all, handler);
+    /** Says what the route does. The first sentence also names a change in the activity log. */
+    public ApiRoute withSummary(String text) {
+        return with(copy -> copy.summary = text);
     }
 
-    /** Returns a copy that accepts the pagination parameters. */
+    /** Keeps a released operation ID that does not follow from the path. */
+    public ApiRoute withOperationId(String id) {
+        return with(copy -> copy.operationId = id);
+    }
+
+    public ApiRoute deprecated() {
+        return with(copy -> copy.isDeprecated = true);
+    }
+
+    /** Accepts a JSON body with the fields of this {@linkplain Schemas schema}, and no others. */
+    public ApiRoute withBody(String schema) {
+        return withOptionalBody(schema).with(copy -> copy.isBodyRequired = true);
+    }
+
+    public ApiRoute withOptionalBody(String schema) {
+        return with(copy -> copy.bodySchema = schema);
+    }
+
+    /** Accepts these query parameters. One whose name is in the path describes that path parameter instead. */
+    public ApiRoute withParameters(Parameter... more) {
+        return with(copy -> copy.parameters =
+                Stream.concat(parameters.stream(), Stream.of(more)).toList());
+    }
+
+    /** Accepts the pagination parameters. */
     public ApiRoute paginated() {
-        return withQueryParameters("limit", "cursor");
+        return withParameters(Parameter.LIMIT, Parameter.CURSOR);
     }
 
-    /** Returns a copy that accepts the {@code coin} parameter. */
+    /** Accepts the {@code coin} parameter. */
     public ApiRoute withCoins() {
-        return withQueryParameters(COIN);
+        return withParameters(Parameter.COIN);
+    }
+
+    /** Declares the {@linkplain Schemas schema} of the response with status 200. */
+    public ApiRoute returning(String schema) {
+        return returning(schema, "");
+    }
+
+    public ApiRoute returning(String schema, String description) {
+        return returning(Response.json(200, schema, description));
+    }
+
+    public ApiRoute returning(Response response) {
+        return with(copy -> copy.responses =
+                Stream.concat(responses.stream(), Stream.of(response)).toList());
+    }
+
+    /** Declares the error statuses that do not follow from the route's method, parameters and permission. */
+    public ApiRoute failingWith(Integer... statuses) {
+        return with(copy -> copy.problems = List.of(statuses));
+    }
+
+    public String method() {
+        return method;
+    }
+
+    /** Returns the path in OpenAPI notation, such as {@code /api/v1/blocks/{hash}}. */
+    public String path() {
+        return path;
+    }
+
+    public Permission permission() {
+        return permission;
+    }
+
+    public Handler handler() {
+        return handler;
+    }
+
+    public String summary() {
+        return summary;
+    }
+
+    String operationId() {
+        return operationId;
+    }
+
+    boolean isDeprecated() {
+        return isDeprecated;
+    }
+
+    String bodySchema() {
+        return bodySchema;
+    }
+
+    boolean isBodyRequired() {
+        return isBodyRequired;
+    }
+
+    List<Response> responses() {
+        return responses;
+    }
+
+    List<Integer> problems() {
+        return problems;
+    }
+
+    List<Parameter> pathParameters() {
+        return PARAMETER
+                .matcher(path)
+                .results()
+                .map(match -> match.group(1))
+                .map(name -> parameter(name).orElse(Parameter.text(name, "")))
+                .toList();
+    }
+
+    private Optional<Parameter> parameter(String name) {
+        return parameters.stream()
+                .filter(parameter -> parameter.name().equals(name))
+                .findFirst();
+    }
+
+    List<Parameter> queryParameters() {
+        return parameters.stream()
+                .filter(parameter -> !path.contains("{" + parameter.name() + "}"))
+                .toList();
+    }
+
+    /** Returns the names of the query parameters that the route accepts. */
+    public List<String> query() {
+        return queryParameters().stream().map(Parameter::name).toList();
+    }
+
+    /** Returns the fields that its JSON body may have; empty if it takes no body. */
+    public List<String> keys() {
+        return takesBody() ? Schemas.fieldsOf(bodySchema) : List.of();
     }
 
     /** Returns whether the route accepts the {@code coin} parameter. */
     public boolean acceptsCoin() {
-        return query.contains(COIN);
+        return parameter(COIN).isPresent();
     }
 
     /** Returns whether this route imitates the API of other pool software, and so is not part of this API. */
@@ -110,17 +252,17 @@ public record ApiRoute(
 
     /** Returns a copy that requires another permission. */
     public ApiRoute requiring(Permission newPermission) {
-        return new ApiRoute(method, path, newPermission, keys, query, handler);
+        return with(copy -> copy.permission = newPermission);
     }
 
     /** Returns a copy with another handler. */
     public ApiRoute withHandler(Handler newHandler) {
-        return new ApiRoute(method, path, permission, keys, query, newHandler);
+        return with(copy -> copy.handler = newHandler);
     }
 
     /** Returns whether the route takes a JSON object as its body. */
     public boolean takesBody() {
-        return !keys.isEmpty();
+        return !bodySchema.isEmpty();
     }
 
     /** Returns the path in Vert.x notation, such as {@code /api/v1/blocks/:hash}. */

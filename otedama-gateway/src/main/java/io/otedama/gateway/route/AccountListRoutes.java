@@ -8,10 +8,12 @@ import io.otedama.gateway.auth.Scope;
 import io.otedama.gateway.csv.AccountExport;
 import io.otedama.gateway.http.ApiRequest;
 import io.otedama.gateway.http.ApiRoute;
+import io.otedama.gateway.http.Parameter;
 import io.otedama.gateway.http.Permission;
 import io.otedama.gateway.http.ProblemException;
 import io.otedama.gateway.http.ProblemType;
 import io.otedama.gateway.http.Reply;
+import io.otedama.gateway.http.Response;
 import io.otedama.gateway.view.AccountSelection;
 import io.otedama.gateway.view.AccountSelection.Filter;
 import io.otedama.gateway.view.AccountSelection.Sort;
@@ -54,13 +56,47 @@ public final class AccountListRoutes {
     }
 
     public List<ApiRoute> routes() {
+        Parameter coin = Parameter.text(
+                "coin", "The ticker or chain of the coin whose balances to show. Default: the pool's own.");
         return List.of(
                 ApiRoute.read(AccountRoutes.ACCOUNTS, Permission.ACCOUNTS_READ, this::list)
-                        .withQueryParameters("search", "filter", "sort", "order", "format")
-                        .withCoins()
-                        .paginated(),
+                        .withSummary(
+                                "Lists the registered accounts, or exports them as CSV. Needs admin:read or accounts:write.")
+                        .withParameters(
+                                Parameter.text("search", "A case-insensitive part of a name or of a payout address."),
+                                Parameter.text(
+                                                "filter",
+                                                "The accounts to list. offline, mining, not-mining and unpaid need admin:read. "
+                                                        + "Default: all.")
+                                        .oneOf(
+                                                "all",
+                                                "offline",
+                                                "mining",
+                                                "not-mining",
+                                                "unpaid",
+                                                "held",
+                                                "closed",
+                                                "address-change"),
+                                Parameter.text("sort", "All but name need admin:read. Default: name.")
+                                        .oneOf("name", "balance", "hashrate", "offline"),
+                                Parameter.text("order", "Default: asc by name, otherwise desc.")
+                                        .oneOf("asc", "desc"),
+                                Parameter.text(
+                                                "format",
+                                                "csv exports the settings of all selected accounts, and takes no limit or cursor. "
+                                                        + "Default: json.")
+                                        .oneOf("json", "csv"),
+                                coin)
+                        .paginated()
+                        .returning(Response.json(200, "Accounts", "The selected accounts.")
+                                .orCsv())
+                        .failingWith(409),
                 ApiRoute.get(AccountRoutes.ACCOUNT, Permission.ACCOUNTS_READ, this::show)
-                        .withCoins());
+                        .withSummary("One registered account. Needs admin:read or accounts:write.")
+                        .withOperationId("getAdminAccount")
+                        .withParameters(Parameter.text("name", "An account name, or an address."), coin)
+                        .returning("Account", "A registered account.")
+                        .failingWith(409));
     }
 
     /** @param stats null if the caller may not read them */

@@ -13,11 +13,13 @@ import io.otedama.gateway.csv.AccountImport;
 import io.otedama.gateway.csv.ImportSummary;
 import io.otedama.gateway.http.ApiRequest;
 import io.otedama.gateway.http.ApiRoute;
+import io.otedama.gateway.http.Parameter;
 import io.otedama.gateway.http.Permission;
 import io.otedama.gateway.http.ProblemException;
 import io.otedama.gateway.http.ProblemException.FieldError;
 import io.otedama.gateway.http.ProblemType;
 import io.otedama.gateway.http.Reply;
+import io.otedama.gateway.http.Response;
 import io.otedama.gateway.view.AccountView;
 import io.otedama.gateway.view.PoolSource;
 import io.otedama.operator.AccountOutcome;
@@ -32,7 +34,6 @@ import io.otedama.spi.PoolClock;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 
 /**
  * Routes that change customer accounts and their watcher links. Settling moves a balance in the ledger, and resuming vouches for
@@ -53,19 +54,55 @@ public final class AccountRoutes {
     }
 
     public List<ApiRoute> routes() {
-        List<String> putKeys = Stream.concat(Stream.of("version", "adopt", "dryRun"), AccountPatch.FIELDS.stream())
-                .toList();
+        Parameter name = Parameter.text("name", "An account name, or an address.");
         return List.of(
-                ApiRoute.get("/api/v1/watcher", Permission.OWN_ACCOUNT, AccountRoutes::watched),
-                ApiRoute.put(ACCOUNT, putKeys, this::put).requiring(Permission.ACCOUNTS_WRITE),
-                ApiRoute.post(ACCOUNT + "/watcher", List.of(), this::newWatcher).requiring(Permission.ACCOUNTS_WRITE),
-                ApiRoute.delete(ACCOUNT + "/watcher", this::revokeWatcher).requiring(Permission.ACCOUNTS_WRITE),
-                ApiRoute.post(ACCOUNT + "/settle", List.of("total", "dryRun"), this::settle)
-                        .withCoins(),
+                ApiRoute.get("/api/v1/watcher", Permission.OWN_ACCOUNT, AccountRoutes::watched)
+                        .withSummary("The account that a watcher link or a credential with the scope miner reads.")
+                        .returning("Watched", "The account that the credential reads.")
+                        .failingWith(404),
+                ApiRoute.put(ACCOUNT, this::put)
+                        .requiring(Permission.ACCOUNTS_WRITE)
+                        .withSummary("Creates or changes an account, or previews that. Needs accounts:write. Responds "
+                                + "with 409 to a stale version (stale-version) and to a name that needs adopt "
+                                + "(name-in-ledger).")
+                        .withOperationId("putAdminAccount")
+                        .withParameters(name)
+                        .withBody("AccountChange")
+                        .returning("StoredAccount", "The account after the change."),
+                ApiRoute.post(ACCOUNT + "/watcher", this::newWatcher)
+                        .requiring(Permission.ACCOUNTS_WRITE)
+                        .withSummary("Creates a watcher link and revokes the previous one. Needs accounts:write.")
+                        .withOperationId("postAdminAccountWatcher")
+                        .withParameters(name)
+                        .returning(Response.json(
+                                201, "WatcherLink", "A new watcher link. Its secret is shown only once.")),
+                ApiRoute.delete(ACCOUNT + "/watcher", this::revokeWatcher)
+                        .requiring(Permission.ACCOUNTS_WRITE)
+                        .withSummary("Revokes the watcher link. Needs accounts:write.")
+                        .withOperationId("deleteAdminAccountWatcher")
+                        .withParameters(name)
+                        .returning(Response.NO_CONTENT),
+                ApiRoute.post(ACCOUNT + "/settle", this::settle)
+                        .withSummary("Records that the application has credited the customer in its own ledger, or "
+                                + "previews that.")
+                        .withOperationId("postAdminAccountSettle")
+                        .withParameters(name)
+                        .withCoins()
+                        .withBody("NewSettlement")
+                        .returning("Settlement", "The effect of a settlement."),
                 // No route posts to an account's own path, so an account may be called "import" or "resume".
-                ApiRoute.post(ACCOUNTS + "/import", List.of(ApiRoute.FILE, "dryRun"), this::importFile)
-                        .requiring(Permission.ACCOUNTS_WRITE),
-                ApiRoute.post(ACCOUNTS + "/resume", List.of("dryRun"), this::resume));
+                ApiRoute.post(ACCOUNTS + "/import", this::importFile)
+                        .requiring(Permission.ACCOUNTS_WRITE)
+                        .withSummary(
+                                "Creates and changes accounts from a CSV file, or previews that. Needs accounts:write.")
+                        .withBody("AccountImport")
+                        .returning("ImportSummary", "What the import changes.")
+                        .failingWith(404),
+                ApiRoute.post(ACCOUNTS + "/resume", this::resume)
+                        .withSummary("Resumes the payouts of named accounts after a restore, or previews that.")
+                        .withBody("ResumeTransfers")
+                        .returning("TransfersResumed", "The result of resuming transfers.")
+                        .failingWith(404));
     }
 
     /** The account that the caller's credential reads. */

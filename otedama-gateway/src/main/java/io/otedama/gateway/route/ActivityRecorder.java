@@ -1,7 +1,6 @@
 package io.otedama.gateway.route;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.otedama.activity.ActivityEntry.Outcome;
 import io.otedama.activity.ActivityLog;
@@ -13,9 +12,6 @@ import io.otedama.gateway.http.ApiRequest;
 import io.otedama.gateway.http.ApiRoute;
 import io.otedama.gateway.http.ProblemException;
 import io.otedama.gateway.http.Reply;
-import io.otedama.internal.Calls;
-import java.util.HashMap;
-import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Supplier;
@@ -24,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Records the requests that may change something in the activity log. The gateway passes every route through it, and the
- * entry's title comes from the OpenAPI document, so a new route is recorded without any code of its own. Thread-safe.
+ * entry's title comes from the route's summary, so a new route is recorded without any code of its own. Thread-safe.
  */
 public final class ActivityRecorder {
     private static final String DRY_RUN = "dryRun";
@@ -56,7 +52,7 @@ public final class ActivityRecorder {
         ActivityLog.Recording recording = log.get()
                 .begin(
                         authenticator.actorOf(request.caller()),
-                        new Change(Titles.of(route), describe(route, request)),
+                        new Change(titleOf(route), describe(route, request)),
                         retention);
         try {
             Reply reply = recording.quietly(() -> route.handler().handle(request));
@@ -98,32 +94,8 @@ public final class ActivityRecorder {
                 : body;
     }
 
-    /** The first sentence of each operation's summary, read on first use. */
-    private static final class Titles {
-        private static final Map<String, String> BY_OPERATION = read();
-
-        private static Map<String, String> read() {
-            JsonNode document = Calls.withoutCheckedException(
-                    () -> new ObjectMapper().readTree(MetaRoutes.openApiDocument()),
-                    "Failed to parse the OpenAPI document");
-            Map<String, String> titles = new HashMap<>();
-            for (Map.Entry<String, JsonNode> path : document.path("paths").properties()) {
-                for (Map.Entry<String, JsonNode> operation : path.getValue().properties()) {
-                    titles.put(
-                            operation.getKey().toUpperCase(Locale.ROOT) + " " + path.getKey(),
-                            operation
-                                    .getValue()
-                                    .path("summary")
-                                    .asText()
-                                    .replaceFirst("(, or previews \\w+)?\\.( .*)?$", ""));
-                }
-            }
-            return titles;
-        }
-
-        static String of(ApiRoute route) {
-            String operation = route.method() + " " + route.path();
-            return BY_OPERATION.getOrDefault(operation, operation);
-        }
+    /** Returns the first sentence of the route's summary. */
+    private static String titleOf(ApiRoute route) {
+        return route.summary().replaceFirst("(, or previews \\w+)?\\.( .*)?$", "");
     }
 }

@@ -7,6 +7,7 @@ import io.otedama.activity.Actor;
 import io.otedama.activity.Position;
 import io.otedama.gateway.http.ApiRequest;
 import io.otedama.gateway.http.ApiRoute;
+import io.otedama.gateway.http.Parameter;
 import io.otedama.gateway.http.Permission;
 import io.otedama.gateway.view.Cursor;
 import io.otedama.gateway.view.Page;
@@ -27,8 +28,19 @@ public final class ActivityRoutes {
 
     public List<ApiRoute> routes() {
         return List.of(ApiRoute.get("/api/v1/admin/activity", Permission.ADMIN_READ, this::list)
-                .withQueryParameters("search", "source", "outcome", "from", "to")
-                .paginated());
+                .withSummary("Lists the administrative changes that were requested of this host.")
+                .withParameters(
+                        Parameter.text(
+                                "search", "A case-insensitive part of the actor, credential, action, details or note."),
+                        Parameter.text("source", "Only changes from this source.")
+                                .oneOf("KEY", "TOKEN", "COMMAND", "JAVA"),
+                        Parameter.text("outcome", "Only changes with this outcome.")
+                                .oneOf("DONE", "STARTED", "FAILED", "UNKNOWN"),
+                        Parameter.integer("from", "The earliest time, in milliseconds since 1970."),
+                        Parameter.integer("to", "The end of the period, exclusive."))
+                .paginated()
+                .returning("Activity", "Changes, newest first.")
+                .failingWith(404, 409));
     }
 
     /** The API view of an entry. */

@@ -5,6 +5,7 @@ import io.otedama.gateway.http.ApiRequest;
 import io.otedama.gateway.http.ApiRoute;
 import io.otedama.gateway.http.Permission;
 import io.otedama.gateway.http.Reply;
+import io.otedama.gateway.http.Response;
 import io.otedama.gateway.view.PoolSource;
 import io.otedama.spi.MergedName;
 import io.otedama.spi.PoolControl;
@@ -29,19 +30,41 @@ public final class ControlRoutes {
         String bans = "/api/v1/admin/bans";
         String difficulty = "/api/v1/admin/workers/{name}/difficulty";
         return List.of(
-                ApiRoute.list(bans, Permission.ADMIN_READ, request -> control().bans()),
-                ApiRoute.post(bans, List.of("network", "seconds", "reason"), this::ban),
-                ApiRoute.delete(bans + "/{network}", this::unban),
-                ApiRoute.get("/api/v1/admin/guard/{subject}", Permission.ADMIN_READ, this::standing),
+                ApiRoute.list(bans, Permission.ADMIN_READ, request -> control().bans())
+                        .withSummary("Active bans.")
+                        .returning("Bans"),
+                ApiRoute.post(bans, this::ban)
+                        .withSummary("Bans an address or network.")
+                        .withBody("NewBan")
+                        .returning(Response.json(201, "Ban", "")),
+                ApiRoute.delete(bans + "/{network}", this::unban)
+                        .withSummary("Lifts a ban.")
+                        .returning(Response.NO_CONTENT),
+                ApiRoute.get("/api/v1/admin/guard/{subject}", Permission.ADMIN_READ, this::standing)
+                        .withSummary("The guard's record of an IP address or a worker.")
+                        .returning("Standing"),
                 ApiRoute.list(
-                        "/api/v1/admin/alarms",
-                        Permission.ADMIN_READ,
-                        request -> control().alarms()),
-                ApiRoute.list("/api/v1/admin/pins", Permission.ADMIN_READ, request -> pins()),
-                ApiRoute.get("/api/v1/admin/workers/{name}", Permission.ADMIN_READ, this::worker),
-                ApiRoute.put(difficulty, List.of("difficulty"), this::fixDifficulty),
-                ApiRoute.delete(difficulty, request -> Reply.ok(setDifficulty(request.param("name"), null))),
-                ApiRoute.post("/api/v1/admin/drain", List.of(), this::drain));
+                                "/api/v1/admin/alarms",
+                                Permission.ADMIN_READ,
+                                request -> control().alarms())
+                        .withSummary("Attack detection alarms.")
+                        .returning("Alarms"),
+                ApiRoute.list("/api/v1/admin/pins", Permission.ADMIN_READ, request -> pins())
+                        .withSummary("Pinned difficulties.")
+                        .returning("FixedDifficulties"),
+                ApiRoute.get("/api/v1/admin/workers/{name}", Permission.ADMIN_READ, this::worker)
+                        .withSummary("A worker's IP addresses and pinned difficulty.")
+                        .returning("AdminWorker"),
+                ApiRoute.put(difficulty, this::fixDifficulty)
+                        .withSummary("Pins a worker's difficulty.")
+                        .withBody("NewDifficulty")
+                        .returning("FixedDifficulty"),
+                ApiRoute.delete(difficulty, request -> Reply.ok(setDifficulty(request.param("name"), null)))
+                        .withSummary("Returns a worker to vardiff.")
+                        .returning("FixedDifficulty"),
+                ApiRoute.post("/api/v1/admin/drain", this::drain)
+                        .withSummary("Stops accepting new miners.")
+                        .returning(Response.json(202, "Order", "")));
     }
 
     private PoolControl control() {

@@ -35,28 +35,36 @@ public final class FundsRoutes {
 
     public List<ApiRoute> routes() {
         return List.of(
-                ApiRoute.post(
-                                "/api/v1/admin/ledger/deposit",
-                                List.of("to", "amount", "reason", "reference", "dryRun"),
-                                this::deposit)
-                        .withCoins(),
+                ApiRoute.post("/api/v1/admin/ledger/deposit", this::deposit)
+                        .withSummary("Books money that the operator added to the pool's wallet.")
+                        .withCoins()
+                        .withBody("Deposit")
+                        .returning("Deposited", "The effect of a deposit, in base units."),
                 ApiRoute.read("/api/v1/admin/ledger/rewards", Permission.ADMIN_READ, this::rewards)
-                        .withCoins(),
-                ApiRoute.post(
-                                "/api/v1/admin/ledger/share",
-                                List.of("method", "block", "amounts", "reason", "dryRun"),
-                                this::share)
-                        .withCoins(),
+                        .withSummary("The mature rewards in the wallet whose blocks the ledger lacks.")
+                        .withCoins()
+                        .returning("RecoveredRewards", "The recovered rewards, in base units."),
+                ApiRoute.post("/api/v1/admin/ledger/share", this::share)
+                        .withSummary("Shares recovered rewards by the payout scheme or by a list, or writes them off.")
+                        .withCoins()
+                        .withBody("RewardSharing")
+                        .returning("SharedRewards", "The effect of the decision, in base units."),
                 ApiRoute.post(
                                 "/api/v1/admin/ledger/confirm-new",
-                                List.of("dryRun"),
                                 request -> Reply.ok(perform(pool, request, new ConfirmNewLedgerAction())))
-                        .withCoins(),
+                        .withSummary("Confirms a new ledger beside a wallet that a pool has used before.")
+                        .withCoins()
+                        .withOptionalBody("NewLedgerConfirmation")
+                        .returning("ConfirmedNewLedger", "The effect of the confirmation."),
                 ApiRoute.post(
                                 "/api/v1/admin/ledger/close-restore",
-                                List.of("dryRun"),
                                 request -> Reply.ok(perform(pool, request, new CloseRestoreAction())))
-                        .withCoins());
+                        .withSummary("Declares the restore of an old copy finished. Deprecated: use ledger/reconcile. "
+                                + "Rejected while lost payments are unbooked.")
+                        .deprecated()
+                        .withCoins()
+                        .withOptionalBody("RestoreClosing")
+                        .returning("ClosedRestore", "The effect of closing the restore."));
     }
 
     private Reply deposit(ApiRequest request) {

@@ -11,6 +11,7 @@ import io.otedama.gateway.http.Permission;
 import io.otedama.gateway.http.ProblemException;
 import io.otedama.gateway.http.ProblemType;
 import io.otedama.gateway.http.Reply;
+import io.otedama.gateway.http.Response;
 import io.otedama.gateway.view.CoinList;
 import io.otedama.gateway.view.CoinViews.AddressView;
 import io.otedama.gateway.view.PoolSource;
@@ -40,19 +41,35 @@ public final class KeyRoutes {
     public List<ApiRoute> routes() {
         return List.of(
                 // Every scope that opens an admin route includes this permission.
-                ApiRoute.get("/api/v1/admin/credential", Permission.ACCOUNTS_READ, KeyRoutes::ownCredential),
+                ApiRoute.get("/api/v1/admin/credential", Permission.ACCOUNTS_READ, KeyRoutes::ownCredential)
+                        .withSummary("The caller's own key or token. Needs admin:read or accounts:write.")
+                        .returning("OwnCredential", "The caller's own key or token."),
                 ApiRoute.list(
-                        KEYS,
-                        Permission.ADMIN_READ,
-                        request -> authenticator.keys().list()),
-                ApiRoute.post(KEYS, List.of("name", "scopes", "subject", "expiresAt"), this::createKey),
-                ApiRoute.delete(KEYS + "/{id}", this::deleteKey),
+                                KEYS,
+                                Permission.ADMIN_READ,
+                                request -> authenticator.keys().list())
+                        .withSummary("API keys.")
+                        .returning("Keys"),
+                ApiRoute.post(KEYS, this::createKey)
+                        .withSummary("Creates an API key.")
+                        .withBody("NewKey")
+                        .returning(Response.json(201, "MadeKey", "")),
+                ApiRoute.delete(KEYS + "/{id}", this::deleteKey)
+                        .withSummary("Deletes a key.")
+                        .returning(Response.NO_CONTENT),
                 ApiRoute.list(
-                        TOKENS,
-                        Permission.ADMIN_READ,
-                        request -> authenticator.tokens().list()),
-                ApiRoute.post(TOKENS, List.of("scopes", "subject", "seconds"), this::issueToken),
-                ApiRoute.delete(TOKENS + "/{id}", this::revokeToken));
+                                TOKENS,
+                                Permission.ADMIN_READ,
+                                request -> authenticator.tokens().list())
+                        .withSummary("Valid tokens.")
+                        .returning("Tokens"),
+                ApiRoute.post(TOKENS, this::issueToken)
+                        .withSummary("Creates a token.")
+                        .withBody("NewToken")
+                        .returning(Response.json(201, "MadeToken", "")),
+                ApiRoute.delete(TOKENS + "/{id}", this::revokeToken)
+                        .withSummary("Revokes a token.")
+                        .returning(Response.NO_CONTENT));
     }
 
     /** The key or token with which a request was sent. */

@@ -5,6 +5,7 @@ import io.otedama.error.FeedPositionException;
 import io.otedama.error.JournalException;
 import io.otedama.gateway.http.ApiRequest;
 import io.otedama.gateway.http.ApiRoute;
+import io.otedama.gateway.http.Parameter;
 import io.otedama.gateway.http.Permission;
 import io.otedama.gateway.http.ProblemException;
 import io.otedama.gateway.http.ProblemType;
@@ -28,8 +29,16 @@ public final class LedgerFeedRoute implements AutoCloseable {
 
     public List<ApiRoute> routes() {
         return List.of(ApiRoute.get("/api/v1/admin/ledger/feed", Permission.ADMIN_READ, this::read)
-                .withQueryParameters("after", "limit")
-                .withCoins());
+                .withSummary("Every ledger entry, in journal order. Responds with 409 (position-diverged) to a "
+                        + "position that a restore has invalidated.")
+                .withParameters(
+                        Parameter.text("after", "A saved position, `start` (default) or `latest`."),
+                        Parameter.integer("limit", "The maximum number of entries.")
+                                .between(1, 1000)
+                                .withDefault(500))
+                .withCoins()
+                .returning("LedgerFeed", "Consecutive ledger entries. Save them and the position in one transaction.")
+                .failingWith(409, 410));
     }
 
     /** A {@link LedgerPage} as the API returns it. */

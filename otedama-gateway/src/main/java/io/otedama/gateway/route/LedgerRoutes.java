@@ -18,9 +18,11 @@ import io.otedama.error.ConfigurationException;
 import io.otedama.gateway.auth.Scope;
 import io.otedama.gateway.http.ApiRequest;
 import io.otedama.gateway.http.ApiRoute;
+import io.otedama.gateway.http.Parameter;
 import io.otedama.gateway.http.Permission;
 import io.otedama.gateway.http.ProblemException;
 import io.otedama.gateway.http.Reply;
+import io.otedama.gateway.http.Response;
 import io.otedama.gateway.view.FinancesView;
 import io.otedama.gateway.view.PoolSource;
 import io.otedama.gateway.view.Prospects;
@@ -64,35 +66,61 @@ public final class LedgerRoutes {
     }
 
     public List<ApiRoute> routes() {
-        List<String> keys = List.of("from", "to", "amount", "reason", "reference", "additional", "dryRun");
         return List.of(
-                ApiRoute.list("/api/v1/admin/balances", Permission.ADMIN_READ, request -> balances()),
-                ApiRoute.post("/api/v1/admin/ledger/correct", keys, this::correct)
-                        .withCoins(),
-                ApiRoute.post(
-                                "/api/v1/admin/ledger/withdraw",
-                                List.of("from", "amount", "reason", "reference", "dryRun"),
-                                this::withdraw)
-                        .withCoins(),
-                ApiRoute.post("/api/v1/admin/ledger/reverse", List.of("block", "reason", "dryRun"), this::reverse)
-                        .withCoins(),
-                ApiRoute.post(
-                                "/api/v1/admin/payout/paid",
-                                List.of("txid", "amounts", "deductedFee", "dryRun"),
-                                this::bookPayment)
-                        .withCoins(),
-                ApiRoute.read("/api/v1/admin/earnings", Permission.ADMIN_READ, this::earnings),
-                ApiRoute.post(
-                        "/api/v1/admin/ledger/assign",
-                        List.of("txid", "address", "from", "to", "reason", "additional", "dryRun"),
-                        this::assign),
-                ApiRoute.post(
-                        "/api/v1/admin/ledger/write-off",
-                        List.of("address", "from", "to", "reason", "dryRun"),
-                        this::writeOff),
+                ApiRoute.list("/api/v1/admin/balances", Permission.ADMIN_READ, request -> balances())
+                        .withSummary(
+                                "Each coin's finances: fees earned, reserve, owed to miners, wallet funds and next payout.")
+                        .returning("CoinBalances")
+                        .failingWith(404),
+                ApiRoute.post("/api/v1/admin/ledger/correct", this::correct)
+                        .withSummary("Posts a manual ledger correction, or previews it.")
+                        .withCoins()
+                        .withBody("Correction")
+                        .returning("Corrected", "Balances before and after."),
+                ApiRoute.post("/api/v1/admin/ledger/withdraw", this::withdraw)
+                        .withSummary("Books a withdrawal from one of the pool's own accounts. Sends nothing.")
+                        .withCoins()
+                        .withBody("Withdrawal")
+                        .returning("Withdrawn", "The effect of a withdrawal, in base units."),
+                ApiRoute.post("/api/v1/admin/ledger/reverse", this::reverse)
+                        .withSummary("Takes back the unpaid credits of a lost block.")
+                        .withCoins()
+                        .withBody("Reversal")
+                        .returning("Reversed", "The effect of a reversal, in base units."),
+                ApiRoute.post("/api/v1/admin/payout/paid", this::bookPayment)
+                        .withSummary("Books a payment that the operator made manually. Sends nothing.")
+                        .withCoins()
+                        .withBody("ManualPayment")
+                        .returning("BookedPayment", "The result of booking a manual payment."),
+                ApiRoute.read("/api/v1/admin/earnings", Permission.ADMIN_READ, this::earnings)
+                        .withSummary("The earnings accounts of upstream pools, and their payments.")
+                        .returning("Earnings", "What upstream pools have paid and have yet to pay for, in base units.")
+                        .failingWith(404),
+                ApiRoute.post("/api/v1/admin/ledger/assign", this::assign)
+                        .withSummary("Shares an unassigned upstream payment over a range of days.")
+                        .withBody("Assignment")
+                        .returning("ReceiptStatement", "How an upstream payment is divided, in base units.")
+                        .failingWith(404),
+                ApiRoute.post("/api/v1/admin/ledger/write-off", this::writeOff)
+                        .withSummary("Settles days that an upstream pool will never pay for.")
+                        .withBody("WriteOff")
+                        .returning("WrittenOff", "The days that are written off.")
+                        .failingWith(404),
                 ApiRoute.read("/api/v1/miners/{account}/statement", Permission.ACCOUNT, this::statement)
-                        .withQueryParameters("from", "to", "format")
-                        .withCoins());
+                        .withSummary("An account's statement for a period, as JSON or CSV.")
+                        .withParameters(
+                                Parameter.text(
+                                        "from",
+                                        "A UTC date, an ISO 8601 time or milliseconds since 1970. Default: 31 days before to."),
+                                Parameter.text(
+                                        "to",
+                                        "The same forms; a date includes that day. Default: the end of the current hour."),
+                                Parameter.text("format", "The format of the response.")
+                                        .oneOf("json", "csv")
+                                        .withDefault("json"))
+                        .withCoins()
+                        .returning(Response.json(200, "Statement", "The statement. CSV amounts are in coins.")
+                                .orCsv()));
     }
 
     private Reply statement(ApiRequest request) {

@@ -3,16 +3,18 @@ package io.otedama.gateway.route;
 import io.otedama.gateway.auth.Scope;
 import io.otedama.gateway.http.ApiRequest;
 import io.otedama.gateway.http.ApiRoute;
+import io.otedama.gateway.http.Parameter;
 import io.otedama.gateway.http.Permission;
 import io.otedama.gateway.http.PublicAccess;
 import io.otedama.gateway.http.Reply;
-import io.otedama.gateway.http.StaticPages;
+import io.otedama.gateway.http.Response;
 import io.otedama.gateway.metrics.PrometheusExposition;
 import io.otedama.gateway.view.CoinViews;
 import io.otedama.gateway.view.EventRing;
 import io.otedama.gateway.view.EventView;
 import io.otedama.gateway.view.Page;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 
@@ -36,29 +38,53 @@ public final class MetaRoutes {
         this.access = access;
     }
 
-    /** Returns the OpenAPI document. */
-    public static String openApiDocument() {
-        return StaticPages.text("/io/otedama/gateway/openapi.json");
-    }
-
-    public List<ApiRoute> routes() {
-        String openApiDocument = openApiDocument();
+    /** @param openApiDocument is first called once all routes exist */
+    public List<ApiRoute> routes(Supplier<String> openApiDocument) {
         return List.of(
                 ApiRoute.get("/api/v1/events", Permission.POOL, this::events)
-                        .withQueryParameters("after", "jobs")
-                        .paginated()
-                        .withCoins(),
+                        .withSummary("Events.")
+                        .withParameters(
+                                Parameter.integer(
+                                        "after", "Returns events with a greater ID. Default: the newest events."),
+                                Parameter.LIMIT,
+                                Parameter.text(
+                                        "cursor", "The `next` value of the previous page; equivalent to `after`."),
+                                Parameter.flag("jobs", "`false` omits job events, which occur about twice a minute.")
+                                        .withDefault(true))
+                        .withCoins()
+                        .returning("Events"),
                 ApiRoute.read(
-                        "/api/v1/openapi.json",
-                        Permission.POOL,
-                        request -> Reply.text(openApiDocument, "application/json")),
-                ApiRoute.read("/health/live", Permission.OPEN, request -> reply(request, health.live())),
-                ApiRoute.read("/health/ready", Permission.OPEN, request -> reply(request, health.ready())),
-                ApiRoute.read("/health/startup", Permission.OPEN, request -> reply(request, health.startup())),
+                                "/api/v1/openapi.json",
+                                Permission.POOL,
+                                request -> Reply.text(openApiDocument.get(), "application/json"))
+                        .withSummary("This document.")
+                        .returning(new Response(
+                                200,
+                                "",
+                                Map.of(
+                                        "application/json",
+                                        Map.of("type", "object", "required", List.of("openapi", "paths"))))),
+                ApiRoute.read("/health/live", Permission.OPEN, request -> reply(request, health.live()))
+                        .withSummary("The liveness probe.")
+                        .returning("Health")
+                        .returning(Response.json(503, "Health", "The probe failed.")
+                                .orProblem()),
+                ApiRoute.read("/health/ready", Permission.OPEN, request -> reply(request, health.ready()))
+                        .withSummary("The readiness probe: whether miners should be sent here.")
+                        .returning("Health")
+                        .returning(Response.json(503, "Health", "The probe failed.")
+                                .orProblem()),
+                ApiRoute.read("/health/startup", Permission.OPEN, request -> reply(request, health.startup()))
+                        .withSummary("The startup probe.")
+                        .returning("Health")
+                        .returning(Response.json(503, "Health", "The probe failed.")
+                                .orProblem()),
                 ApiRoute.read(
-                        "/metrics",
-                        Permission.POOL,
-                        request -> Reply.text(metrics.get(), PrometheusExposition.CONTENT_TYPE)));
+                                "/metrics",
+                                Permission.POOL,
+                                request -> Reply.text(metrics.get(), PrometheusExposition.CONTENT_TYPE))
+                        .withSummary("Metrics in Prometheus' text format.")
+                        .returning(Response.text(PrometheusExposition.CONTENT_TYPE)));
     }
 
     private Page<EventView> events(ApiRequest request) {

@@ -5,6 +5,7 @@ import io.otedama.OfflineCoin;
 import io.otedama.WorkerSnapshot;
 import io.otedama.gateway.http.ApiRequest;
 import io.otedama.gateway.http.ApiRoute;
+import io.otedama.gateway.http.Parameter;
 import io.otedama.gateway.http.Permission;
 import io.otedama.gateway.http.ProblemException;
 import io.otedama.gateway.view.AccountNotice;
@@ -63,41 +64,99 @@ public final class MinerRoutes {
     }
 
     public List<ApiRoute> routes() {
-        List<ApiRoute> perCoinRoutes = List.of(
+        Parameter search = Parameter.text("search", "A case-insensitive substring of the name.")
+                .withMaxLength(256);
+        Parameter order = Parameter.text("order", "").oneOf("asc", "desc").withDefault("asc");
+        Parameter sort = Parameter.text("sort", "")
+                .oneOf("name", "hashrate", "accepted", "rejected", "difficulty", "lastShare", "status", "bestShare")
+                .withDefault("name");
+        Parameter range = Parameter.text(
+                        "range", "A period that ends now, averaged into a few hundred points. Excludes from and to.")
+                .oneOf("day", "week", "month", "all");
+        Parameter to = Parameter.integer("to", "Milliseconds since 1970. Exclusive; default: now.");
+        Parameter from = Parameter.integer("from", "Milliseconds since 1970. Default: one day before `to`.");
+        return List.of(
                 ApiRoute.get("/api/v1/miners", Permission.MINERS, this::list)
-                        .withQueryParameters("sort", "search")
-                        .paginated(),
-                ApiRoute.get("/api/v1/miners/{account}", Permission.ACCOUNT, this::miner),
+                        .withSummary("Accounts.")
+                        .withParameters(
+                                Parameter.text("sort", "")
+                                        .oneOf("hashrate", "account")
+                                        .withDefault("hashrate"),
+                                search)
+                        .paginated()
+                        .withCoins()
+                        .returning("Miners"),
+                ApiRoute.get("/api/v1/miners/{account}", Permission.ACCOUNT, this::miner)
+                        .withSummary("One account.")
+                        .withCoins()
+                        .returning("Miner"),
                 ApiRoute.get("/api/v1/miners/{account}/workers", Permission.ACCOUNT, this::workersOf)
-                        .withQueryParameters("sort", "order", "search")
-                        .paginated(),
+                        .withSummary("Workers of an account.")
+                        .withParameters(sort, order, search)
+                        .paginated()
+                        .withCoins()
+                        .returning("Workers"),
                 ApiRoute.get("/api/v1/miners/{account}/payments", Permission.ACCOUNT, this::paymentsTo)
-                        .paginated(),
+                        .withSummary("Payments to an account.")
+                        .paginated()
+                        .withCoins()
+                        .returning("MinerPayments"),
                 ApiRoute.get("/api/v1/miners/{account}/credits", Permission.ACCOUNT, this::creditsOf)
-                        .paginated(),
+                        .withSummary("An account's credits: one per block, or one per hour under pps.")
+                        .paginated()
+                        .withCoins()
+                        .returning("MinerCredits"),
                 ApiRoute.get("/api/v1/miners/{account}/hashrate", Permission.ACCOUNT, this::hashrateOf)
-                        .withQueryParameters("from", "to", RANGE),
+                        .withSummary("Hashrate history of an account.")
+                        .withParameters(from, to, range)
+                        .withCoins()
+                        .returning("Series"),
                 ApiRoute.get("/api/v1/workers", Permission.MINERS, request -> workerPage(request, null))
-                        .withQueryParameters("sort", "order", "search")
-                        .paginated(),
+                        .withSummary("Workers.")
+                        .withParameters(sort, order, search)
+                        .paginated()
+                        .withCoins()
+                        .returning("Workers"),
                 ApiRoute.get(
-                        "/api/v1/addresses/{address}",
-                        Permission.POOL,
-                        request -> request.coin().address(request.param("address"), listed(request))),
+                                "/api/v1/addresses/{address}",
+                                Permission.POOL,
+                                request -> request.coin().address(request.param("address"), listed(request)))
+                        .withSummary("Whether a user name is valid for a login, and for which account.")
+                        .withOperationId("getAddress")
+                        .withCoins()
+                        .returning("Address"),
                 ApiRoute.get("/api/v1/payments", Permission.POOL, this::payments)
-                        .paginated(),
+                        .withSummary("Payments, newest first.")
+                        .paginated()
+                        .withCoins()
+                        .returning("PoolPayments"),
                 ApiRoute.get("/api/v1/hashrate", Permission.POOL, this::hashrate)
-                        .withQueryParameters("account", "from", "to", RANGE));
-        List<ApiRoute> mainCoinRoutes = List.of(
-                ApiRoute.get("/api/v1/workers/{name}", Permission.ACCOUNT_OF_WHAT_IS_FOUND, this::worker),
+                        .withSummary("Hashrate history of the pool or of one account.")
+                        .withParameters(
+                                Parameter.text("account", ""),
+                                from,
+                                to,
+                                Parameter.text(
+                                        "coin",
+                                        "The ticker or chain of a merge-mined coin. Default: the pool's own. The pool's "
+                                                + "hashrate is the same for every coin."),
+                                range)
+                        .returning("Series"),
+                ApiRoute.get("/api/v1/workers/{name}", Permission.ACCOUNT_OF_WHAT_IS_FOUND, this::worker)
+                        .withSummary("One worker.")
+                        .returning("WorkerDetail"),
                 ApiRoute.get(
                                 "/api/v1/workers/{name}/hashrate",
                                 Permission.ACCOUNT_OF_WHAT_IS_FOUND,
                                 request -> charts.ofWorker(worker(request).worker(), range(request)))
-                        .withQueryParameters(RANGE),
-                ApiRoute.list("/api/v1/miners/{account}/merged", Permission.ACCOUNT, this::merged));
-        return Stream.concat(perCoinRoutes.stream().map(ApiRoute::withCoins), mainCoinRoutes.stream())
-                .toList();
+                        .withSummary("A worker's hashrate over time, sampled every five minutes; `shares` is always 0.")
+                        .withParameters(
+                                Parameter.text("range", "A period that ends now, averaged into a few hundred points.")
+                                        .oneOf("day", "week", "month", "all"))
+                        .returning("Series"),
+                ApiRoute.list("/api/v1/miners/{account}/merged", Permission.ACCOUNT, this::merged)
+                        .withSummary("An account's addresses and balances for merge-mined coins.")
+                        .returning("MinerCoins"));
     }
 
     private Page<MinerView.Row> list(ApiRequest request) {

@@ -5,6 +5,7 @@ import io.otedama.WorkerSnapshot;
 import io.otedama.gateway.http.ApiRoute;
 import io.otedama.gateway.http.Permission;
 import io.otedama.gateway.http.Reply;
+import io.otedama.gateway.http.Response;
 import io.otedama.gateway.view.MinerTotals;
 import io.otedama.gateway.view.PoolViews;
 import io.otedama.metrics.HashrateSnapshot;
@@ -40,13 +41,24 @@ public final class OtherPoolsRoutes {
     public List<ApiRoute> routes() {
         return List.of(
                 ApiRoute.read(
-                        "/pool/pool.status",
-                        Permission.POOL,
-                        request -> Reply.text(
-                                new CkpoolStatus(views).text(clock.epochMillis()), "text/plain; charset=utf-8")),
-                ApiRoute.get("/users/{account}", Permission.ACCOUNT, request -> ckpool(request.param("account"))),
+                                "/pool/pool.status",
+                                Permission.POOL,
+                                request -> Reply.text(
+                                        new CkpoolStatus(views).text(clock.epochMillis()), "text/plain; charset=utf-8"))
+                        .withSummary("The pool's status in ckpool's format: three lines of JSON.")
+                        .withOperationId("getCkpoolStatus")
+                        .returning(Response.text("text/plain; charset=utf-8")),
+                ApiRoute.get("/users/{account}", Permission.ACCOUNT, request -> ckpool(request.param("account")))
+                        .withSummary("One account in ckpool's format.")
+                        .withOperationId("getCkpoolUser")
+                        .returning("CkpoolUser"),
                 ApiRoute.get(
-                        "/api/client/{account}", Permission.ACCOUNT, request -> publicPool(request.param("account"))));
+                                "/api/client/{account}",
+                                Permission.ACCOUNT,
+                                request -> publicPool(request.param("account")))
+                        .withSummary("One account in public-pool's format.")
+                        .withOperationId("getPublicPoolClient")
+                        .returning("PublicPoolClient"));
     }
 
     /** An account in ckpool's format. Times are epoch seconds. */

@@ -3,8 +3,10 @@ package io.otedama.gateway.route;
 import io.otedama.chain.CoinUnit;
 import io.otedama.gateway.http.ApiRequest;
 import io.otedama.gateway.http.ApiRoute;
+import io.otedama.gateway.http.Parameter;
 import io.otedama.gateway.http.Permission;
 import io.otedama.gateway.http.Reply;
+import io.otedama.gateway.http.Response;
 import io.otedama.gateway.view.Cursor;
 import io.otedama.gateway.view.Page;
 import io.otedama.gateway.view.PaymentViews;
@@ -42,18 +44,46 @@ public final class PayoutPreviewRoutes {
     }
 
     public List<ApiRoute> routes() {
+        Parameter id = Parameter.text("id", "The `id` of a preview.");
         return List.of(
-                ApiRoute.read(PATH, Permission.ADMIN_READ, this::preview).withCoins(),
+                ApiRoute.read(PATH, Permission.ADMIN_READ, this::preview)
+                        .withSummary("Previews a payout run: its totals, its network fee, and an id to approve.")
+                        .withCoins()
+                        .returning("RunPreviewOutcome", "The payout status and the preview.")
+                        .returning(Response.json(
+                                202, "PayoutStatus", "The preview is not ready. Repeat the request at once."))
+                        .failingWith(409),
                 ApiRoute.get(PATH + "/{id}/payees", Permission.ADMIN_READ, PayoutPreviewRoutes::payees)
-                        .withQueryParameters("search")
+                        .withSummary("Lists the addresses that a preview pays.")
+                        .withOperationId("getAdminPayoutPreviewPayees")
+                        .withParameters(id, Parameter.text("search", "A case-insensitive part of an address."))
                         .paginated()
-                        .withCoins(),
+                        .withCoins()
+                        .returning("PreviewPayees", "The payees, largest amount first.")
+                        .failingWith(409),
                 ApiRoute.get(PATH + "/{id}/transfers", Permission.ADMIN_READ, PayoutPreviewRoutes::transfers)
-                        .withQueryParameters("search")
+                        .withSummary("Lists the named accounts that a preview pays.")
+                        .withOperationId("getAdminPayoutPreviewTransfers")
+                        .withParameters(
+                                id, Parameter.text("search", "A case-insensitive part of a name or of an address."))
                         .paginated()
-                        .withCoins(),
-                ApiRoute.post(PATH + "/{id}/approve", List.of("deferExcess"), this::approve)
-                        .withCoins());
+                        .withCoins()
+                        .returning("PreviewTransfers", "The transfers, largest amount first.")
+                        .failingWith(409),
+                ApiRoute.post(PATH + "/{id}/approve", this::approve)
+                        .withSummary("Approves a previewed payout. The run pays nobody else, and nobody more. Responds "
+                                + "with 409, and sends nothing, if more is due, the preview is no longer valid, or no"
+                                + " run can start.")
+                        .withOperationId("postAdminPayoutPreviewApprove")
+                        .withParameters(id)
+                        .withCoins()
+                        .withOptionalBody("ApprovalOrder")
+                        .returning("ApprovalOutcome", "The run has started.")
+                        .returning(Response.json(
+                                202,
+                                "PayoutStatus",
+                                "The approval is being checked or paid, and may yet be rejected. Repeat the request"
+                                        + " at once for its outcome.")));
     }
 
     private Reply preview(ApiRequest request) {

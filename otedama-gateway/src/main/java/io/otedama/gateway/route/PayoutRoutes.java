@@ -13,6 +13,7 @@ import io.otedama.gateway.http.Permission;
 import io.otedama.gateway.http.ProblemException;
 import io.otedama.gateway.http.ProblemType;
 import io.otedama.gateway.http.Reply;
+import io.otedama.gateway.http.Response;
 import io.otedama.gateway.view.PaymentViews;
 import io.otedama.gateway.view.PoolSource;
 import io.otedama.gateway.view.PreviewViews;
@@ -35,7 +36,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /**
  * Admin routes for payouts: status, approval, pausing, fee bumps, cancellation, and wallet transactions that the ledger does
@@ -59,30 +59,51 @@ public final class PayoutRoutes {
 
     public List<ApiRoute> routes() {
         return List.of(
-                ApiRoute.get(PATH, Permission.ADMIN_READ, this::payout).withCoins(),
-                commandRoute("approve", (run, request) -> run.approve()),
-                commandRoute("run", (run, request) -> run.runNow()),
-                commandRoute("hold", PayoutRoutes::hold, "reason"),
-                commandRoute("release", PayoutRoutes::release),
+                ApiRoute.get(PATH, Permission.ADMIN_READ, this::payout)
+                        .withSummary("The payout status, and whom a run would pay now.")
+                        .withCoins()
+                        .returning("Payout"),
+                commandRoute("approve", (run, request) -> run.approve())
+                        .withSummary("Approves a payout run and starts it.")
+                        .returning("PayoutStatus"),
+                commandRoute("run", (run, request) -> run.runNow())
+                        .withSummary("Makes a payout run due now. With held approval it still waits for approval.")
+                        .returning("PayoutStatus"),
+                commandRoute("hold", PayoutRoutes::hold)
+                        .withSummary("Pauses payouts.")
+                        .withBody("Hold")
+                        .returning("PayoutStatus"),
+                commandRoute("release", PayoutRoutes::release)
+                        .withSummary("Resumes payouts that the operator paused.")
+                        .returning("PayoutStatus"),
                 previewedRoute(
-                        "raise",
-                        applying(request -> new FeeBumpAction(paymentId(request))),
-                        (run, request) -> run.previewRaise(paymentId(request)).thenApply(PreviewViews.FeeBump::of),
-                        "payment"),
+                                "raise",
+                                applying(request -> new FeeBumpAction(paymentId(request))),
+                                (run, request) ->
+                                        run.previewRaise(paymentId(request)).thenApply(PreviewViews.FeeBump::of))
+                        .withSummary("Bumps the fee of an unconfirmed payment (RBF).")
+                        .withBody("PaymentOrder")
+                        .returning("FeeBumpOutcome"),
                 previewedRoute(
-                        "cancel",
-                        applying(request -> new CancelPaymentAction(paymentId(request))),
-                        (run, request) -> run.previewCancel(paymentId(request)).thenApply(PreviewViews.Balances::of),
-                        "payment"),
+                                "cancel",
+                                applying(request -> new CancelPaymentAction(paymentId(request))),
+                                (run, request) ->
+                                        run.previewCancel(paymentId(request)).thenApply(PreviewViews.Balances::of))
+                        .withSummary("Cancels a payment that can no longer confirm.")
+                        .withBody("PaymentOrder")
+                        .returning("BalanceOutcome"),
                 previewedRoute(
-                        "book",
-                        applying(request -> new BookSendsAction(transactions(request), charges(request))),
-                        (run, request) -> run.previewBooking(transactions(request), charges(request))
-                                .thenApply(PreviewViews.Balances::of),
-                        "txid",
-                        "txids",
-                        "charge"),
-                commandRoute("ignore", applying(PayoutRoutes::ignore), "txid", "reason"));
+                                "book",
+                                applying(request -> new BookSendsAction(transactions(request), charges(request))),
+                                (run, request) -> run.previewBooking(transactions(request), charges(request))
+                                        .thenApply(PreviewViews.Balances::of))
+                        .withSummary("Records wallet transactions that are missing from the ledger as payments.")
+                        .withBody("SendOrder")
+                        .returning("BalanceOutcome"),
+                commandRoute("ignore", applying(PayoutRoutes::ignore))
+                        .withSummary("Marks wallet transactions as unrelated to this pool's payouts.")
+                        .withBody("IgnoreOrder")
+                        .returning("PayoutStatus"));
     }
 
     /**
@@ -102,22 +123,22 @@ public final class PayoutRoutes {
      *
      * @param keys the allowed body fields
      */
-    private ApiRoute commandRoute(String name, Command command, String... keys) {
-        return ApiRoute.post(PATH + "/" + name, List.of(keys), request -> runCommand(request, command))
-                .withCoins();
+    private ApiRoute commandRoute(String name, Command command) {
+        return actionRoute(name, request -> runCommand(request, command));
+    }
+
+    private static ApiRoute actionRoute(String name, ApiRoute.Handler handler) {
+        return ApiRoute.post(PATH + "/" + name, handler)
+                .withCoins()
+                .returning(Response.json(202, "PayoutStatus", "Accepted; the operation is still in progress."));
     }
 
     /** Like {@link #commandRoute}, for a command that moves money and so takes {@code dryRun}. */
-    private ApiRoute previewedRoute(String name, Command command, Preview preview, String... keys) {
-        List<String> allowed =
-                Stream.concat(Stream.of(keys), Stream.of("dryRun")).toList();
-        return ApiRoute.post(
-                        PATH + "/" + name,
-                        allowed,
-                        request -> request.bodyFlag("dryRun")
-                                ? runPreview(name, request, preview)
-                                : runCommand(request, command))
-                .withCoins();
+    private ApiRoute previewedRoute(String name, Command command, Preview preview) {
+        return actionRoute(
+                name,
+                request ->
+                        request.bodyFlag("dryRun") ? runPreview(name, request, preview) : runCommand(request, command));
     }
 
     /**

@@ -5,6 +5,7 @@ import io.otedama.OfflineCoin;
 import io.otedama.chain.Hash256;
 import io.otedama.gateway.http.ApiRequest;
 import io.otedama.gateway.http.ApiRoute;
+import io.otedama.gateway.http.Parameter;
 import io.otedama.gateway.http.Permission;
 import io.otedama.gateway.view.BlockView;
 import io.otedama.gateway.view.CoinViews;
@@ -42,26 +43,58 @@ public final class PoolRoutes {
 
     public List<ApiRoute> routes() {
         return List.of(
-                ApiRoute.get("/api/v1/pool", Permission.POOL, request -> views.pool()),
-                ApiRoute.list("/api/v1/nodes", Permission.POOL, this::nodes),
-                ApiRoute.list("/api/v1/components", Permission.POOL, this::components),
+                ApiRoute.get("/api/v1/pool", Permission.POOL, request -> views.pool())
+                        .withSummary("The pool's current state.")
+                        .returning("Pool"),
+                ApiRoute.list("/api/v1/nodes", Permission.POOL, this::nodes)
+                        .withSummary("The health of the node connection and each daemon.")
+                        .returning("Components"),
+                ApiRoute.list("/api/v1/components", Permission.POOL, this::components)
+                        .withSummary("The health of every component.")
+                        .returning("Components"),
                 ApiRoute.get("/api/v1/blocks", Permission.POOL, this::blocks)
-                        .withQueryParameters("status")
+                        .withSummary("Blocks, newest first.")
+                        .withParameters(Parameter.text(
+                                "status", "A comma-separated list of statuses, such as ORPHANED,LOST. Default: all."))
                         .paginated()
-                        .withCoins(),
+                        .withCoins()
+                        .returning("Blocks"),
                 ApiRoute.get("/api/v1/blocks/{hash}", Permission.POOL, request -> redact(request, block(request)))
-                        .withCoins(),
+                        .withSummary("One block.")
+                        .withCoins()
+                        .returning("Block"),
                 ApiRoute.get("/api/v1/blocks/{hash}/credits", Permission.MINERS, this::credits)
-                        .withCoins(),
+                        .withSummary("How a block's reward was shared.")
+                        .withCoins()
+                        .returning("BlockCredits"),
                 ApiRoute.get("/api/v1/rounds", Permission.POOL, this::rounds)
+                        .withSummary("Rounds, newest first.")
                         .paginated()
-                        .withCoins(),
-                ApiRoute.get("/api/v1/luck", Permission.POOL, this::luck).withCoins(),
-                ApiRoute.list("/api/v1/leaderboard", Permission.POOL, this::leaderboard),
-                ApiRoute.list("/api/v1/devices", Permission.POOL, this::devices),
-                ApiRoute.list("/api/v1/backups", Permission.POOL, request -> pool.backupPools()),
-                ApiRoute.list("/api/v1/upstreams", Permission.POOL, request -> pool.sources()),
-                ApiRoute.list("/api/v1/merged", Permission.POOL, this::merged).withCoins());
+                        .withCoins()
+                        .returning("Rounds"),
+                ApiRoute.get("/api/v1/luck", Permission.POOL, this::luck)
+                        .withSummary("The pool's luck.")
+                        .withCoins()
+                        .returning("Lucks"),
+                ApiRoute.list("/api/v1/leaderboard", Permission.POOL, this::leaderboard)
+                        .withSummary("The best-share leaderboard.")
+                        .returning("Leaders")
+                        .failingWith(404),
+                ApiRoute.list("/api/v1/devices", Permission.POOL, this::devices)
+                        .withSummary("Connected workers by device type.")
+                        .returning("Devices")
+                        .failingWith(404),
+                ApiRoute.list("/api/v1/backups", Permission.POOL, request -> pool.backupPools())
+                        .withSummary("Federated pools that miners can use as a backup, available ones first.")
+                        .returning("Backups", "Backup pools."),
+                ApiRoute.list("/api/v1/upstreams", Permission.POOL, request -> pool.sources())
+                        .withSummary("The upstream pools and the pool's own nodes as sources of work, in configuration "
+                                + "order. Empty without upstreams.")
+                        .returning("Upstreams", "Work sources."),
+                ApiRoute.list("/api/v1/merged", Permission.POOL, this::merged)
+                        .withSummary("Merge-mined coins.")
+                        .withParameters(Parameter.text("coin", "Returns only the coin with this ticker or chain."))
+                        .returning("MergedCoins", "Merged coins."));
     }
 
     private List<Rankings.Leader> leaderboard(ApiRequest request) {

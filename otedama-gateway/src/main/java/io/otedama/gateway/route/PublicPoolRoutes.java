@@ -63,9 +63,21 @@ public final class PublicPoolRoutes {
 
     public List<ApiRoute> routes() {
         return List.of(
-                ApiRoute.get("/api/pool", Permission.POOL, this::summary),
-                ApiRoute.get("/api/info", Permission.POOL, this::info),
-                ApiRoute.get("/api/network", Permission.POOL, request -> network()));
+                ApiRoute.get("/api/pool", Permission.POOL, this::summary)
+                        .withSummary("The pool in public-pool's format.")
+                        .withOperationId("getPublicPoolSummary")
+                        .returning("PublicPoolSummary")
+                        .failingWith(404),
+                ApiRoute.get("/api/info", Permission.POOL, this::info)
+                        .withSummary("Blocks, devices and best shares in public-pool's format.")
+                        .withOperationId("getPublicPoolInfo")
+                        .returning("PublicPoolInfo")
+                        .failingWith(404),
+                ApiRoute.get("/api/network", Permission.POOL, request -> network())
+                        .withSummary("The network in public-pool's format.")
+                        .withOperationId("getPublicPoolNetwork")
+                        .returning("PublicPoolNetwork")
+                        .failingWith(404));
     }
 
     private Summary summary(ApiRequest request) {

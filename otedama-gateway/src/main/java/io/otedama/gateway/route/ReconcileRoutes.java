@@ -37,9 +37,20 @@ public final class ReconcileRoutes {
 
     public List<ApiRoute> routes() {
         return List.of(
-                ApiRoute.get(PATH, Permission.ADMIN_READ, this::show).withCoins(),
-                ApiRoute.post(PATH, List.of(EDITS, "approve", "dryRun"), this::reconcile)
-                        .withCoins());
+                ApiRoute.get(PATH, Permission.ADMIN_READ, this::show)
+                        .withSummary("The sheet that reconciles a restored ledger, without edits.")
+                        .withCoins()
+                        .returning("Reconciled", "The sheet.")
+                        .failingWith(409),
+                ApiRoute.post(PATH, this::reconcile)
+                        .withSummary(
+                                "Approves a reconciliation sheet, or previews it. A dry run returns the sheet with "
+                                        + "the edits. Repeating an approval books nothing. Every request carries all edits, "
+                                        + "and its body is limited to 64 KiB. For more, use a CSV file with the command "
+                                        + "`ledger reconcile --edits`.")
+                        .withCoins()
+                        .withBody("ReconcileOrder")
+                        .returning("Reconciled", "The sheet, and the record of its approval."));
     }
 
     private ReconcileAction.Report show(ApiRequest request) {

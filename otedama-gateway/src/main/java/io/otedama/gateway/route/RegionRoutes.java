@@ -3,6 +3,7 @@ package io.otedama.gateway.route;
 import io.otedama.RegionStatus;
 import io.otedama.gateway.http.ApiRequest;
 import io.otedama.gateway.http.ApiRoute;
+import io.otedama.gateway.http.Parameter;
 import io.otedama.gateway.http.Permission;
 import io.otedama.gateway.http.ProblemException;
 import io.otedama.gateway.http.ProblemType;
@@ -26,8 +27,18 @@ public final class RegionRoutes {
 
     public List<ApiRoute> routes() {
         return List.of(
-                ApiRoute.list("/api/v1/regions", Permission.POOL, this::regions),
-                ApiRoute.post("/api/v1/admin/regions/{server}/accept-loss", List.of("dryRun"), this::acceptLoss));
+                ApiRoute.list("/api/v1/regions", Permission.POOL, this::regions)
+                        .withSummary("The regional servers, in configuration order. Empty unless this is a main pool.")
+                        .returning("Regions", "Regional servers."),
+                ApiRoute.post("/api/v1/admin/regions/{server}/accept-loss", this::acceptLoss)
+                        .withSummary(
+                                "Gives up the shares that a regional server has lost, so that its later ones are booked.")
+                        .withOperationId("postAdminRegionAcceptLoss")
+                        .withParameters(Parameter.text("server", "The server's name."))
+                        .withBody("AcceptRegionLoss")
+                        .returning(
+                                "RegionLoss",
+                                "The period whose shares are given up. Both ends are 0 if none are known to be missing."));
     }
 
     private List<RegionStatus> regions(ApiRequest request) {

@@ -4,7 +4,7 @@
  * <p>A handler receives an {@code ApiRequest}, reads its data from the {@code CoinViews} of the coin that the request
  * names, and returns either a record of the {@code gateway.view} package or a complete {@code Reply}.
  *
- * <p>{@code openapi.json} describes every route, and a test keeps the two consistent.
+ * <p>The OpenAPI document is generated from the routes' declarations, and a test validates their responses against it.
  */
 @NullMarked
 package io.otedama.gateway.route;

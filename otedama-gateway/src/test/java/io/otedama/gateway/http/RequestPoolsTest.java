@@ -18,14 +18,14 @@ class RequestPoolsTest {
             try {
                 for (int i = 0; i < HttpLimits.WORKER_THREADS; i++) {
                     for (ApiRoute change : List.of(
-                            ApiRoute.put("/api/v1/admin/accounts/{name}", List.of(), OK),
-                            ApiRoute.post("/api/v1/admin/accounts/{name}/settle", List.of(), OK))) {
+                            ApiRoute.put("/api/v1/admin/accounts/{name}", OK),
+                            ApiRoute.post("/api/v1/admin/accounts/{name}/settle", OK))) {
                         assertThat(pools.offer(change, true, upload::join)).isTrue();
                     }
                 }
 
                 for (ApiRoute other : List.of(
-                        ApiRoute.post("/api/v1/admin/payout/hold", List.of(), OK),
+                        ApiRoute.post("/api/v1/admin/payout/hold", OK),
                         ApiRoute.read("/api/v1/admin/accounts/{name}", Permission.ACCOUNTS_READ, OK))) {
                     CompletableFuture<Void> handled = new CompletableFuture<>();
                     assertThat(pools.offer(other, true, () -> handled.complete(null)))

@@ -143,16 +143,18 @@ final class TwoStores implements AutoCloseable {
     List<String> routes(int limit) throws IOException {
         // The newest bucket is excluded because it still grows.
         long now = StoredWork.bucketOf(System.currentTimeMillis()) - 1;
-        try (InputStream in = Gateway.class.getResourceAsStream("openapi.json")) {
-            List<String> routes = new ArrayList<>();
-            JSON.readTree(in).get("paths").properties().forEach(path -> {
-                JsonNode get = path.getValue().get("get");
-                if (get != null && !SKIPPED_ROUTES.matcher(path.getKey()).find()) {
-                    routes.add(path.getKey() + queryString(path.getKey(), get.findValuesAsText("name"), limit, now));
-                }
-            });
-            return routes;
-        }
+        List<String> routes = new ArrayList<>();
+        JSON.readTree(request(sqlite, "/api/v1/openapi.json"))
+                .get("paths")
+                .properties()
+                .forEach(path -> {
+                    JsonNode get = path.getValue().get("get");
+                    if (get != null && !SKIPPED_ROUTES.matcher(path.getKey()).find()) {
+                        routes.add(
+                                path.getKey() + queryString(path.getKey(), get.findValuesAsText("name"), limit, now));
+                    }
+                });
+        return routes;
     }
 
     private static String queryString(String path, List<String> parameters, int limit, long now) {
