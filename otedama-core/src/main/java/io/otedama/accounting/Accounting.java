@@ -48,6 +48,7 @@ import io.otedama.spi.SplitRecord;
 import io.otedama.spi.TransferRecord;
 import io.otedama.spi.WeighingRecord;
 import io.otedama.spi.WithdrawalRecord;
+import io.otedama.spi.WorkerMarkRecord;
 import io.otedama.spi.WriteOffRecord;
 import java.util.List;
 import java.util.Objects;
@@ -158,6 +159,7 @@ public final class Accounting implements AutoCloseable {
             case REGION_NOTE -> applyRegionNote(RegionNoteRecord.of(record));
             case FUNDS -> applyFunds(FundsRecord.of(record));
             case DIFFICULTY_PIN -> state.difficultyPins.apply(DifficultyPinRecord.of(record));
+            case WORKER_MARK -> state.workerMarks.apply(WorkerMarkRecord.of(record).mark());
             case BAN_DECISION -> state.banDecisions.apply(BanDecisionRecord.of(record));
             case CREDENTIAL -> state.credentials.apply(CredentialRecord.of(record));
             case RECONCILIATION -> state.reconciliations.onRecord(ReconciliationRecord.of(record));
@@ -652,6 +654,10 @@ public final class Accounting implements AutoCloseable {
 
     public DifficultyPins difficultyPins() {
         return state.difficultyPins;
+    }
+
+    public WorkerMarks workerMarks() {
+        return state.workerMarks;
     }
 
     public CredentialBook credentials() {

@@ -24,6 +24,7 @@ final class LedgerState {
     final CoinbaseSplits splits = new CoinbaseSplits();
     final PayoutScripts scripts = new PayoutScripts();
     final DifficultyPins difficultyPins = new DifficultyPins();
+    final WorkerMarks workerMarks = new WorkerMarks();
     final BanDecisions banDecisions = new BanDecisions();
     final CredentialBook credentials = new CredentialBook();
     final LedgerOrigin origin = new LedgerOrigin();
@@ -129,6 +130,9 @@ final class LedgerState {
         if (format >= LedgerRules.RECONCILIATION) {
             reconciliations.write(out);
         }
+        if (format >= LedgerRules.HOSTING) {
+            workerMarks.write(out);
+        }
         if (!earnings.isEmpty()) {
             earnings.write(out);
         }
@@ -184,6 +188,9 @@ final class LedgerState {
         }
         if (format >= LedgerRules.RECONCILIATION) {
             reconciliations.read(in);
+        }
+        if (format >= LedgerRules.HOSTING) {
+            workerMarks.read(in);
         }
         if (format >= LedgerRules.REVERSALS && in.hasMore()) {
             earnings.read(in);

@@ -179,6 +179,7 @@ public final class FeedEntries implements PostingListener {
                     ACCOUNT,
                     REGION_BATCH,
                     REGION_NOTE,
+                    WORKER_MARK,
                     DIFFICULTY_PIN,
                     BAN_DECISION,
                     CREDENTIAL -> Kind.CORRECTION;
@@ -234,6 +235,7 @@ public final class FeedEntries implements PostingListener {
                     SETTLEMENT,
                     REGION_BATCH,
                     REGION_NOTE,
+                    WORKER_MARK,
                     DIFFICULTY_PIN,
                     BAN_DECISION,
                     CREDENTIAL,

@@ -82,6 +82,7 @@ record RecordSubject(String reference, long number, String reason) {
                     SETTLEMENT,
                     REGION_BATCH,
                     REGION_NOTE,
+                    WORKER_MARK,
                     DIFFICULTY_PIN,
                     BAN_DECISION,
                     CREDENTIAL -> NONE;

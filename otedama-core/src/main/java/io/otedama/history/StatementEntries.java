@@ -129,6 +129,7 @@ public final class StatementEntries implements PostingListener {
                             ACCOUNT,
                             REGION_BATCH,
                             REGION_NOTE,
+                            WORKER_MARK,
                             DIFFICULTY_PIN,
                             BAN_DECISION,
                             CREDENTIAL -> Map.of(EntryKind.CORRECTION, change.unpaid);

@@ -39,7 +39,8 @@ public enum RecordType {
     DIFFICULTY_PIN(33),
     BAN_DECISION(34),
     CREDENTIAL(35),
-    RECONCILIATION(36);
+    RECONCILIATION(36),
+    WORKER_MARK(38);
 
     private static final RecordType[] BY_CODE = new RecordType[values()[values().length - 1].code + 1];
 

@@ -206,6 +206,7 @@ public final class PaymentJournal {
                             SETTLEMENT,
                             REGION_BATCH,
                             REGION_NOTE,
+                            WORKER_MARK,
                             DIFFICULTY_PIN,
                             BAN_DECISION,
                             CREDENTIAL -> {}

@@ -42,6 +42,8 @@ import io.otedama.spi.TransferRecord;
 import io.otedama.spi.WalletReceipt;
 import io.otedama.spi.WeighingRecord;
 import io.otedama.spi.WithdrawalRecord;
+import io.otedama.spi.WorkerMark;
+import io.otedama.spi.WorkerMarkRecord;
 import io.otedama.spi.WorkerRecord;
 import io.otedama.spi.WriteOffRecord;
 import java.time.Instant;
@@ -100,6 +102,7 @@ public final class RecordFields {
             case REGION_NOTE -> regionNote(fields, view(new RegionNoteRecord(), record));
             case FUNDS -> funds(fields, view(new FundsRecord(), record));
             case DIFFICULTY_PIN -> pin(fields, view(new DifficultyPinRecord(), record));
+            case WORKER_MARK -> mark(fields, view(new WorkerMarkRecord(), record).mark());
             case BAN_DECISION -> ban(fields, view(new BanDecisionRecord(), record));
             case CREDENTIAL -> credential(fields, CredentialRecord.of(record).entry());
             case RECONCILIATION -> reconciliation(fields, ReconciliationRecord.of(record));
@@ -439,6 +442,13 @@ public final class RecordFields {
         fields.put("from", LocalDate.ofEpochDay(writeOff.firstDay()).toString());
         fields.put("to", LocalDate.ofEpochDay(writeOff.lastDay()).toString());
         fields.put("reason", writeOff.reason());
+    }
+
+    private static void mark(Map<String, Object> fields, WorkerMark mark) {
+        fields.put("worker", mark.worker());
+        fields.put("offline", mark.offline());
+        fields.put("underperforming", mark.slowSinceMillis() > 0);
+        fields.put("dismissed", mark.dismissed());
     }
 
     private static void pin(Map<String, Object> fields, DifficultyPinRecord pin) {

@@ -1,0 +1,19 @@
+package io.otedama.spi;
+
+import io.otedama.annotation.Internal;
+
+/**
+ * What the pool has concluded about a worker, and could not conclude again from the few shares that a start replays.
+ *
+ * @param worker its name, without merged-mining addresses
+ * @param silentSinceMillis its last share, if it is offline or dismissed; otherwise 0
+ * @param slowSinceMillis since when it has been underperforming; 0 if it is not
+ * @param usualHashrateBits its usual hashes per second as the bits of a double, which the ledger only stores; 0 if unknown
+ */
+@Internal
+public record WorkerMark(String worker, boolean offline, boolean dismissed, long silentSinceMillis, long slowSinceMillis, long usualHashrateBits) {
+    /** Returns whether this only removes an earlier mark. */
+    public boolean isClear() {
+        return !offline && !dismissed && slowSinceMillis == 0;
+    }
+}
