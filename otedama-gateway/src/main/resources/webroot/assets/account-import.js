@@ -1,5 +1,6 @@
 // The dialog that imports accounts from a CSV file. The pool reads the file, and previews every change.
 import { ACCOUNT_ACTION } from "./account-form.js";
+import { amount, isPositive } from "./amounts.js";
 import { post } from "./api.js";
 import { actionButton } from "./ask.js";
 import { fill, h, uniqueId } from "./dom.js";
@@ -27,8 +28,19 @@ function describeSettings({ settings, delayedUntil }) {
     Object.entries(delayedUntil).map(([ticker, at]) => h("li", null, h("strong", null, "No " + sanitize(ticker) + " payouts until " + dateTime(at)))));
 }
 
-function totals({ created, changed, unchanged }) {
-  return h("p", null, h("strong", null, count(created, "new account") + ", " + integer(changed) + " changed"), ", " + integer(unchanged) + " unchanged.");
+function describeBalances(balances) {
+  const { credited, repeated, total, fromFees } = balances;
+  return credited + repeated > 0 && h("p", null,
+    credited > 0 && [h("strong", null, "Opening balances of " + amount(total, balances)), " for " + count(credited, "account") + ", covered by the wallet. "],
+    isPositive(fromFees) && amount(fromFees, balances) + " of that comes from your fees and booked deposits. ",
+    repeated > 0 && "Skipped " + count(repeated, "opening balance") + " that an earlier import has credited.");
+}
+
+function totals({ created, changed, unchanged, openingBalances, warnings }) {
+  return [
+    h("p", null, h("strong", null, count(created, "new account") + ", " + integer(changed) + " changed"), ", " + integer(unchanged) + " unchanged."),
+    describeBalances(openingBalances),
+    warnings.map((warning) => h("p", { class: "trouble" }, withFullStop(sanitize(warning))))];
 }
 
 function describe(context, report) {
@@ -79,7 +91,7 @@ export function importButton(context, refresh) {
     };
     return {
       title: "Import accounts",
-      text: "Edit an export, or begin a sheet with the heading \"name\" and any of \"fee\", \"schedule\", \"held\", \"closed\", \"pay to\" and \"threshold\". An empty cell keeps its setting. A name can never be deleted.",
+      text: "Edit an export, or begin a sheet with the heading \"name\" and any of \"fee\", \"schedule\", \"held\", \"closed\", \"pay to\", \"threshold\" and \"opening balance\". Amounts are in coins, such as 0.005. An empty cell keeps its setting. A name can never be deleted.",
       fields: [{ name: "file", node: h("div", { class: "field" }, h("label", null, "CSV file", input), problems), read }],
       async preview({ file }) {
         const request = { file: await toBase64(file) };

@@ -28,6 +28,7 @@ import io.otedama.spi.JobRecord;
 import io.otedama.spi.JoinRecord;
 import io.otedama.spi.JournalSource;
 import io.otedama.spi.LedgerSnapshot;
+import io.otedama.spi.OpeningBalancesRecord;
 import io.otedama.spi.OverpaymentRecord;
 import io.otedama.spi.PaymentIntentRecord;
 import io.otedama.spi.PaymentNoteRecord;
@@ -163,6 +164,7 @@ public final class Accounting implements AutoCloseable {
             case BAN_DECISION -> state.banDecisions.apply(BanDecisionRecord.of(record));
             case CREDENTIAL -> state.credentials.apply(CredentialRecord.of(record));
             case RECONCILIATION -> state.reconciliations.onRecord(ReconciliationRecord.of(record));
+            case OPENING_BALANCES -> state.importedBalances.onRecord(OpeningBalancesRecord.of(record));
             case MERGED, TARGET -> {} // These records serve the ledgers of other coins and the round statistics.
         }
         if (record.type() == RecordType.SHARE) { // Shares cause no postings.
@@ -461,6 +463,10 @@ public final class Accounting implements AutoCloseable {
     /** Returns whether every reader of the journal supports the records of BOOT format 12. */
     public boolean supportsHosting() {
         return state.rules.supportsHosting();
+    }
+
+    public ImportedBalances importedBalances() {
+        return state.importedBalances;
     }
 
     public Reconciliations reconciliations() {

@@ -32,6 +32,7 @@ final class LedgerState {
     final RestoreHistory restores = new RestoreHistory();
     final RecoveredRewards recovered = new RecoveredRewards(this);
     final Reconciliations reconciliations = new Reconciliations(this);
+    final ImportedBalances importedBalances = new ImportedBalances(this);
     final LedgerRules rules = new LedgerRules();
     final RegionBook regions = new RegionBook(rules::tracksFunds);
     final BlockBook blocks = new BlockBook(rules::keepsHistory, rules::tracksFunds);
@@ -132,6 +133,7 @@ final class LedgerState {
         }
         if (format >= LedgerRules.HOSTING) {
             workerMarks.write(out);
+            importedBalances.write(out);
         }
         if (!earnings.isEmpty()) {
             earnings.write(out);
@@ -191,6 +193,7 @@ final class LedgerState {
         }
         if (format >= LedgerRules.HOSTING) {
             workerMarks.read(in);
+            importedBalances.read(in);
         }
         if (format >= LedgerRules.REVERSALS && in.hasMore()) {
             earnings.read(in);

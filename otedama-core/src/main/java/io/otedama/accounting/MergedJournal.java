@@ -68,7 +68,8 @@ public record MergedJournal(JournalSource pool, String chain, String ticker) imp
                     DIFFICULTY_PIN,
                     BAN_DECISION,
                     CREDENTIAL,
-                    RECONCILIATION -> foreign(record);
+                    RECONCILIATION,
+                    OPENING_BALANCES -> foreign(record);
         };
     }
 
@@ -110,7 +111,8 @@ public record MergedJournal(JournalSource pool, String chain, String ticker) imp
                     DIFFICULTY_PIN,
                     BAN_DECISION,
                     CREDENTIAL,
-                    RECONCILIATION -> false;
+                    RECONCILIATION,
+                    OPENING_BALANCES -> false;
         };
     }
 

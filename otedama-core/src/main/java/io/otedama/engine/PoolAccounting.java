@@ -168,7 +168,7 @@ final class PoolAccounting {
                     mergedCoins().get(i).accounting(),
                     Set.of(settings.merged.get(i).address())));
         }
-        return new AccountScope(scopes, settings.config.accounts().addressDelay(), events::publish);
+        return new AccountScope(scopes, settings.config.accounts().addressDelay(), events::publish, !settings.config.accounts().logins().acceptsNames());
     }
 
     private static AccountScope.Coin scopeOf(CoinAccounting coin, Set<String> poolAddresses) {

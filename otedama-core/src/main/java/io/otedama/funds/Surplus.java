@@ -24,8 +24,9 @@ import java.util.stream.Stream;
  *
  * @param unexplained the coins that belong to no account
  * @param spare those, and the coins of the pool's own accounts
+ * @param hasSigner whether a signer limits what the pool can pay from them
  */
-public record Surplus(long unexplained, long spare) {
+public record Surplus(long unexplained, long spare, boolean hasSigner) {
     /** Reads the wallet of a stopped pool, and changes nothing in it. */
     public static Surplus ofStoppedPool(Network chain, BooksGate ledger, Wallet wallet, PaymentPolicy policy) {
         wallet.lag(null, 0).ifPresent(reason -> {
@@ -52,6 +53,7 @@ public record Surplus(long unexplained, long spare) {
                         .collect(Collectors.toSet()));
         List<WalletReceipt> earnings =
                 earningsAddresses.isEmpty() ? List.of() : wallet.receipts(earningsAddresses, depth);
+        boolean hasSigner = wallet.signer().isPresent();
         return coin.ledger().ask(accounting -> {
             Liabilities owed = Liabilities.of(accounting, coin.spendableHeight());
             long uncredited =
@@ -62,7 +64,7 @@ public record Surplus(long unexplained, long spare) {
                     .mapToLong(accounting.carries()::held)
                     .sum();
             long free = funds + coin.policy().coldStorage() - uncredited - carried - owed.settled();
-            return new Surplus(free - owed.total(), free - owed.balances());
+            return new Surplus(free - owed.total(), free - owed.balances(), hasSigner);
         });
     }
 

@@ -163,7 +163,7 @@ public final class FeedEntries implements PostingListener {
             case JOIN -> Kind.ACCOUNT_MERGE;
             case TRANSFER -> Kind.TRANSFER;
             case SETTLEMENT -> Kind.SETTLEMENT;
-            case CORRECTION, RECONCILIATION -> Kind.CORRECTION;
+            case CORRECTION, RECONCILIATION, OPENING_BALANCES -> Kind.CORRECTION;
             // These have no kind of their own in the feed.
             case BOOT,
                     WORKER,
@@ -239,7 +239,8 @@ public final class FeedEntries implements PostingListener {
                     DIFFICULTY_PIN,
                     BAN_DECISION,
                     CREDENTIAL,
-                    RECONCILIATION -> RecordSubject.of(record, accounting);
+                    RECONCILIATION,
+                    OPENING_BALANCES -> RecordSubject.of(record, accounting);
         };
     }
 }

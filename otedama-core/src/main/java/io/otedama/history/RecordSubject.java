@@ -60,6 +60,7 @@ record RecordSubject(String reference, long number, String reason) {
             // A statement describes a correction that has a reference as an offset.
             case FUNDS -> ofReason(FundsRecord.of(record).reason());
             case RECONCILIATION -> ofReason("reconciliation after a restore");
+            case OPENING_BALANCES -> ofReason("imported opening balance");
             case BOOT,
                     WORKER,
                     JOB,

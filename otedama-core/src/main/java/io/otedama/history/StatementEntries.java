@@ -108,6 +108,7 @@ public final class StatementEntries implements PostingListener {
                     case CORRECTION ->
                         Map.of(isReturn(record) ? EntryKind.TRANSFER_RETURNED : EntryKind.CORRECTION, change.unpaid);
                     case RECONCILIATION -> Map.of(EntryKind.CORRECTION, change.unpaid);
+                    case OPENING_BALANCES -> Map.of(EntryKind.IMPORTED_BALANCE, change.unpaid);
                     // These have no kind of their own in a statement.
                     case BOOT,
                             WORKER,

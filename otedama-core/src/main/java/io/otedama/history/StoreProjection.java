@@ -138,7 +138,8 @@ public final class StoreProjection {
                     DIFFICULTY_PIN,
                     BAN_DECISION,
                     CREDENTIAL,
-                    RECONCILIATION -> {}
+                    RECONCILIATION,
+                    OPENING_BALANCES -> {}
         }
         if (record.type() != RecordType.SHARE) {
             batchSize++;
@@ -183,7 +184,8 @@ public final class StoreProjection {
                     DIFFICULTY_PIN,
                     BAN_DECISION,
                     CREDENTIAL,
-                    RECONCILIATION -> accounting.apply(record);
+                    RECONCILIATION,
+                    OPENING_BALANCES -> accounting.apply(record);
         }
         rounds.apply(record);
         last.set(record);

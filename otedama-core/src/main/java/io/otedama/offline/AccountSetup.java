@@ -10,8 +10,13 @@ import java.util.Set;
  * The settings of a stopped pool against which changes to its customer accounts are checked.
  *
  * @param coins the coin whose ledger is used, then the pool's other coins
+ * @param rejectsNames whether the settings are known to let nobody log in with an account's name
  */
-public record AccountSetup(List<Coin> coins, Duration addressDelay) {
+public record AccountSetup(List<Coin> coins, Duration addressDelay, boolean rejectsNames) {
+    public AccountSetup(List<Coin> coins, Duration addressDelay) {
+        this(coins, addressDelay, false);
+    }
+
     /**
      * One coin of the pool.
      *

@@ -114,7 +114,7 @@ public final class StoredLedger {
                         coin.hasWallet(),
                         coin.poolAddresses()))
                 .toList();
-        AccountScope scope = new AccountScope(coins, setup.addressDelay());
+        AccountScope scope = new AccountScope(coins, setup.addressDelay(), event -> {}, setup.rejectsNames());
         return new OperatorLedger(new CoinLedger(
                 chain, gate, replay(records), PoolClock.system(), null, () -> scope, false, null, surplus));
     }

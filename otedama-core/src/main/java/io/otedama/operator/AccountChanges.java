@@ -154,7 +154,7 @@ final class AccountChanges {
                                 .orElse(nowMillis)));
     }
 
-    private static <T> List<List<T>> batches(List<T> all) {
+    static <T> List<List<T>> batches(List<T> all) {
         return IntStream.iterate(0, first -> first < all.size(), first -> first + BATCH)
                 .mapToObj(first -> all.subList(first, Math.min(first + BATCH, all.size())))
                 .toList();

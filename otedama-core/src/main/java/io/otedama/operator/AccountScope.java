@@ -15,11 +15,12 @@ import java.util.function.Consumer;
  * @param coins the primary coin, then the merge-mined coins
  * @param addressDelay how long a change of payout addresses suspends that coin's payouts for the account
  * @param events receives the events that a change causes
+ * @param rejectsNames whether the settings are known to let nobody log in with an account's name
  */
-public record AccountScope(List<Coin> coins, Duration addressDelay, Consumer<PoolEvent> events) {
+public record AccountScope(List<Coin> coins, Duration addressDelay, Consumer<PoolEvent> events, boolean rejectsNames) {
     /** Creates a scope whose changes publish no events, as in a stopped pool. */
     public AccountScope(List<Coin> coins, Duration addressDelay) {
-        this(coins, addressDelay, event -> {});
+        this(coins, addressDelay, event -> {}, false);
     }
 
     /**

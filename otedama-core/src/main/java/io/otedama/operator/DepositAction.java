@@ -13,7 +13,7 @@ import java.util.Objects;
 /** Records money that the operator has added to the pool's wallet. */
 public record DepositAction(Deposit deposit) implements OperatorAction<Deposit.Report> {
     /** Leaves room for all later income, whose overflow would stop the pool at every replay. */
-    private static final long MAX_FUNDING = Long.MAX_VALUE / 2;
+    static final long MAX_FUNDING = Long.MAX_VALUE / 2;
 
     @Override
     public boolean countsEachTime() {

@@ -3,6 +3,7 @@ package io.otedama.operator;
 import io.otedama.account.Account;
 import io.otedama.account.RegisteredAccount;
 import io.otedama.activity.Details;
+import io.otedama.chain.CoinUnit;
 import io.otedama.chain.Network;
 import io.otedama.chain.SavedText;
 import io.otedama.error.ConfigProblem;
@@ -19,13 +20,15 @@ import org.jspecify.annotations.Nullable;
 /**
  * Creates and edits many accounts, each under the rules of a single change. If one row is rejected, nothing is written.
  * A row that equals its stored account is skipped whatever its version, so an interrupted import can be repeated. Run it
- * on the primary coin's ledger.
+ * on the primary coin's ledger, unless its rows have only the opening balances of a merge-mined coin.
+ *
+ * <p>Opening balances are in the ledger's coin. They follow the accounts, and take effect together.
  *
  * <p>Rejected rows are reported in one {@link ConfigurationException}, with keys such as {@code 12:fee}: the row's line,
  * and the account's field.
  *
  * @param maxListed how many changes the report lists
- * @param byOperator false for a sign-up service, which cannot lift the operator's holds
+ * @param byOperator false for a sign-up service, which can neither lift the operator's holds nor credit balances
  */
 public record ImportAccountsAction(List<Row> rows, int maxListed, boolean byOperator)
         implements OperatorAction<ImportAccountsAction.Report> {
@@ -35,18 +38,39 @@ public record ImportAccountsAction(List<Row> rows, int maxListed, boolean byOper
      * @param line identifies the row in reports and errors
      * @param version the stored version that the row replaces; 0 for a new account
      * @param adopt whether a new account may take over a name that the ledger already knows
-     * @param edits one for each coin that the row mentions
+     * @param edits one for each coin that the row mentions. Without any, the account must exist
+     * @param openingBalance in base units; null if the row states none
      */
-    public record Row(long line, String name, long version, boolean adopt, List<AccountEdit> edits) {}
+    public record Row(
+            long line, String name, long version, boolean adopt, List<AccountEdit> edits, @Nullable Long openingBalance) {}
 
     /**
      * @param addressChanges the number of accounts whose payout addresses change, not counting new ones without a balance
      * @param changes those that need the most attention first: address changes, other edits, then new accounts
+     * @param warnings what the operator must still do, as sentences without a full stop
      */
-    public record Report(int created, int changed, int unchanged, int addressChanges, List<Change> changes) {}
+    public record Report(
+            int created,
+            int changed,
+            int unchanged,
+            int addressChanges,
+            List<Change> changes,
+            Balances openingBalances,
+            List<String> warnings) {}
 
-    /** @param before null for a new account */
-    public record Change(long line, @Nullable Account before, AccountOutcome after) {}
+    /**
+     * The opening balances of an import. Amounts are in base units.
+     *
+     * @param repeated the number of accounts that an earlier import has credited, which the total leaves out
+     * @param fromFees the part of the total that {@code pool:fee} bears. The rest belonged to no account
+     */
+    public record Balances(String ticker, int decimals, int credited, int repeated, long total, long fromFees) {}
+
+    /**
+     * @param before null for a new account
+     * @param openingBalance the base units that this import credits
+     */
+    public record Change(long line, @Nullable Account before, AccountOutcome after, long openingBalance) {}
 
     /** Creates the operator's action. */
     public ImportAccountsAction(List<Row> rows, int maxListed) {
@@ -70,22 +94,32 @@ public record ImportAccountsAction(List<Row> rows, int maxListed, boolean byOper
                 .map(change -> change.after().account().name())
                 .toList();
         return report.created() + " accounts created, " + report.changed() + " changed, " + report.addressChanges()
-                + " with other payout addresses" + (names.isEmpty() ? "" : ": " + Details.list(names, count));
+                + " with other payout addresses" + describe(report.openingBalances()) + (names.isEmpty() ? "" : ": " + Details.list(names, count));
+    }
+
+    private static String describe(Balances balances) {
+        return balances.credited() == 0
+                ? ""
+                : ", " + balances.credited() + " with opening balances of "
+                        + new CoinUnit(balances.decimals()).format(balances.total(), balances.ticker());
     }
 
     @Override
     public Report preview(CoinLedger ledger) {
-        return report(plan(ledger));
+        OpeningCredits credits = new OpeningCredits(ledger);
+        return report(ledger, plan(ledger, credits), credits);
     }
 
     @Override
     public Report apply(CoinLedger ledger) {
-        List<Change> changes = plan(ledger);
+        OpeningCredits credits = new OpeningCredits(ledger);
+        List<Change> changes = plan(ledger, credits);
         AccountChanges.write(ledger, changes.stream().map(Change::after).toList());
-        return report(changes);
+        credits.write();
+        return report(ledger, changes, credits);
     }
 
-    private List<Change> plan(CoinLedger ledger) {
+    private List<Change> plan(CoinLedger ledger, OpeningCredits credits) {
         AccountChanges rules =
                 new AccountChanges(ledger, rows.stream().map(Row::name).toList());
         Map<String, Long> lineByName = new HashMap<>();
@@ -101,22 +135,39 @@ public record ImportAccountsAction(List<Row> rows, int maxListed, boolean byOper
                             "name", "is the same account as in line " + earlier, "List each account once");
                 }
                 AccountOutcome result = plan(rules, stored, row);
-                if (result.isChanged()) {
-                    changes.add(new Change(row.line(), stored.version() == 0 ? null : stored.settings(), result));
+                if (row.openingBalance() != null) {
+                    credits.add(row.line(), result.account(), row.openingBalance());
                 }
+                changes.add(new Change(row.line(), stored.version() == 0 ? null : stored.settings(), result, 0));
             } catch (ConfigurationException e) {
                 e.problems()
                         .forEach(found -> problems.add(
                                 new ConfigProblem(row.line() + ":" + found.key(), found.problem(), found.remedy())));
             }
         }
+        problems.addAll(credits.compareWithLedger(Math.max(0, SavedText.MAX_PROBLEMS - problems.size())));
         if (!problems.isEmpty()) {
             throw new ConfigurationException(problems);
         }
-        return changes;
+        credits.requireCover();
+        return changes.stream()
+                .map(change -> new Change(
+                        change.line(), change.before(), change.after(), credits.amountOf(change.after().account().name())))
+                .filter(change -> change.after().isChanged() || change.openingBalance() > 0)
+                .toList();
     }
 
     private AccountOutcome plan(AccountChanges rules, RegisteredAccount stored, Row row) {
+        if (row.openingBalance() != null && !byOperator) {
+            throw new ConfigurationException(
+                    OpeningCredits.FIELD, "needs admin:write", "Remove the column, or use the operator's key");
+        }
+        if (row.edits().isEmpty()) {
+            if (stored.version() == 0) {
+                throw new ConfigurationException("name", "is no account", "Import the accounts first");
+            }
+            return new AccountOutcome(stored, false, List.of());
+        }
         if (rules.needsAdoption(stored) && !row.adopt() && !AccountTable.isOwn(stored.name())) {
             throw new ConfigurationException(
                     "name",
@@ -154,7 +205,13 @@ public record ImportAccountsAction(List<Row> rows, int maxListed, boolean byOper
                 "Export the accounts again, and repeat your change in the new file");
     }
 
-    private Report report(List<Change> changes) {
+    private Report report(CoinLedger ledger, List<Change> changes, OpeningCredits credits) {
+        List<String> warnings = new ArrayList<>(credits.warnings());
+        if (ledger.accountScope().rejectsNames()
+                && changes.stream().anyMatch(change -> change.before() == null && !change.after().account().isAddress())) {
+            warnings.add("Miners cannot log in with these names, unless an authenticator of your own admits them. Set"
+                    + " accounts.logins to names or both, and restart the pool");
+        }
         int created =
                 (int) changes.stream().filter(change -> change.before() == null).count();
         return new Report(
@@ -168,7 +225,9 @@ public record ImportAccountsAction(List<Row> rows, int maxListed, boolean byOper
                         .sorted(Comparator.comparing((Change change) -> !changesAddresses(change))
                                 .thenComparing(change -> change.before() == null))
                         .limit(maxListed)
-                        .toList());
+                        .toList(),
+                credits.summary(),
+                warnings);
     }
 
     private static boolean changesAddresses(Change change) {

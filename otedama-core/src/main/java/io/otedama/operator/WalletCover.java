@@ -74,7 +74,8 @@ final class WalletCover {
                 - accounting.terms().map(PayoutTerms::deposit).orElse(0L);
     }
 
-    private Optional<Surplus> read() {
+    /** Returns empty if the pool has no wallet. */
+    Optional<Surplus> read() {
         try {
             return ledger.surplus().read(ledger.gate());
         } catch (PoolException e) {

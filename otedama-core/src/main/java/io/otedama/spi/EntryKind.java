@@ -35,7 +35,9 @@ public enum EntryKind {
     /** An unpaid transfer went back from its address to the named account. */
     TRANSFER_RETURNED(15, Category.CORRECTION),
     /** A part of the income of a period that a restore has lost, as the operator approved it. */
-    LOST_INCOME(16, Category.CREDIT);
+    LOST_INCOME(16, Category.CREDIT),
+    /** The opening balance that an account brought from another pool. It was not earned here, and bears no fee. */
+    IMPORTED_BALANCE(17, Category.CORRECTION);
 
     /** The total of a statement that a line counts towards. */
     public enum Category {

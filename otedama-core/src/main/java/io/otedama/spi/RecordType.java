@@ -40,6 +40,7 @@ public enum RecordType {
     BAN_DECISION(34),
     CREDENTIAL(35),
     RECONCILIATION(36),
+    OPENING_BALANCES(37),
     WORKER_MARK(38);
 
     private static final RecordType[] BY_CODE = new RecordType[values()[values().length - 1].code + 1];

@@ -138,7 +138,7 @@ class ActivityRoutesTest {
         AccountEdit hold = new AccountEdit("BTC", new AccountEdit.OwnValue(null), null, null, null, true, null);
         treasury.operatorLedger()
                 .apply(new ImportAccountsAction(
-                        List.of(new ImportAccountsAction.Row(2, "carol", 1, false, List.of(hold))), 10));
+                        List.of(new ImportAccountsAction.Row(2, "carol", 1, false, List.of(hold), null)), 10));
         treasury.operatorLedger().apply(new EditAccountAction("carol", null, hold));
 
         assertThat(lines("", "details", "note"))

@@ -12,6 +12,7 @@ import io.otedama.spi.JobRecord;
 import io.otedama.spi.JoinRecord;
 import io.otedama.spi.JournalCursor;
 import io.otedama.spi.JournalSource;
+import io.otedama.spi.OpeningBalancesRecord;
 import io.otedama.spi.PaymentIntentRecord;
 import io.otedama.spi.PaymentNoteRecord;
 import io.otedama.spi.PaymentStatusRecord;
@@ -66,7 +67,8 @@ public final class PaymentJournal {
     }
 
     private static boolean mayCreateDebts(RecordView record) {
-        return record.type() == RecordType.CONFIG || record.type() == RecordType.CORRECTION;
+        return record.type() == RecordType.CONFIG || record.type() == RecordType.CORRECTION
+                || record.type() == RecordType.OPENING_BALANCES;
     }
 
     /** Whether the record is a job with a template. Wraps it in {@link #job} as a side effect. */
@@ -178,6 +180,11 @@ public final class PaymentJournal {
                     case FUNDS -> {
                         for (String account : FundsRecord.of(record).amounts().keySet()) {
                             heights.merge(account, miningHeight, Math::min);
+                        }
+                    }
+                    case OPENING_BALANCES -> {
+                        for (OpeningBalancesRecord.Credit credit : OpeningBalancesRecord.of(record).credits()) {
+                            heights.merge(credit.account(), miningHeight, Math::min);
                         }
                     }
                     case RECONCILIATION -> firstSheetHeight = Math.min(firstSheetHeight, miningHeight);

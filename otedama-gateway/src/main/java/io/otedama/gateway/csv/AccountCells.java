@@ -4,6 +4,7 @@ import static io.otedama.gateway.csv.WrittenValue.invalid;
 
 import io.otedama.account.Payout;
 import io.otedama.account.Schedule;
+import io.otedama.chain.ChainRules;
 import io.otedama.chain.CoinUnit;
 import io.otedama.chain.Network;
 import io.otedama.operator.AccountEdit.OwnValue;
@@ -11,6 +12,7 @@ import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -31,10 +33,14 @@ record AccountCells(boolean usesDecimalComma) {
     private static final BigDecimal HUNDRED = BigDecimal.valueOf(100);
 
     /** Accounts store tickers in upper case, which a chain's definition need not use. */
-    static CoinUnit unitOf(String ticker) {
-        return CoinUnit.of(Network.known().stream()
+    private static Optional<Network> chainOf(String ticker) {
+        return Network.known().stream()
                 .filter(chain -> chain.rules().ticker().equalsIgnoreCase(ticker))
-                .findFirst());
+                .findFirst();
+    }
+
+    static CoinUnit unitOf(String ticker) {
+        return CoinUnit.of(chainOf(ticker));
     }
 
     static String name(String text) {
@@ -93,34 +99,54 @@ record AccountCells(boolean usesDecimalComma) {
         return percent.movePointRight(2).intValueExact();
     }
 
-    /** @param isCoinInHeading whether the heading says that a bare number is in coins. The API and options count base units */
     OwnValue threshold(String text, String ticker, CoinUnit unit, boolean isCoinInHeading) {
         if (text.equalsIgnoreCase(AccountNotation.POOL)) {
             return new OwnValue(null);
         }
+        long amount = amount(text, ticker, unit, isCoinInHeading);
+        if (amount <= 0) {
+            throw invalid(
+                    text,
+                    "is not above zero",
+                    "Write an amount such as 0.005 " + ticker + ", or pool for the pool's threshold");
+        }
+        return new OwnValue(amount);
+    }
+
+    /** Returns the base units of an amount in coins. */
+    long amount(String text, String ticker, CoinUnit unit, boolean isCoinInHeading) {
         String example = "0.005 " + ticker;
         int suffix = text.length() - ticker.length();
         boolean hasTicker = suffix > 0 && text.regionMatches(true, suffix, ticker, 0, ticker.length());
         WrittenValue value =
                 WrittenValue.parse(hasTicker ? text.substring(0, suffix) : text, usesDecimalComma, example);
-        if (!value.unit().isEmpty() || !(hasTicker || isCoinInHeading)) {
-            throw invalid(
-                    text, "is not an amount in " + ticker, "Write it in coins with the ticker, such as " + example);
+        String remedy = "Write it in coins with the ticker, such as " + example;
+        if (!value.unit().isEmpty()) {
+            throw invalid(text, "is not an amount in " + ticker, remedy);
         }
-        if (value.number().signum() <= 0) {
-            throw invalid(
-                    text,
-                    "is not above zero",
-                    "Write an amount such as " + example + ", or pool for the pool's threshold");
+        if (!hasTicker && mayBeBaseUnits(value.number(), ticker, isCoinInHeading)) {
+            throw invalid(text, "could mean coins or base units, such as satoshis", remedy);
         }
         try {
-            return new OwnValue(unit.toBaseUnits(value.number()));
+            return unit.toBaseUnits(value.number());
         } catch (ArithmeticException e) {
             throw invalid(
                     text,
                     "is too large, or has more than " + unit.decimals() + " decimals",
                     "Write it like " + example);
         }
+    }
+
+    /**
+     * The API, the options and many other pools count base units. Even under a heading with the ticker, a whole number is
+     * suspect once it would be a payable amount of those.
+     */
+    private static boolean mayBeBaseUnits(BigDecimal number, String ticker, boolean isCoinInHeading) {
+        if (number.signum() <= 0 || number.stripTrailingZeros().scale() > 0) {
+            return false;
+        }
+        long dust = chainOf(ticker).map(chain -> chain.rules().fees()).orElse(ChainRules.Fees.USUAL).dust();
+        return !isCoinInHeading || number.compareTo(BigDecimal.valueOf(dust)) >= 0;
     }
 
     List<Payout.Part> payTo(String text) {

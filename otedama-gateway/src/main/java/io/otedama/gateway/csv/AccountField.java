@@ -1,5 +1,7 @@
 package io.otedama.gateway.csv;
 
+import io.otedama.error.NearestKey;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -15,7 +17,15 @@ enum AccountField {
     CLOSED("closed"),
     PAY_TO("payto|address|payoutaddress"),
     THRESHOLD("threshold|minimumpayout"),
+    OPENING_BALANCE("openingbalance"),
     ADOPT("adopt");
+
+    /** Words of a heading whose column would cost somebody money if it were ignored. */
+    private static final Pattern ABOUT_MONEY = Pattern.compile(
+            "(?i)balance|saldo|unpaid|\\bowed|amount|credit|\\bfees?\\b|commission|\\bpay|wallet|threshold|minimum|\\bhold\\b|add?r");
+
+    private static final Pattern CONTACT_ADDRESS =
+            Pattern.compile("(?i)(e ?mail|mail|mailing|postal|street|billing|ip) ?address");
 
     private final Pattern spellings;
 
@@ -31,9 +41,21 @@ enum AccountField {
                 .findFirst();
     }
 
+    /** Returns whether an unknown heading is probably meant as a field, unlike {@code Company} or {@code Notes}. */
+    static boolean resemblesField(String heading) {
+        String words = heading.replaceAll("[\\h_-]+", " ");
+        List<String> known = Stream.of(values()).map(AccountField::heading).toList();
+        return !CONTACT_ADDRESS.matcher(words).matches()
+                && (ABOUT_MONEY.matcher(words).find() || NearestKey.of(words, known).isPresent());
+    }
+
     /** Returns whether each coin has a column of its own. */
     boolean isPerCoin() {
-        return this == PAY_TO || this == THRESHOLD;
+        return this == PAY_TO || this == THRESHOLD || this == OPENING_BALANCE;
+    }
+
+    boolean hasDecimals() {
+        return this == FEE || this == THRESHOLD || this == OPENING_BALANCE;
     }
 
     String heading() {

@@ -1,5 +1,6 @@
 package io.otedama.gateway.csv;
 
+import io.otedama.activity.Details;
 import io.otedama.chain.CoinUnit;
 import io.otedama.error.ConfigProblem;
 import io.otedama.error.ConfigurationException;
@@ -11,12 +12,14 @@ import io.otedama.operator.AccountEdit;
 import io.otedama.operator.ImportAccountsAction;
 import io.otedama.security.RepeatLog;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -37,7 +40,7 @@ public final class AccountImport {
 
     private static final String HEADING_REMEDY =
             "Begin the file with a heading row that has name and any of version, fee,"
-                    + " schedule, held, closed, pay to (TICKER), threshold (TICKER) and adopt. Remove other columns";
+                    + " schedule, held, closed, pay to (TICKER), threshold (TICKER), opening balance (TICKER) and adopt";
 
     /** The key of a row that the action has rejected, such as {@code 12:payouts.BTC.payTo[0].address}. */
     private static final Pattern REJECTED = Pattern.compile("(\\d+):(?:payouts\\.([^.]+)\\.?)?(\\w*).*");
@@ -49,6 +52,8 @@ public final class AccountImport {
     /** By upper-case ticker, the primary coin first. */
     private final Map<String, CoinUnit> coins = new LinkedHashMap<>();
 
+    private final List<String> ignoredHeadings = new ArrayList<>();
+    private final String ledgerTicker;
     private final AccountCells cells;
     private final List<ImportAccountsAction.Row> rows;
 
@@ -74,20 +79,28 @@ public final class AccountImport {
             throw csv.headingProblem("has no column name", HEADING_REMEDY);
         }
         csv.columns().forEach(this::addColumn);
+        this.ledgerTicker = balancesTicker();
         csv.requireNoComments("No account name does. Correct the name, or delete the row");
         this.cells = new AccountCells(csv.usesDecimalComma(columns.entrySet().stream()
-                .filter(column -> column.getKey().field() == AccountField.FEE
-                        || column.getKey().field() == AccountField.THRESHOLD)
+                .filter(column -> column.getKey().field().hasDecimals())
                 .map(Map.Entry::getValue)
                 .toList()));
         this.rows = csv.map(row -> new RowReader(row).read());
     }
 
-    /** An unknown column is an error, because it may be a misspelled setting, or balances that would silently be lost. */
+    /** An unknown column is ignored, unless it may be a misspelled setting, or balances that would be lost. */
     private void addColumn(Column column) {
-        AccountField field = AccountField.named(column.name())
-                .orElseThrow(() ->
-                        csv.headingProblem("has the unknown column '" + csv.heading(column) + "'", HEADING_REMEDY));
+        AccountField field = AccountField.named(column.name()).orElse(null);
+        if (field == null) {
+            if (AccountField.resemblesField(RepeatLog.clean(column.name()))
+                    || primaryTicker.equalsIgnoreCase(column.unit())) {
+                throw csv.headingProblem(
+                        "has the unknown column '" + csv.heading(column) + "', which looks like a setting or a balance",
+                        "Rename or remove it. " + HEADING_REMEDY);
+            }
+            ignoredHeadings.add(csv.heading(column));
+            return;
+        }
         String ticker = "";
         if (field.isPerCoin()) {
             ticker = column.unit().isEmpty()
@@ -98,6 +111,40 @@ public final class AccountImport {
         if (columns.put(new Key(field, ticker), column) != null) {
             throw csv.headingProblem("has more than one column " + csv.heading(column), "Remove or rename the others");
         }
+    }
+
+    /** Each coin has a ledger of its own, and a file must take effect in one of them to be all or nothing. */
+    private String balancesTicker() {
+        Optional<String> other = columns.keySet().stream()
+                .filter(key -> key.field() == AccountField.OPENING_BALANCE && !key.ticker().equals(primaryTicker))
+                .map(Key::ticker)
+                .min(Comparator.naturalOrder());
+        if (other.isPresent() && columns.size() > 2) {
+            throw csv.headingProblem(
+                    "has opening balances in " + other.get() + ", which is not the pool's primary coin",
+                    "Write them in " + primaryTicker + ". Those of a merge-mined coin need a file of their own, with only"
+                            + " the names and that column");
+        }
+        return other.orElse(primaryTicker);
+    }
+
+    /** Returns the upper-case ticker of the coin whose ledger must run the {@link #action}. */
+    public String ledgerTicker() {
+        return ledgerTicker;
+    }
+
+    /** Returns the error for a {@link #ledgerTicker} that the caller has no ledger for. */
+    public ConfigurationException wrongCoin(String remedy) {
+        return csv.headingProblem("has opening balances in " + ledgerTicker, remedy);
+    }
+
+    /** Describes the result of the {@link #action}. */
+    public ImportSummary summary(ImportAccountsAction.Report report) {
+        return ImportSummary.of(
+                report,
+                ignoredHeadings.isEmpty()
+                        ? List.of()
+                        : List.of("These columns are ignored: " + Details.list(ignoredHeadings, ignoredHeadings.size())));
     }
 
     /** Returns the action whose report lists up to {@link #MAX_LISTED} changes. */
@@ -156,11 +203,22 @@ public final class AccountImport {
                     edits.add(edit);
                 }
             });
+            Long balance = cell(AccountField.OPENING_BALANCE, ledgerTicker, this::openingBalance);
             if (name == null || !problems.isEmpty()) {
                 throw new ConfigurationException(problems);
             }
             return new ImportAccountsAction.Row(
-                    row.line(), name, version == null ? 0 : version, adopt != null && adopt, edits);
+                    row.line(), name, version == null ? 0 : version, adopt != null && adopt,
+                    ledgerTicker.equals(primaryTicker) ? edits : List.of(),
+                    balance);
+        }
+
+        private long openingBalance(String text) {
+            return cells.amount(
+                    text,
+                    ledgerTicker,
+                    Objects.requireNonNull(coins.get(ledgerTicker)),
+                    !headingUnit(AccountField.OPENING_BALANCE, ledgerTicker).isEmpty());
         }
 
         /** The settings that all coins share are part of the primary coin's edit. */

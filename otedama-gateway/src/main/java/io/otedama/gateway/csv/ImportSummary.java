@@ -19,7 +19,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @see ImportAccountsAction.Report
  */
-public record ImportSummary(int created, int changed, int unchanged, int addressChanges, List<Change> changes) {
+public record ImportSummary(int created, int changed, int unchanged, int addressChanges, List<Change> changes,
+        ImportAccountsAction.Balances openingBalances, List<String> warnings) {
     /**
      * The change of one account.
      *
@@ -29,10 +30,10 @@ public record ImportSummary(int created, int changed, int unchanged, int address
     public record Change(
             long line, String name, boolean created, List<Setting> settings, Map<String, Long> delayedUntil) {}
 
-    /** @param before null for a new account */
+    /** @param before null for a new account, and for an opening balance */
     public record Setting(String column, @Nullable String before, String after) {}
 
-    public static ImportSummary of(ImportAccountsAction.Report report) {
+    static ImportSummary of(ImportAccountsAction.Report report, List<String> fileWarnings) {
         Map<String, CoinUnit> units = new HashMap<>();
         return new ImportSummary(
                 report.created(),
@@ -40,11 +41,13 @@ public record ImportSummary(int created, int changed, int unchanged, int address
                 report.unchanged(),
                 report.addressChanges(),
                 report.changes().stream()
-                        .map(change -> describe(change, ticker -> units.computeIfAbsent(ticker, AccountCells::unitOf)))
-                        .toList());
+                        .map(change -> describe(change, report.openingBalances().ticker(), ticker -> units.computeIfAbsent(ticker, AccountCells::unitOf)))
+                        .toList(),
+                report.openingBalances(),
+                Stream.concat(fileWarnings.stream(), report.warnings().stream()).toList());
     }
 
-    private static Change describe(ImportAccountsAction.Change change, Function<String, CoinUnit> units) {
+    private static Change describe(ImportAccountsAction.Change change, String balanceTicker, Function<String, CoinUnit> units) {
         RegisteredAccount account = change.after().account();
         boolean isNew = change.before() == null;
         Account before = Objects.requireNonNullElse(change.before(), Account.named(account.name()));
@@ -57,8 +60,15 @@ public record ImportSummary(int created, int changed, int unchanged, int address
                 .filter(cell -> !cell.getValue().equals(previous.get(cell.getKey())))
                 .map(cell -> new Setting(cell.getKey(), isNew ? null : previous.get(cell.getKey()), cell.getValue()))
                 .toList();
-        if (!isNew && settings.isEmpty() && before.held()) {
+        if (!isNew && settings.isEmpty() && before.held() && change.after().isChanged()) {
             settings = List.of(new Setting(AccountField.HELD.heading(), "by a sign-up key", "by the operator"));
+        }
+        if (change.openingBalance() > 0) {
+            Setting balance = new Setting(
+                    AccountField.OPENING_BALANCE.heading(balanceTicker),
+                    null,
+                    units.apply(balanceTicker).format(change.openingBalance()) + " " + balanceTicker);
+            settings = Stream.concat(settings.stream(), Stream.of(balance)).toList();
         }
         Map<String, Long> delays = new TreeMap<>();
         for (String ticker : change.after().changedPayTo()) {

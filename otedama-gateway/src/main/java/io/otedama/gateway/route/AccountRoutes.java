@@ -167,21 +167,22 @@ public final class AccountRoutes {
 
     /** One at a time, because each may take the memory that its limits allow. */
     private synchronized Reply importFile(ApiRequest request) {
-        OperatorLedger ledger = ledger(pool);
         boolean isDryRun = request.bodyFlag("dryRun");
         try {
             AccountImport file = new AccountImport(
                     "the file",
                     request.takeBodyFile(),
                     request.coins().own().name().ticker());
+            OperatorLedger ledger = ledgerFor(file, request);
             try {
                 ImportAccountsAction action = file.action();
                 if (!request.caller().has(Scope.ADMIN_WRITE)) {
                     action = new ImportAccountsAction(action.rows(), action.maxListed(), false);
+                    requireNoBalances(action);
                     requireNoMinersAddress(request, action);
                 }
                 ImportAccountsAction.Report report = isDryRun ? ledger.preview(action) : ledger.apply(action);
-                return Reply.ok(ImportSummary.of(report)).auditNote(isDryRun ? "" : action.describeResult(report));
+                return Reply.ok(file.summary(report)).auditNote(isDryRun ? "" : action.describeResult(report));
             } catch (ConfigurationException e) {
                 throw file.located(e);
             }
@@ -189,6 +190,26 @@ public final class AccountRoutes {
             throw ProblemException.invalid(e.problems().stream()
                     .map(problem -> new FieldError(ApiRoute.FILE, problem.problem() + ". " + problem.remedy()))
                     .toList());
+        }
+    }
+
+    private OperatorLedger ledgerFor(AccountImport file, ApiRequest request) {
+        OperatorLedger primary = ledger(pool);
+        if (file.ledgerTicker().equalsIgnoreCase(request.coins().own().name().ticker())) {
+            return primary;
+        }
+        return pool.coins().stream()
+                .filter(coin -> coin.chain().rules().ticker().equalsIgnoreCase(file.ledgerTicker()))
+                .findFirst()
+                .orElseThrow(() -> file.wrongCoin("Write them in a coin that this pool mines"))
+                .treasury()
+                .operatorLedger();
+    }
+
+    private static void requireNoBalances(ImportAccountsAction action) {
+        if (action.rows().stream().anyMatch(row -> row.openingBalance() != null)) {
+            throw new ProblemException(
+                    ProblemType.FORBIDDEN, "Opening balances need admin:write. Remove that column, or use another key");
         }
     }
 

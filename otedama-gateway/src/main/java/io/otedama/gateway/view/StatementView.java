@@ -141,6 +141,7 @@ public record StatementView(
             case WITHDRAWAL -> "Withdrawal by the operator";
             case TRANSFER -> "Transfer to the payout addresses";
             case TRANSFER_IN -> "Transfer from a customer account";
+            case IMPORTED_BALANCE -> "Balance brought from another pool";
             case LOST_INCOME -> "Part of the income of a period that a restore lost";
             case TRANSFER_RETURNED -> "Unpaid transfer returned to the customer account";
             case SETTLEMENT -> "Settled outside the pool";

@@ -1,14 +1,18 @@
 package io.otedama.pool.data.account;
 
+import io.otedama.chain.CoinUnit;
 import io.otedama.chain.Network;
 import io.otedama.error.ConfigurationException;
 import io.otedama.gateway.csv.AccountImport;
 import io.otedama.gateway.csv.CsvFile;
 import io.otedama.gateway.csv.ImportSummary;
+import io.otedama.offline.AccountSetup;
 import io.otedama.operator.ImportAccountsAction;
 import io.otedama.operator.OperatorAction;
 import io.otedama.pool.console.TextTable;
 import io.otedama.pool.input.Problems;
+import io.otedama.spi.JournalSource;
+import io.otedama.spi.LedgerStore;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -23,9 +27,12 @@ import picocli.CommandLine.Parameters;
         description = "Creates and changes accounts from a CSV file, such as an edited export.",
         footer = {
             "",
-            "The heading row has name and any of version, fee, schedule, held, closed, pay to (TICKER), threshold (TICKER)"
-                    + " and adopt. An empty cell keeps its setting. A row changes an existing account only if it has that"
+            "The heading row has name and any of version, fee, schedule, held, closed, pay to (TICKER), threshold (TICKER),"
+                    + " opening balance (TICKER) and adopt. An empty cell keeps its setting. A row changes an existing account only if it has that"
                     + " account's version.",
+            "",
+            "An opening balance is credited once for each account, and must be covered by confirmed coins in the wallet."
+                    + " Those of a merge-mined coin need a file of their own, and --coin.",
             "",
             "If any row is invalid, nothing is changed. The command is safe to repeat. Run it with --dry-run first, because"
                     + " a name can never be deleted."
@@ -37,6 +44,7 @@ final class AccountImportCommand extends AccountActionCommand<ImportAccountsActi
     private Path file = Path.of("");
 
     private @Nullable AccountImport accounts;
+    private String primaryTicker = "";
 
     AccountImportCommand() {
         super(ImportAccountsAction.Report.class);
@@ -44,12 +52,32 @@ final class AccountImportCommand extends AccountActionCommand<ImportAccountsActi
 
     @Override
     protected OperatorAction<ImportAccountsAction.Report> action(Network chain) {
-        coin.requireUnset();
         if (accounts == null) { // A dry run may ask twice, and a pipe can be read only once.
             accounts = new AccountImport(
-                    file.toString(), CsvFile.content(file), chain.rules().ticker());
+                    file.toString(), CsvFile.content(file), primaryTicker);
+        }
+        String ticker = accounts.ledgerTicker();
+        if (ticker.equalsIgnoreCase(primaryTicker)) {
+            coin.requireUnset();
+        } else if (!ticker.equalsIgnoreCase(chain.rules().ticker())) {
+            throw accounts.wrongCoin("Write them in " + primaryTicker + ", or add --coin " + ticker + " if the pool merge-mines that");
         }
         return accounts.action();
+    }
+
+    /** A merge-mined coin's opening balances are in its own ledger. The file is read in terms of the primary coin. */
+    @Override
+    protected Network ledgerChain(JournalSource journal, LedgerStore snapshots) {
+        primaryTicker = super.ledgerChain(journal, snapshots).rules().ticker();
+        return coin.chain(journal, snapshots);
+    }
+
+    @Override
+    protected AccountSetup accountSetup(JournalSource journal, LedgerStore snapshots) {
+        Network chain = ledgerChain(journal, snapshots);
+        return chain.rules().ticker().equals(primaryTicker)
+                ? super.accountSetup(journal, snapshots)
+                : AccountSetup.unconfigured(chain);
     }
 
     @Override
@@ -60,16 +88,25 @@ final class AccountImportCommand extends AccountActionCommand<ImportAccountsActi
 
     @Override
     protected void print(ImportAccountsAction.Report report, Network chain) {
-        ImportSummary summary = ImportSummary.of(report);
+        ImportSummary summary = Objects.requireNonNull(accounts).summary(report);
         if (isJson()) {
             output().json(summary);
         } else {
             printChanges(summary);
             output().printResult("import: created=" + summary.created() + " changed=" + summary.changed()
                     + " unchanged=" + summary.unchanged() + " addressChanges=" + summary.addressChanges());
+            printBalances(summary.openingBalances(), CoinUnit.of(chain));
         }
+        summary.warnings().forEach(warning -> output().printMessage("warning: " + warning));
         if (isDryRun()) {
             output().note("dry run: nothing was changed");
+        }
+    }
+
+    private void printBalances(ImportAccountsAction.Balances balances, CoinUnit unit) {
+        if (balances.credited() + balances.repeated() > 0) {
+            output().printResult("opening balances: credited=" + balances.credited() + " repeated=" + balances.repeated()
+                    + " total=" + unit.format(balances.total()) + " fromFees=" + unit.format(balances.fromFees()));
         }
     }
 

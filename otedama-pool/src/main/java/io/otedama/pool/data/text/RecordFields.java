@@ -19,6 +19,7 @@ import io.otedama.spi.FundsRecord;
 import io.otedama.spi.JobRecord;
 import io.otedama.spi.JoinRecord;
 import io.otedama.spi.MergedRecord;
+import io.otedama.spi.OpeningBalancesRecord;
 import io.otedama.spi.OverpaymentRecord;
 import io.otedama.spi.Owner;
 import io.otedama.spi.PaymentIntentRecord;
@@ -106,6 +107,7 @@ public final class RecordFields {
             case BAN_DECISION -> ban(fields, view(new BanDecisionRecord(), record));
             case CREDENTIAL -> credential(fields, CredentialRecord.of(record).entry());
             case RECONCILIATION -> reconciliation(fields, ReconciliationRecord.of(record));
+            case OPENING_BALANCES -> openingBalances(fields, OpeningBalancesRecord.of(record));
             case JOIN -> join(fields, view(new JoinRecord(), record));
             case SNAPSHOT -> snapshot(fields, view(new SnapshotRecord(), record));
             case PAYMENT_NOTE -> note(fields, view(new PaymentNoteRecord(), record));
@@ -199,6 +201,17 @@ public final class RecordFields {
             fields.put("part", record.part() + 1);
             fields.put("parts", record.parts());
         }
+    }
+
+    private static void openingBalances(Map<String, Object> fields, OpeningBalancesRecord record) {
+        fields.put("part", record.part() + 1);
+        fields.put("parts", record.parts());
+        fields.put("fromFees", record.fromFees());
+        fields.put(
+                "credits",
+                record.credits().stream()
+                        .map(credit -> orderedMap(List.of("account", "amount"), credit.account(), credit.amount()))
+                        .toList());
     }
 
     private static void boot(Map<String, Object> fields, BootRecord boot) {
