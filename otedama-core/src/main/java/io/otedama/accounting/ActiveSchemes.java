@@ -434,7 +434,8 @@ public final class ActiveSchemes implements ReserveAccount {
             opened.close();
             opened = SchemeInstance.open(next, rates.donation(), source);
         }
-        shareCredits.reset(rates);
+        // A scheme that prices shares by itself may deduct anything, so its fee is unknown.
+        shareCredits.reset(rates, opened.book().perShare() == null ? null : ledger.feeListener());
         current = opened;
         return opened.book();
     }

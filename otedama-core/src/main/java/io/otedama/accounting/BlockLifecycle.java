@@ -5,6 +5,7 @@ import io.otedama.internal.RecentMap;
 import io.otedama.ledger.AccountTable;
 import io.otedama.ledger.BlockBook;
 import io.otedama.ledger.Bucket;
+import io.otedama.ledger.FeeListener;
 import io.otedama.ledger.Ledger;
 import io.otedama.ledger.StateReader;
 import io.otedama.ledger.StateWriter;
@@ -177,17 +178,26 @@ final class BlockLifecycle {
             // of accounts each.
             return;
         }
-        BlockShares shares = BlockShares.of(
-                block,
-                weigher.weights(block, basis.orphans()),
-                () -> weigher.weightsWithoutFee(block, basis.orphans()),
-                accounts);
+        BlockShares shares = divide(block, basis.orphans());
         if (!shares.equals(block.shares)) {
             post(block.shares, -1);
             block.shares = shares;
             post(shares, 1);
         }
         block.basis = basis;
+    }
+
+    private BlockShares divide(UnsettledBlock block, List<UnsettledBlock> orphans) {
+        return BlockShares.of(
+                block, weigher.weights(block, orphans), () -> weigher.weightsWithoutFee(block, orphans), accounts);
+    }
+
+    /** Leaves the fees unknown if the weights no longer explain the credits, as when two accounts were merged since. */
+    private void reportFees(UnsettledBlock block, List<UnsettledBlock> orphans) {
+        FeeListener listener = ledger.feeListener();
+        if (listener != null && divide(block, orphans).equals(block.shares)) {
+            RewardFees.ofBlock(block, weigher.weightsWithoutFee(block, orphans), accounts).reportTo(listener);
+        }
     }
 
     private void forEachImmature(BiConsumer<UnsettledBlock, Basis> action) {
@@ -219,6 +229,7 @@ final class BlockLifecycle {
         shares.direct().forEach((account, amount) -> ledger.move(account, Bucket.IMMATURE, Bucket.PAID, amount));
         ledger.move(AccountTable.CHAIN, Bucket.IMMATURE, Bucket.PAYABLE, -shares.total());
         lastTakenOver = precedingOrphans(block);
+        reportFees(block, lastTakenOver);
         lastTakenOver.forEach(earlier -> earlier.consumed = true);
         unsettled.remove(block.hash);
         if (rules.keepsHistory()) {

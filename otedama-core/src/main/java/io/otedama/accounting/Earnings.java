@@ -5,6 +5,7 @@ import io.otedama.accounting.WaitingReceipts.Match;
 import io.otedama.chain.Hash256;
 import io.otedama.ledger.AccountTable;
 import io.otedama.ledger.Bucket;
+import io.otedama.ledger.FeeListener;
 import io.otedama.ledger.Ledger;
 import io.otedama.ledger.PostingCause;
 import io.otedama.ledger.StateReader;
@@ -315,6 +316,10 @@ public final class Earnings {
         ledger.post(
                 donee.isEmpty() ? AccountTable.ROUNDING : accounts.acquire(donee), Bucket.PAYABLE, shares.donation());
         shares.parts().forEach((account, amount) -> ledger.post(account, Bucket.PAYABLE, amount));
+        FeeListener listener = ledger.feeListener();
+        if (listener != null) {
+            RewardFees.ofReceipt(shares, match.work().weights(), terms, ownFees, accounts).reportTo(listener);
+        }
         put(new Receipt(paid, ledger.sequence()));
         lastShared = shares;
         return shares;

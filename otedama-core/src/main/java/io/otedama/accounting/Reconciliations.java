@@ -6,6 +6,7 @@ import io.otedama.chain.Hash256;
 import io.otedama.ledger.AccountTable;
 import io.otedama.ledger.BlockBook;
 import io.otedama.ledger.Bucket;
+import io.otedama.ledger.FeeListener;
 import io.otedama.ledger.HistoryGap;
 import io.otedama.ledger.PostingCause;
 import io.otedama.ledger.PostingListener;
@@ -234,6 +235,11 @@ public final class Reconciliations {
             public void onPosting(long sequence, int account, Bucket bucket, long delta, PostingCause cause) {
                 count(account, bucket, delta, cause);
                 next.onPosting(sequence, account, bucket, delta, cause);
+            }
+
+            @Override
+            public @Nullable FeeListener feeListener() {
+                return next.feeListener();
             }
         };
     }

@@ -1,5 +1,6 @@
 package io.otedama.accounting;
 
+import io.otedama.ledger.FeeListener;
 import io.otedama.ledger.StateReader;
 import io.otedama.ledger.StateWriter;
 import io.otedama.payout.ReserveAccount;
@@ -8,6 +9,7 @@ import java.util.BitSet;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The reserve as a scheme that bears the risk sees it. The scheme prices every share at the pool's fee, and this class
@@ -27,6 +29,7 @@ final class ShareCredits implements ReserveAccount {
     private final BitSet uncredited = new BitSet();
 
     private FeeRates rates = new FeeRates(0, 0);
+    private @Nullable FeeListener feeListener;
 
     ShareCredits(ReserveAccount reserve, OwnFees ownFees) {
         this.reserve = reserve;
@@ -34,7 +37,8 @@ final class ShareCredits implements ReserveAccount {
     }
 
     /** Starts over for a new scheme. Like the old scheme's own fractions, the remainders are dropped. */
-    void reset(FeeRates schemeRates) {
+    void reset(FeeRates schemeRates, @Nullable FeeListener listener) {
+        feeListener = listener;
         rates = schemeRates;
         remainders.clear();
         uncredited.clear();
@@ -84,6 +88,12 @@ final class ShareCredits implements ReserveAccount {
         }
         if (converted != 0) {
             reserve.credit(account, converted);
+        }
+        if (feeListener != null) {
+            // What this account is charged is what an account with the complementary fee would keep.
+            int complement = rates.kept(fee);
+            feeListener.onShares(
+                    account, converted, rates.convert(amount, complement), rates.remainder(amount, complement), rates.basis());
         }
     }
 

@@ -3,6 +3,7 @@ package io.otedama.history;
 import io.otedama.accounting.Accounting;
 import io.otedama.ledger.AccountTable;
 import io.otedama.ledger.Bucket;
+import io.otedama.ledger.FeeListener;
 import io.otedama.ledger.PostingCause;
 import io.otedama.ledger.PostingListener;
 import io.otedama.spi.BlockRecord;
@@ -26,6 +27,8 @@ import java.util.Map;
 public final class StatementEntries implements PostingListener {
     /** The postings of the current record, summed by cause and account. */
     private final Map<PostingCause, Map<Integer, Change>> changes = new EnumMap<>(PostingCause.class);
+
+    private final WithheldFees withheld = new WithheldFees();
 
     private static final class Change {
         private long immature;
@@ -52,9 +55,18 @@ public final class StatementEntries implements PostingListener {
         }
     }
 
+    @Override
+    public FeeListener feeListener() {
+        return withheld;
+    }
+
+    WithheldFees withheld() {
+        return withheld;
+    }
+
     /** Returns the entries of the record that the ledger has just applied. Must be called after every record. */
     public List<StoredEntry> take(RecordView record, Accounting accounting) {
-        if (changes.isEmpty()) {
+        if (changes.isEmpty() && withheld.isEmpty()) {
             return List.of();
         }
         Map<EntryKind, Map<String, Long>> byKind = new EnumMap<>(EntryKind.class);
@@ -70,8 +82,9 @@ public final class StatementEntries implements PostingListener {
         if (record.type() == RecordType.PAYMENT_STATUS) {
             separateOverpayments(byKind, record, accounting.accounts());
         }
+        Map<EntryKind, Map<String, Long>> fees = withheld.take(record, accounting, byKind);
         return byKind.entrySet().stream()
-                .map(entry -> new StoredEntry(event(entry.getKey(), record, accounting), entry.getValue()))
+                .map(entry -> new StoredEntry(event(entry.getKey(), record, accounting), entry.getValue(), fees.getOrDefault(entry.getKey(), Map.of())))
                 .toList();
     }
 

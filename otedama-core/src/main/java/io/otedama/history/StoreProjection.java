@@ -4,6 +4,7 @@ import io.otedama.account.RegisteredAccount;
 import io.otedama.accounting.Accounting;
 import io.otedama.ledger.Bucket;
 import io.otedama.ledger.CreditBook;
+import io.otedama.ledger.FeeListener;
 import io.otedama.ledger.PostingCause;
 import io.otedama.ledger.PostingListener;
 import io.otedama.ledger.StateReader;
@@ -25,7 +26,6 @@ import io.otedama.spi.WorkerRecord;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.EnumSet;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -39,7 +39,8 @@ import org.jspecify.annotations.Nullable;
  * credits, payments, rounds, work totals and workers. Not thread-safe.
  */
 public final class StoreProjection {
-    private static final int STATE_FORMAT = 1;
+    /** Format 1 ends before the uptime and the fractions of fees. */
+    private static final int STATE_FORMAT = 2;
 
     /** The records that accompany any stream of shares. Unless they cause a posting, nobody waits for their rows. */
     private static final Set<RecordType> ROUTINE_RECORDS = EnumSet.of(
@@ -49,11 +50,12 @@ public final class StoreProjection {
     private final BlockRows blocks;
     private final PaymentRows payments;
     private final RoundRows rounds;
+    private final UptimeRows uptime = new UptimeRows();
     private final ShareRecord share = new ShareRecord();
     private final BitSet changedAccounts = new BitSet();
     private final StatementEntries postings = new StatementEntries();
     /** The share credits of one hour are summed here, so that the store writes each account's row once per batch. */
-    private final Map<EntryEvent, Map<String, Long>> entries = new TreeMap<>(EntryEvent.ORDER);
+    private final Map<EntryEvent, StoredEntry> entries = new TreeMap<>(EntryEvent.ORDER);
 
     private final Map<Integer, StoredWorker> workers = new LinkedHashMap<>();
     private final List<StoredTransfer> transfers = new ArrayList<>();
@@ -82,6 +84,11 @@ public final class StoreProjection {
                 onPosting(sequence, account, bucket, delta);
                 postings.onPosting(sequence, account, bucket, delta, cause);
             }
+
+            @Override
+            public FeeListener feeListener() {
+                return postings.feeListener();
+            }
         });
         rounds = new RoundRows(journal.isPoolPaid());
         blocks = new BlockRows(accounting);
@@ -92,6 +99,7 @@ public final class StoreProjection {
     public void skip(RecordView record) {
         applyToLedger(record);
         changedAccounts.clear();
+        uptime.clear();
         storedAccountCount = accounting.accounts().size();
         blocks.clear();
         payments.clear();
@@ -188,14 +196,14 @@ public final class StoreProjection {
                     OPENING_BALANCES -> accounting.apply(record);
         }
         rounds.apply(record);
+        uptime.apply(record, accounting);
         last.set(record);
         // Shares cause no postings.
         return record.type() == RecordType.SHARE ? List.of() : postings.take(record, accounting);
     }
 
     private void addEntry(StoredEntry entry) {
-        Map<String, Long> sums = entries.computeIfAbsent(entry.event(), key -> new HashMap<>());
-        entry.amounts().forEach((account, amount) -> sums.merge(account, amount, Math::addExact));
+        entries.merge(entry.event(), entry, StoredEntry::plus);
     }
 
     private void addWork(RecordView record) {
@@ -266,6 +274,8 @@ public final class StoreProjection {
         StateWriter out = new StateWriter().putInt(STATE_FORMAT);
         out.putLong(batchStart.sequence()).putHash(batchStart.digest()).putBytes(accounting.state());
         rounds.write(out);
+        uptime.write(out);
+        postings.withheld().write(out);
         return out.toBytes();
     }
 
@@ -277,13 +287,17 @@ public final class StoreProjection {
     public void restore(byte[] state) {
         StateReader in = new StateReader(state);
         int format = in.getInt();
-        if (format != STATE_FORMAT) {
+        if (format < 1 || format > STATE_FORMAT) {
             throw new IllegalStateException(
                     "the query store's resume state has format " + format + " and cannot be read by this version");
         }
         batchStart = new StorePosition(in.getLong(), in.getHash());
         accounting.restore(in.getBytes());
         rounds.read(in);
+        if (format > 1) {
+            uptime.read(in);
+            postings.withheld().read(in);
+        }
         in.end();
         blocks.resume();
         storedAccountCount = accounting.accounts().size();
@@ -328,7 +342,7 @@ public final class StoreProjection {
 
     /** Like {@link #batchSequences}, but counts the shares that add to the same total as one. */
     int batchSize() {
-        return batchSize;
+        return batchSize + uptime.size();
     }
 
     /** Returns whether nothing but the totals of the open round and of the hashrate history has changed. */
@@ -357,11 +371,10 @@ public final class StoreProjection {
                 payments.rows(),
                 rounds.take(),
                 takeWork(),
-                entries.entrySet().stream()
-                        .map(entry -> new StoredEntry(entry.getKey(), entry.getValue()))
-                        .toList(),
+                List.copyOf(entries.values()),
                 transfers,
-                payments.cancellations());
+                payments.cancellations(),
+                uptime.take(accounting));
         batchStart = position;
         batchSize = 0;
         hasOnlyShareTotals = true;

@@ -5,6 +5,7 @@ import java.util.Arrays;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A double-entry ledger in base units. Entries are only ever added; a mistake is undone by an opposite entry. Every
@@ -52,6 +53,11 @@ public final class Ledger {
     /** Returns the sequence of the record whose entry is open, or was committed last. */
     public long sequence() {
         return sequence;
+    }
+
+    /** Returns the listener for withheld fees; null if they need not be computed. */
+    public @Nullable FeeListener feeListener() {
+        return listener.feeListener();
     }
 
     /** Opens the ledger entry for a journal record. */

@@ -1,6 +1,7 @@
 package io.otedama.ledger;
 
 import io.otedama.annotation.Internal;
+import org.jspecify.annotations.Nullable;
 
 /** Receives every posting once its ledger entry is committed. Called on the ledger's thread. */
 @FunctionalInterface
@@ -20,5 +21,10 @@ public interface PostingListener {
     /** Receives one posting with its cause. The ledger calls this overload; override it if you need the cause. */
     default void onPosting(long sequence, int account, Bucket bucket, long delta, PostingCause cause) {
         onPosting(sequence, account, bucket, delta);
+    }
+
+    /** Returns the listener for the fees behind these postings; null if nobody needs them. */
+    default @Nullable FeeListener feeListener() {
+        return null;
     }
 }

@@ -54,7 +54,7 @@ public final class AccountStatements {
     private static final class Lines implements OfflineReplay.Observer {
         private final String account;
         private final long fromMillis;
-        private final Map<EntryEvent, Long> amounts = new TreeMap<>(EntryEvent.ORDER);
+        private final Map<EntryEvent, StoredEntry> own = new TreeMap<>(EntryEvent.ORDER);
         private final ReplayedTransfers transfers;
         private long firstSequence;
         private long firstMillis = Long.MAX_VALUE;
@@ -73,11 +73,16 @@ public final class AccountStatements {
             }
             transfers.afterRecord(accounting, record, entries);
             for (StoredEntry entry : entries) {
-                // zero amounts count too, so that an hour's share credits keep their first event, as in a query store
+                // Entries without this account count too, so that an hour's share credits keep their first event, as in a query store
                 if (entry.event().epochMillis() >= fromMillis) {
-                    amounts.merge(entry.event(), entry.amounts().getOrDefault(account, 0L), Math::addExact);
+                    own.merge(entry.event(), new StoredEntry(entry.event(), ofAccount(entry.amounts()), ofAccount(entry.fees())), StoredEntry::plus);
                 }
             }
+        }
+
+        private Map<String, Long> ofAccount(Map<String, Long> amounts) {
+            Long amount = amounts.get(account);
+            return amount == null ? Map.of() : Map.of(account, amount);
         }
 
         private boolean isComplete() {
@@ -85,9 +90,7 @@ public final class AccountStatements {
         }
 
         private List<StatementLine> list() {
-            return amounts.entrySet().stream()
-                    .filter(line -> line.getValue() != 0)
-                    .map(line -> new StatementLine(line.getKey(), line.getValue()))
+            return own.values().stream().flatMap(entry -> entry.lineOf(account).stream())
                     .toList();
         }
     }

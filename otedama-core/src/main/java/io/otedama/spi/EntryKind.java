@@ -67,6 +67,11 @@ public enum EntryKind {
         return category;
     }
 
+    /** Returns whether lines of this kind are income from mining, on which the pool charges its fee. */
+    public boolean isEarning() {
+        return this == BLOCK || this == SHARES || this == RECEIPT || this == LOST_INCOME;
+    }
+
     /**
      * Returns the kind with a stored code.
      *

@@ -166,4 +166,17 @@ public interface PoolQuery {
     default List<StatementLine> shareCredits(String account, long before, int limit) {
         return List.of();
     }
+
+    /**
+     * Returns every account's totals for a period. The default adds up each account's {@link #statement}, and leaves the
+     * uptime unknown.
+     *
+     * @param fromMillis inclusive, milliseconds since 1970
+     * @param toMillis exclusive
+     * @return empty if this store keeps no statements
+     * @throws IllegalArgumentException if the period ends before it starts
+     */
+    default Optional<PeriodReport> periodReport(long fromMillis, long toMillis) {
+        return StatementTotals.report(this, fromMillis, toMillis);
+    }
 }

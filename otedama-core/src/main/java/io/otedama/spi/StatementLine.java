@@ -1,6 +1,7 @@
 package io.otedama.spi;
 
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One line of an account {@link Statement}.
@@ -8,8 +9,10 @@ import java.util.List;
  * @param event what happened, and when
  * @param amount signed base units; for {@link EntryKind#ORPHAN}, the change of the immature balance
  * @param parts for {@link EntryKind#TRANSFER}, where the amount went, ordered by address; otherwise empty
+ * @param fee what the pool withheld from a miner's {@linkplain EntryKind#isEarning earning}, in base units, so that the
+ *     gross amount is {@code amount + fee}; null if that is unknown, and for other lines
  */
-public record StatementLine(EntryEvent event, long amount, List<Part> parts) {
+public record StatementLine(EntryEvent event, long amount, List<Part> parts, @Nullable Long fee) {
     /**
      * What one payout address received of a transfer, in base units.
      *
@@ -25,6 +28,11 @@ public record StatementLine(EntryEvent event, long amount, List<Part> parts) {
     /** Copies the list. */
     public StatementLine {
         parts = List.copyOf(parts);
+    }
+
+    /** Creates a line without a fee. */
+    public StatementLine(EntryEvent event, long amount, List<Part> parts) {
+        this(event, amount, parts, null);
     }
 
     /** Creates a line without parts. */

@@ -22,6 +22,7 @@ import java.util.Map;
  *     and a stored event is kept
  * @param transfers the new transfers of named accounts
  * @param cancellations for each newly cancelled payment, the id of the newest payment at that time
+ * @param uptime keyed by account and day, and <em>added</em> to the stored values
  */
 public record StoreBatch(
         StorePosition after,
@@ -35,7 +36,8 @@ public record StoreBatch(
         List<StoredWork> work,
         List<StoredEntry> entries,
         List<StoredTransfer> transfers,
-        Map<Long, Long> cancellations) {
+        Map<Long, Long> cancellations,
+        List<StoredUptime> uptime) {
     public StoreBatch {
         accounts = List.copyOf(accounts);
         workers = List.copyOf(workers);
@@ -47,6 +49,14 @@ public record StoreBatch(
         entries = List.copyOf(entries);
         transfers = List.copyOf(transfers);
         cancellations = Map.copyOf(cancellations);
+        uptime = List.copyOf(uptime);
+    }
+
+    /** Creates a batch without uptime. */
+    public StoreBatch(StorePosition after, StorePosition position, List<StoredAccount> accounts, List<StoredWorker> workers,
+            List<StoredBlock> blocks, List<StoredCredits> credits, List<StoredPayment> payments, List<StoredRound> rounds,
+            List<StoredWork> work, List<StoredEntry> entries, List<StoredTransfer> transfers, Map<Long, Long> cancellations) {
+        this(after, position, accounts, workers, blocks, credits, payments, rounds, work, entries, transfers, cancellations, List.of());
     }
 
     /** Creates a batch without the rows of named accounts. */

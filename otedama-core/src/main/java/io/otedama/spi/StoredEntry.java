@@ -1,15 +1,49 @@
 package io.otedama.spi;
 
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * One event and the statement lines that it causes.
  *
  * @param event what happened, and when
  * @param amounts signed base units by account name, as in {@link StatementLine#amount()}
+ * @param fees the {@linkplain StatementLine#fee() fees} of those lines that have a known one
  */
-public record StoredEntry(EntryEvent event, Map<String, Long> amounts) {
+public record StoredEntry(EntryEvent event, Map<String, Long> amounts, Map<String, Long> fees) {
     public StoredEntry {
-        amounts = Map.copyOf(amounts);
+        // Map.copyOf probes linearly, which takes seconds for 100,000 names that are numbered consecutively.
+        amounts = Collections.unmodifiableMap(new HashMap<>(amounts));
+        fees = Collections.unmodifiableMap(new HashMap<>(fees));
+    }
+
+    /** Creates an entry without fees. */
+    public StoredEntry(EntryEvent event, Map<String, Long> amounts) {
+        this(event, amounts, Map.of());
+    }
+
+    /** Adds a later entry of the same event. A line's fee is unknown if that of either part is. */
+    public StoredEntry plus(StoredEntry later) {
+        Map<String, Long> amountSums = new HashMap<>(amounts);
+        Map<String, Long> feeSums = new HashMap<>(fees);
+        later.amounts.forEach((account, amount) -> {
+            amountSums.merge(account, amount, Math::addExact);
+            Long fee = later.fees.get(account);
+            if (fee == null) {
+                feeSums.remove(account);
+            } else if (fees.containsKey(account) || !amounts.containsKey(account)) {
+                feeSums.merge(account, fee, Math::addExact);
+            }
+        });
+        return new StoredEntry(event, amountSums, feeSums);
+    }
+
+    /** Returns an account's line, without the parts of a transfer; empty if the event does not affect it. */
+    public Optional<StatementLine> lineOf(String account) {
+        return Optional.ofNullable(amounts.get(account))
+                .map(amount -> new StatementLine(event, amount, List.of(), fees.get(account)));
     }
 }

@@ -227,8 +227,6 @@ public final class InMemoryQueryStore implements QueryStore, PoolQuery {
     }
 
     private Stream<StatementLine> lines(String account) {
-        return rows().entries.entrySet().stream()
-                .filter(entry -> entry.getValue().containsKey(account))
-                .map(entry -> new StatementLine(entry.getKey(), entry.getValue().getOrDefault(account, 0L)));
+        return rows().entries.values().stream().flatMap(entry -> entry.lineOf(account).stream());
     }
 }

@@ -8,6 +8,7 @@ import io.otedama.spi.StorePosition;
 import io.otedama.spi.StoredAccount;
 import io.otedama.spi.StoredBlock;
 import io.otedama.spi.StoredCredits;
+import io.otedama.spi.StoredEntry;
 import io.otedama.spi.StoredPayment;
 import io.otedama.spi.StoredRound;
 import io.otedama.spi.StoredTransfer;
@@ -33,7 +34,7 @@ final class StoreRows {
     /** Keyed by a string that sorts by bucket, then by account. */
     final TreeMap<String, StoredWork> work = new TreeMap<>();
 
-    final TreeMap<EntryEvent, Map<String, Long>> entries = new TreeMap<>(EntryEvent.ORDER);
+    final TreeMap<EntryEvent, StoredEntry> entries = new TreeMap<>(EntryEvent.ORDER);
 
     final List<StoredTransfer> transfers = new ArrayList<>();
     final Map<Long, Long> cancellations = new HashMap<>();
@@ -76,11 +77,7 @@ final class StoreRows {
             batch.rounds().forEach(row -> rounds.put(row.firstSequence(), row));
         }
         addWork(batch.work());
-        batch.entries().forEach(entry -> {
-            Map<String, Long> sums = new HashMap<>(entries.getOrDefault(entry.event(), Map.of()));
-            entry.amounts().forEach((account, amount) -> sums.merge(account, amount, Long::sum));
-            entries.put(entry.event(), sums);
-        });
+        batch.entries().forEach(entry -> entries.merge(entry.event(), entry, StoredEntry::plus));
         transfers.addAll(batch.transfers());
         cancellations.putAll(batch.cancellations());
         position = batch.position();

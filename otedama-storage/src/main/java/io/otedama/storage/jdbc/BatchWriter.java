@@ -22,6 +22,9 @@ import java.util.Set;
 /** Writes the rows of one {@code StoreBatch} within the caller's transaction. */
 final class BatchWriter {
     private static final List<String> TABLES = List.of(
+            "account_total",
+            "total_start",
+            "payout_address",
             "transfer",
             "cancellation",
             "account_line",
@@ -63,6 +66,7 @@ final class BatchWriter {
         new WorkHistory(sql, this::accountId).add(batch.work());
         new StatementTables(sql).add(batch.entries(), this::accountId);
         new TransferTables(sql).add(batch, this::accountId);
+        new TotalTables(sql).add(batch, this::accountId);
         writePosition(batch.position());
     }
 
@@ -207,6 +211,7 @@ final class BatchWriter {
         batch.credits().forEach(row -> row.credits().forEach(credit -> names.add(credit.account())));
         batch.payments().forEach(row -> row.outputs().forEach(output -> names.add(output.account())));
         batch.work().forEach(row -> names.add(row.account()));
+        batch.uptime().forEach(row -> names.add(row.account()));
         batch.entries().forEach(row -> names.addAll(row.amounts().keySet()));
         batch.transfers().forEach(row -> names.addAll(List.of(row.account(), row.address())));
         sql.listByKeys(

@@ -5,6 +5,7 @@ import com.github.benmanes.caffeine.cache.Caffeine;
 import com.github.benmanes.caffeine.cache.Ticker;
 import io.otedama.annotation.Internal;
 import io.otedama.chain.Hash256;
+import io.otedama.spi.PeriodReport;
 import io.otedama.spi.PoolQuery;
 import io.otedama.spi.Statement;
 import io.otedama.spi.StatementLine;
@@ -195,5 +196,11 @@ public final class CachedPoolQuery implements PoolQuery {
     public List<StatementLine> shareCredits(String account, long before, int limit) {
         return cached(
                 "shareCredits", List.of(account, before, limit), () -> store.shareCredits(account, before, limit));
+    }
+
+    /** Not cached, because a report has a row for every account. */
+    @Override
+    public Optional<PeriodReport> periodReport(long fromMillis, long toMillis) {
+        return store.periodReport(fromMillis, toMillis);
     }
 }

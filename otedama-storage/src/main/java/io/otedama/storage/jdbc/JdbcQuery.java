@@ -3,6 +3,7 @@ package io.otedama.storage.jdbc;
 import io.otedama.chain.Hash256;
 import io.otedama.chain.Work;
 import io.otedama.spi.BlockRecord;
+import io.otedama.spi.PeriodReport;
 import io.otedama.spi.PoolQuery;
 import io.otedama.spi.Statement;
 import io.otedama.spi.StatementLine;
@@ -37,6 +38,11 @@ class JdbcQuery implements PoolQuery {
     interface Reader {
         /** Runs a read transaction on one consistent snapshot. */
         <T> T read(Database.Transaction<T> transaction);
+
+        /** Like {@link #read}, for a transaction that may take seconds and must not hold up other readers. */
+        default <T> T readAtLength(Database.Transaction<T> transaction) {
+            return read(transaction);
+        }
     }
 
     private final Reader reader;
@@ -288,6 +294,14 @@ class JdbcQuery implements PoolQuery {
     public List<StatementLine> shareCredits(String account, long before, int limit) {
         int rows = checkPageSize(limit);
         return reader.read(sql -> new StatementTables(sql).shareCredits(account, before, rows));
+    }
+
+    @Override
+    public Optional<PeriodReport> periodReport(long fromMillis, long toMillis) {
+        if (toMillis < fromMillis) {
+            throw new IllegalArgumentException("the period ends before it starts");
+        }
+        return Optional.of(reader.readAtLength(sql -> new ReportQuery(sql).read(fromMillis, toMillis)));
     }
 
     private static long firstBucket(long fromMillis, long toMillis) {

@@ -11,12 +11,13 @@ import java.util.List;
  */
 final class PostgresSchema {
     /** The script numbers in ascending order, matching SQLite's. A released script is never edited. */
-    private static final List<Integer> SCRIPT_NUMBERS = List.of(6, 7, 8);
+    private static final List<Integer> SCRIPT_NUMBERS = List.of(6, 7, 8, 9);
 
     private static final List<String> SCRIPTS = List.of(
             "postgresql/V006__journal_copy.sql",
             "postgresql/V007__statements.sql",
-            "postgresql/V008__customer_accounts.sql");
+            "postgresql/V008__customer_accounts.sql",
+            "postgresql/V009__period_reports.sql");
 
     private final PostgresAddress address;
 

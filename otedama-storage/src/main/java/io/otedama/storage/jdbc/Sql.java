@@ -23,6 +23,8 @@ final class Sql {
     /** The maximum number of keys in one query. */
     private static final int MAX_KEYS = 500;
 
+    private static final int FETCH_ROWS = 10_000;
+
     private final Connection connection;
 
     Sql(Connection connection) {
@@ -36,6 +38,11 @@ final class Sql {
     /** Maps a result row to an object. */
     interface RowMapper<T> {
         T map(ResultSet row) throws SQLException;
+    }
+
+    /** Receives one result row. */
+    interface RowReader {
+        void read(ResultSet row) throws SQLException;
     }
 
     /** Receives the parameters for one execution of a batched statement. */
@@ -79,6 +86,23 @@ final class Sql {
             }
             return List.copyOf(all);
         }
+    }
+
+    /** Reads a result that may be too large to hold in memory. */
+    void forEach(String sql, RowReader reader, Object... values) throws SQLException {
+        try (PreparedStatement statement = connection.prepareStatement(sql)) {
+            statement.setFetchSize(FETCH_ROWS);
+            try (ResultSet rows = bind(statement, values).executeQuery()) {
+                while (rows.next()) {
+                    reader.read(rows);
+                }
+            }
+        }
+    }
+
+    static @Nullable Long nullableLong(ResultSet row, int column) throws SQLException {
+        long value = row.getLong(column);
+        return row.wasNull() ? null : value;
     }
 
     <T> Optional<T> first(String sql, RowMapper<T> mapper, Object... values) throws SQLException {

@@ -66,6 +66,17 @@ final class SqliteFile implements Database {
     }
 
     @Override
+    public <T> T readAtLength(Transaction<T> transaction) {
+        Connections shared = current(); // This also creates or migrates the tables.
+        if (snapshot) {
+            return shared.reader.run(transaction);
+        }
+        try (SqliteConnection own = SqliteConnection.reader(file, busyTimeout)) {
+            return own.run(transaction);
+        }
+    }
+
+    @Override
     public void write(Change change) {
         current().writer.change(change);
     }

@@ -31,7 +31,8 @@ enum SqliteSchema {
             "V005__by_number_and_time.sql",
             "V006__payments_added_up.sql",
             "V007__statements.sql",
-            "V008__customer_accounts.sql");
+            "V008__customer_accounts.sql",
+            "V009__period_reports.sql");
 
     /**
      * Temporary views and tables that present an older schema as the newest to read-only clients, each mapped to the
@@ -50,7 +51,7 @@ enum SqliteSchema {
             6,
             "CREATE TEMP TABLE statement_event (at_millis, sequence, kind, reference, number, reason)",
             7,
-            "CREATE TEMP TABLE statement_line (at_millis, sequence, kind, account_id, amount)",
+            "CREATE TEMP TABLE statement_line (at_millis, sequence, kind, account_id, amount, fee)",
             7,
             "CREATE TEMP VIEW statement_start AS SELECT sequence FROM main.position",
             7,
@@ -62,6 +63,12 @@ enum SqliteSchema {
             8,
             "CREATE TEMP TABLE cancellation (payment_id, after_payment)",
             8);
+
+    /** The same for the tables of reports, which schema 9 added. These build on the others, so they are created last. */
+    private static final List<String> REPORT_VIEWS = List.of(
+            "CREATE TEMP VIEW IF NOT EXISTS statement_line AS SELECT *, NULL AS fee FROM main.statement_line",
+            "CREATE TEMP VIEW total_start AS SELECT " + TotalTables.END_OF_DAYS + " AS first_day",
+            "CREATE TEMP VIEW payout_address AS SELECT DISTINCT address_id AS account_id FROM transfer");
 
     /**
      * Returns whether migrations are pending.
@@ -98,6 +105,11 @@ enum SqliteSchema {
         for (Map.Entry<String, Integer> view : COMPATIBILITY_VIEWS.entrySet()) {
             if (version < view.getValue()) {
                 sql.execute(view.getKey());
+            }
+        }
+        if (version < 9) {
+            for (String view : REPORT_VIEWS) {
+                sql.execute(view);
             }
         }
     }

@@ -30,7 +30,7 @@ final class StatementTables {
             + " AND l.account_id = (SELECT id FROM account WHERE name = ?)";
 
     private static final String SELECT_LINES =
-            "SELECT e.at_millis, e.sequence, e.kind, e.reference, e.number, e.reason, l.amount" + LINES_OF_ACCOUNT;
+            "SELECT e.at_millis, e.sequence, e.kind, e.reference, e.number, e.reason, l.amount, l.fee" + LINES_OF_ACCOUNT;
 
     /**
      * The kinds of which every customer has events of its own. Looking those up event by event would visit all customers,
@@ -86,16 +86,17 @@ final class StatementTables {
                 (e, insert) -> insert.add(
                         e.epochMillis(), e.sequence(), e.kind().code(), e.reference(), e.number(), e.reason()));
         sql.batch(
-                "INSERT INTO statement_line (at_millis, sequence, kind, account_id, amount) VALUES (?, ?, ?, ?, ?)"
+                "INSERT INTO statement_line (at_millis, sequence, kind, account_id, amount, fee) VALUES (?, ?, ?, ?, ?, ?)"
                         + " ON CONFLICT (at_millis, sequence, kind, account_id)"
-                        + " DO UPDATE SET amount = statement_line.amount + excluded.amount",
+                        + " DO UPDATE SET amount = statement_line.amount + excluded.amount,"
+ + " fee = statement_line.fee + excluded.fee",
                 entries,
                 (entry, insert) -> {
                     EntryEvent e = entry.event();
-                    Map<Long, Long> inKeyOrder = new TreeMap<>();
-                    entry.amounts().forEach((name, amount) -> inKeyOrder.put(accountIds.applyAsLong(name), amount));
-                    for (Map.Entry<Long, Long> line : inKeyOrder.entrySet()) {
-                        insert.add(e.epochMillis(), e.sequence(), e.kind().code(), line.getKey(), line.getValue());
+                    Map<Long, String> inKeyOrder = new TreeMap<>();
+                    entry.amounts().keySet().forEach(name -> inKeyOrder.put(accountIds.applyAsLong(name), name));
+                    for (Map.Entry<Long, String> line : inKeyOrder.entrySet()) {
+                        insert.add(e.epochMillis(), e.sequence(), e.kind().code(), line.getKey(), entry.amounts().get(line.getValue()), entry.fees().get(line.getValue()));
                     }
                 });
     }
@@ -134,7 +135,7 @@ final class StatementTables {
         for (String query : List.of(
                 SELECT_LINES
                         + " AND e.at_millis >= ? AND e.at_millis < ? ORDER BY e.at_millis, e.sequence, e.kind LIMIT ?",
-                "SELECT at_millis, sequence, kind, '', 0, '', amount" + OWN_LINES + " AND at_millis < ? LIMIT ?")) {
+                "SELECT at_millis, sequence, kind, '', 0, '', amount, NULL" + OWN_LINES + " AND at_millis < ? LIMIT ?")) {
             lines.addAll(
                     sql.list(query, StatementTables::line, account, fromMillis, toMillis, Statement.MAX_LINES + 1));
         }
@@ -158,7 +159,7 @@ final class StatementTables {
         return sql.queryInt("SELECT count(*) FROM statement_start") > 0;
     }
 
-    private boolean isComplete(long fromMillis) throws SQLException {
+    boolean isComplete(long fromMillis) throws SQLException {
         return !lacksEarlierLines()
                 || sql.first("SELECT 1 FROM statement_event WHERE at_millis < ? LIMIT 1", row -> true, fromMillis)
                         .isPresent();
@@ -182,6 +183,6 @@ final class StatementTables {
                 row.getString(4),
                 row.getLong(5),
                 row.getString(6));
-        return new StatementLine(event, row.getLong(7));
+        return new StatementLine(event, row.getLong(7), List.of(), Sql.nullableLong(row, 8));
     }
 }

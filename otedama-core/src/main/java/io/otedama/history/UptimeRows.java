@@ -1,0 +1,124 @@
+package io.otedama.history;
+
+import io.otedama.accounting.Accounting;
+import io.otedama.ledger.StateReader;
+import io.otedama.ledger.StateWriter;
+import io.otedama.spi.RecordType;
+import io.otedama.spi.RecordView;
+import io.otedama.spi.ShareRecord;
+import io.otedama.spi.StoredUptime;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
+import org.agrona.collections.Long2LongHashMap;
+
+/**
+ * Counts the quarter-hours in which each worker had a share accepted, and those in which it should have. A quarter-hour is
+ * counted once the journal has a later share or job, so the rows depend on no clock. Allocates nothing for a share within
+ * the same quarter-hour. Not thread-safe.
+ */
+public final class UptimeRows {
+    private static final long SLOT_MILLIS = TimeUnit.MINUTES.toMillis(15);
+    private static final int SLOTS_PER_DAY = 96;
+
+    /** For how many slots after its last share a worker counts as offline. After that it is gone. */
+    private static final int OFFLINE_SLOTS = 7 * SLOTS_PER_DAY;
+
+    private static final long NONE = Long.MIN_VALUE;
+
+    private final ShareRecord share = new ShareRecord();
+
+    /** The slot of each worker's last share, by worker id. */
+    private final Long2LongHashMap lastSlots = new Long2LongHashMap(NONE);
+
+    private final Map<Key, Count> counts = new HashMap<>();
+    private long openSlot;
+
+    private record Key(long day, int account) {}
+
+    private static final class Count {
+        private long online;
+        private long expected;
+    }
+
+    /** Call for every record, after the ledger has applied it. */
+    public void apply(RecordView record, Accounting accounting) {
+        boolean isShare = record.type() == RecordType.SHARE;
+        if (!isShare && record.type() != RecordType.JOB) {
+            return;
+        }
+        long slot = Math.floorDiv(record.epochMillis(), SLOT_MILLIS);
+        if (slot > openSlot) {
+            countUntil(slot, accounting);
+            openSlot = slot;
+        } else if (isShare && slot < openSlot - 1) { // Threads stamp shares slightly out of order, but this is the clock.
+            long step = openSlot - slot;
+            lastSlots.replaceAll((worker, last) -> last - step);
+            openSlot = slot;
+        }
+        if (isShare) {
+            share.wrap(record);
+            lastSlots.put(share.workerId(), openSlot);
+        }
+    }
+
+    private void countUntil(long end, Accounting accounting) {
+        List<Long> gone = new ArrayList<>();
+        lastSlots.forEach((worker, last) -> {
+            int account = accounting.ledger().owner(accounting.workers().account(worker.intValue()));
+            long goneAt = last + OFFLINE_SLOTS + 1;
+            if (accounting.accounts().isMiner(account)) {
+                count(account, last, Math.min(end, goneAt));
+            }
+            if (goneAt <= end) {
+                gone.add(worker);
+            }
+        });
+        gone.forEach(worker -> lastSlots.remove(worker.longValue()));
+    }
+
+    private void count(int account, long lastShare, long end) {
+        long from = openSlot;
+        while (from < end) {
+            long day = Math.floorDiv(from, SLOTS_PER_DAY);
+            long to = Math.min(end, (day + 1) * SLOTS_PER_DAY);
+            Count count = counts.computeIfAbsent(new Key(day, account), key -> new Count());
+            count.online += from == lastShare ? 1 : 0;
+            count.expected += to - from;
+            from = to;
+        }
+    }
+
+    /** Returns the number of rows that {@link #take} would return. */
+    int size() {
+        return counts.size();
+    }
+
+    /** Returns what has been counted since the last call. */
+    public List<StoredUptime> take(Accounting accounting) {
+        if (counts.isEmpty()) {
+            return List.of();
+        }
+        List<StoredUptime> rows = new ArrayList<>();
+        counts.forEach((key, count) ->
+                rows.add(new StoredUptime(accounting.accounts().name(key.account), key.day, count.online, count.expected)));
+        clear();
+        return rows;
+    }
+
+    void clear() {
+        counts.clear();
+    }
+
+    void write(StateWriter out) {
+        out.putLong(openSlot).putAll(new TreeMap<>(lastSlots), (worker, last) -> out.putLong(worker).putLong(last));
+    }
+
+    void read(StateReader in) {
+        openSlot = in.getLong();
+        in.getMap(in::getLong, in::getLong).forEach((worker, last) -> lastSlots.put(worker, last));
+    }
+}
