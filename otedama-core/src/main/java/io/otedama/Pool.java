@@ -10,6 +10,7 @@ import io.otedama.error.ConfigurationException;
 import io.otedama.error.PoolException;
 import io.otedama.event.PoolEvent;
 import io.otedama.event.PoolListener;
+import io.otedama.metrics.Fleet;
 import io.otedama.payment.PayoutRun;
 import io.otedama.security.Guard;
 import io.otedama.session.FrontEnd;
@@ -229,6 +230,12 @@ public final class Pool implements AutoCloseable {
     @Internal
     public Map<String, List<AccountIssue>> accountIssues(String ticker) {
         return lifecycle.running().map(pool -> pool.outcomes().issuesOf(ticker)).orElse(Map.of());
+    }
+
+    /** Returns the workers that need attention; empty before the pool has started. */
+    @Internal
+    public Optional<Fleet> fleet() {
+        return lifecycle.running().map(RunningPool::fleet);
     }
 
     /** Returns the results of the trial blocks since the start. Does not block. */

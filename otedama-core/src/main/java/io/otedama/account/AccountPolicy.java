@@ -15,7 +15,7 @@ import java.util.Objects;
  * @param addressDelay how long a change of an account's payout addresses suspends its payouts in that coin, so that a
  *     change by a thief can be noticed before money moves; at most 90 days
  * @param workerSilence how long a worker may go without an accepted share before the pool publishes {@code
- *     PoolEvent.WorkerSilent}; at most a day, and zero for never
+ *     PoolEvent.WorkerSilent}; at most a day, and zero for never. A connected worker whose shares are rare gets longer
  */
 public record AccountPolicy(Logins logins, Duration addressDelay, Duration workerSilence) {
     /** The longest {@link #addressDelay()}. */

@@ -23,6 +23,7 @@ import io.otedama.job.JobPublisher;
 import io.otedama.job.JobTable;
 import io.otedama.job.TemplateFollower;
 import io.otedama.merged.MergedMining;
+import io.otedama.metrics.Fleet;
 import io.otedama.operator.OperatorLedger;
 import io.otedama.pipeline.PipelineIngress;
 import io.otedama.pipeline.SharePipeline;
@@ -30,7 +31,6 @@ import io.otedama.pow.ProofOfWork;
 import io.otedama.security.Guard;
 import io.otedama.security.GuardKeeper;
 import io.otedama.session.ClientCensus;
-import io.otedama.session.FrontEnd;
 import io.otedama.session.SessionEvents;
 import io.otedama.session.SessionKeeper;
 import io.otedama.session.SessionTerms;
@@ -44,9 +44,9 @@ import io.otedama.upstream.SourceStatus;
 import io.otedama.upstream.SourceSwitch;
 import io.otedama.upstream.WorkSources;
 import io.otedama.watch.AttackWatch;
+import io.otedama.watch.FleetWatch;
 import io.otedama.watch.NodeWait;
 import io.otedama.watch.PortWatch;
-import io.otedama.watch.SilenceWatch;
 import io.otedama.watch.WorkWatch;
 import java.util.List;
 import java.util.Objects;
@@ -188,7 +188,7 @@ final class EngineAssembly {
         submission.resume();
         role.start(accounting, outcomes, coinbases);
         attacks.start();
-        watchWorkers(accounting);
+        Fleet fleet = watchWorkers(accounting);
         ports.open(settings.frontEnds);
         submission.warmUp();
         health.start(errors);
@@ -217,6 +217,7 @@ final class EngineAssembly {
                 guard,
                 outcomes,
                 trials,
+                fleet,
                 accounts);
     }
 
@@ -434,20 +435,14 @@ final class EngineAssembly {
         }
     }
 
-    private void watchWorkers(PoolAccounting accounting) {
-        SilenceWatch silence = new SilenceWatch(
-                workers,
-                settings.config.accounts().workerSilence(),
-                () -> settings.frontEnds.stream().anyMatch(FrontEnd::isAccepting),
-                events,
-                settings.clock);
-        shutdown.add(Phase.STOP_MONITORING, silence);
-        meters.gauge(
-                "workers.silent",
-                "Workers that have had no share accepted for accounts.workerSilence, for at most 30 days",
-                silence::silentWorkers);
-        silence.allowForRegions(role::currentSinceMillis);
-        silence.start(accounting.previousRunMillis(), errors);
+    private Fleet watchWorkers(PoolAccounting accounting) {
+        FleetWatch watch = new FleetWatch(workers, settings.config.accounts().workerSilence(), health::isServing, events, settings.clock);
+        shutdown.add(Phase.STOP_MONITORING, watch);
+        meters.gauge("workers.silent", "Workers that are offline and not dismissed, for at most 30 days", watch::silentWorkers);
+        watch.allowForRegions(role::currentSinceMillis);
+        Fleet fleet = new PoolFleet(watch, accounting, settings.clock, settings.activity);
+        watch.start(errors);
+        return fleet;
     }
 
     private void startPayouts(PoolAccounting accounting) {

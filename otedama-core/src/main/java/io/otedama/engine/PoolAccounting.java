@@ -249,7 +249,7 @@ final class PoolAccounting {
         }
         JournalReplay replay = new JournalReplay(accounting, filter, workers, pipeline.hashrate());
         replay.run(ProgressJournal.logged(settings.journal, "the ledger"), from);
-        previousRunMillis = replay.endOfLastRun(settings.config.accounts().workerSilence());
+        previousRunMillis = accounting.supportsHosting() ? 0 : replay.endOfLastRun(settings.config.accounts().workerSilence());
         BooksStart.checkOrigin(accounting, settings.config.name(), chain);
         JournalRole.require(accounting, settings.mainPool == null ? "" : settings.mainPool.name());
         long now = settings.clock.epochMillis();
@@ -296,7 +296,7 @@ final class PoolAccounting {
                         FutureResults.await(written, "could not write a merged coin's accounts to the journal"));
     }
 
-    /** Returns the end of the last run that was long enough to report a silent worker; 0 if the journal shows none. */
+    /** Returns the end of the last run that was long enough to report a silent worker; 0 if there is none, or it marked them. */
     long previousRunMillis() {
         return previousRunMillis;
     }

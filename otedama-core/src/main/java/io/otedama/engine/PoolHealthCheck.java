@@ -123,6 +123,15 @@ final class PoolHealthCheck implements AutoCloseable {
     PoolHealth report(PoolState state, boolean started) {
         ComponentHealth node = node().health();
         ComponentHealth journal = journal();
+        return summarize(state, started, whyNotServing(node, journal), components(node, journal));
+    }
+
+    /** Returns whether miners can connect, get fresh work and have their shares accepted. */
+    boolean isServing() {
+        return whyNotServing(node().health(), journal()).isEmpty();
+    }
+
+    private List<String> whyNotServing(ComponentHealth node, ComponentHealth journal) {
         List<String> reasons = new ArrayList<>();
         SourceSwitch upstreams = sources;
         if (upstreams != null && !upstreams.hasWork(0)) {
@@ -143,7 +152,7 @@ final class PoolHealthCheck implements AutoCloseable {
         if (!settings.frontEnds.isEmpty() && settings.frontEnds.stream().noneMatch(FrontEnd::isAccepting)) {
             reasons.add("no front end is accepting connections");
         }
-        return summarize(state, started, reasons, components(node, journal));
+        return reasons;
     }
 
     /**

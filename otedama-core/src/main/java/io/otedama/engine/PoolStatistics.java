@@ -27,7 +27,7 @@ import java.util.stream.IntStream;
 
 /** Builds status snapshots from the components of a started pool. Thread-safe. */
 public final class PoolStatistics {
-    /** A regional server reports shares rather than connections, so its worker counts as connected this long after one. */
+    /** A regional server reports shares rather than connections, so a worker that cannot be judged counts as connected this long after one. */
     private static final long REMOTE_IDLE_MS = 5 * 60_000;
 
     private final ProofOfWork algorithm;
@@ -141,7 +141,14 @@ public final class PoolStatistics {
     }
 
     private static boolean isMiningRemotely(Worker worker, long nowMillis) {
-        return !worker.region().isEmpty() && nowMillis - worker.statistics().lastShareMillis() < REMOTE_IDLE_MS;
+        if (worker.region().isEmpty()) {
+            return false;
+        }
+        return switch (worker.statistics().condition().state()) {
+            case MINING, UNDERPERFORMING -> true;
+            case STOPPED, OFFLINE, DISMISSED -> false;
+            case UNKNOWN, EXCUSED -> nowMillis - worker.statistics().lastShareMillis() < REMOTE_IDLE_MS;
+        };
     }
 
     public List<RegionStatus> regions() {

@@ -1,5 +1,6 @@
 package io.otedama.engine;
 
+import io.otedama.metrics.Fleet;
 import io.otedama.security.Guard;
 import io.otedama.spi.PoolControl;
 import java.util.List;
@@ -16,4 +17,5 @@ public record RunningPool(
         Guard guard,
         PoolOutcomes outcomes,
         PoolTrials trials,
+        Fleet fleet,
         PoolAccounts accounts) {}

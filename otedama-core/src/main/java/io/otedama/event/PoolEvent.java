@@ -206,7 +206,8 @@ public sealed interface PoolEvent {
     }
 
     /**
-     * A worker has had no share accepted for {@code accounts.workerSilence}, while the pool was accepting miners.
+     * A worker has had no share accepted for {@code accounts.workerSilence}, while the pool was serving miners. A slow
+     * worker that stays connected gets longer: until bad luck no longer explains its silence.
      *
      * @param epochMillis when the event occurred, in epoch milliseconds
      * @param worker the worker's name, without merged-mining addresses

@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param creditedHashes the work of all its credited shares in expected hashes, including earlier runs; approximate,
  *     for display only
  * @param difficultyNotice a sentence on the limit that overrode its latest requested difficulty; empty if none did
+ * @param condition whether it is offline or underperforming
  */
 public record WorkerActivity(
         String userAgent,
@@ -22,7 +23,8 @@ public record WorkerActivity(
         long rejectedInARow,
         @Nullable RejectReason lastRejection,
         double creditedHashes,
-        String difficultyNotice) {
+        String difficultyNotice,
+        WorkerCondition condition) {
     /** A worker that has not logged in since the pool started. */
     public static final WorkerActivity NONE = new WorkerActivity("", 0, 0, null, 0);
 
@@ -32,6 +34,18 @@ public record WorkerActivity(
     /** Fills in what a report from an older pool lacks. */
     public WorkerActivity {
         difficultyNotice = Objects.requireNonNullElse(difficultyNotice, "");
+        condition = Objects.requireNonNullElse(condition, WorkerCondition.UNKNOWN);
+    }
+
+    /** Creates the activity of a worker that has not been judged. */
+    public WorkerActivity(
+            String userAgent,
+            long firstLoginMillis,
+            long rejectedInARow,
+            @Nullable RejectReason lastRejection,
+            double creditedHashes,
+            String difficultyNotice) {
+        this(userAgent, firstLoginMillis, rejectedInARow, lastRejection, creditedHashes, difficultyNotice, WorkerCondition.UNKNOWN);
     }
 
     /** Creates the activity of a worker whose requested difficulty, if any, was granted. */

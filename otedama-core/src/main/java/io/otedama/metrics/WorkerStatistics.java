@@ -21,6 +21,8 @@ public final class WorkerStatistics {
     private final AtomicLong lastShareMillis = new AtomicLong();
     private final AtomicLong creditedHashesBits = new AtomicLong();
 
+    private final ShareTally.Recorder tally = new ShareTally.Recorder();
+    private volatile WorkerCondition condition = WorkerCondition.UNKNOWN;
     private volatile BestShares best = BestShares.NONE;
     private volatile String userAgent = "";
     private volatile String difficultyNotice = "";
@@ -35,8 +37,10 @@ public final class WorkerStatistics {
 
     /** Records one credited share. */
     public void accepted(long epochMillis, long workHi, long workLo) {
+        double hashes = hashes(workHi, workLo);
+        tally.add(epochMillis, hashes);
         accepted.lazySet(accepted.get() + 1);
-        setCreditedHashes(creditedHashes() + hashes(workHi, workLo));
+        setCreditedHashes(creditedHashes() + hashes);
         hashrate.add(epochMillis, workHi, workLo);
         lastShareMillis.lazySet(epochMillis);
     }
@@ -89,7 +93,35 @@ public final class WorkerStatistics {
                 consecutiveRejections,
                 lastRejection,
                 creditedHashes(),
-                difficultyNotice);
+                difficultyNotice,
+                condition());
+    }
+
+    /** Returns the latest judgement, unless a share has disproved it since. */
+    @Internal
+    public WorkerCondition condition() {
+        WorkerCondition judged = condition;
+        return switch (judged.state()) {
+            case UNKNOWN, MINING, UNDERPERFORMING -> judged;
+            case EXCUSED, STOPPED, OFFLINE, DISMISSED -> lastShareMillis() > judged.sinceMillis() ? WorkerCondition.UNKNOWN : judged;
+        };
+    }
+
+    @Internal
+    public void setCondition(WorkerCondition judged) {
+        condition = judged;
+    }
+
+    /** Allocates. */
+    @Internal
+    public ShareTally tally() {
+        return tally.read();
+    }
+
+    /** Returns {@link WorkerActivity#firstLoginMillis}. */
+    @Internal
+    public long firstLoginMillis() {
+        return firstLoginMillis.get();
     }
 
     /** Sets {@link WorkerActivity#difficultyNotice}. Thread-safe. */

@@ -10,6 +10,7 @@
  *       use its results.
  *   <li>{@code PortWatch} closes and reopens the mining ports.
  *   <li>{@code AttackWatch} feeds samples of the {@code WatchedWorkers} to the detectors and raises their alarms.
+ *   <li>{@code FleetWatch} finds offline and underperforming workers, by the rule in {@code WorkerTrack}.
  * </ul>
  */
 @NullMarked

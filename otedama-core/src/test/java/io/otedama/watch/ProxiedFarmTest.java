@@ -54,7 +54,7 @@ class ProxiedFarmTest implements MinerConnection {
     private final WorkerTable workers = new WorkerTable(100_000);
     private final Queue<PoolEvent> events = new ConcurrentLinkedQueue<>();
     private final EventBus bus = new EventBus((where, error, isFatal) -> {});
-    private final SilenceWatch watch = new SilenceWatch(workers, Duration.ofMinutes(10), () -> true, bus, clock);
+    private final FleetWatch watch = new FleetWatch(workers, Duration.ofMinutes(10), () -> true, bus, clock);
     private final ReplyQueue replies = new ReplyQueue(2, () -> {});
     private final SessionTerms terms = new SessionTerms(
             new PoissonVardiff(VardiffConfig.defaults()),
@@ -88,7 +88,7 @@ class ProxiedFarmTest implements MinerConnection {
     @Test
     void inADayOnlyTheStoppedOneOf200WorkersIsReportedSilent() {
         bus.add(events::add);
-        watch.recall(0);
+        watch.recall(List.of(), 0);
         for (int hour = 0; hour < 24; hour++) {
             int running = hour < 13 ? 200 : 199;
             if (hour % 6 == 0) {

@@ -15,6 +15,7 @@ import io.otedama.event.PoolEvent;
 import io.otedama.event.PoolListener;
 import io.otedama.gateway.view.PoolSource;
 import io.otedama.gateway.view.SourceView;
+import io.otedama.metrics.Fleet;
 import io.otedama.metrics.HashrateSnapshot;
 import io.otedama.payment.PayoutRun;
 import io.otedama.spi.AccountIssue;
@@ -152,6 +153,11 @@ final class RigSource implements PoolSource {
     @Override
     public Optional<LedgerCorrections> corrections() {
         return fakesCorrections ? Optional.of(new RigCorrections()) : pool.corrections();
+    }
+
+    @Override
+    public Optional<Fleet> fleet() {
+        return pool.fleet();
     }
 
     @Override

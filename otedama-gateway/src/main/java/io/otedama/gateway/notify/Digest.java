@@ -4,17 +4,31 @@ import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import io.otedama.gateway.notify.Notification.Kind;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.IntFunction;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Any number of notifications of one kind, combined into a single message.
  *
  * @param newest the latest few of them, oldest first
+ * @param accounts for offline workers, their number by account
  */
 @JsonIgnoreProperties(ignoreUnknown = true)
-record Digest(Kind kind, long count, List<Notification> newest) {
+record Digest(Kind kind, long count, List<Notification> newest, Map<String, Long> accounts) {
+    /** The workers of further accounts are only counted. */
+    static final int MAX_ACCOUNTS = 10_000;
+
     Digest {
         newest = List.copyOf(newest);
+        accounts = Objects.requireNonNullElse(accounts, Map.of()); // An older version has not stored them.
+    }
+
+    Digest(Kind kind, long count, List<Notification> newest) {
+        this(kind, count, newest, Map.of());
     }
 
     static Digest of(Notification notification) {
@@ -27,6 +41,10 @@ record Digest(Kind kind, long count, List<Notification> newest) {
         return new Digest(kind, count + 1, all.subList(Math.max(0, all.size() - kind.maxListed()), all.size()));
     }
 
+    Digest withAccounts(Map<String, Long> workersByAccount) {
+        return new Digest(kind, count, newest, Map.copyOf(workersByAccount));
+    }
+
     /** Returns the notifications added since an earlier state of this digest. The count is 0 if there are none. */
     Digest since(Digest earlier) {
         long added = count - earlier.count;
@@ -37,9 +55,48 @@ record Digest(Kind kind, long count, List<Notification> newest) {
         return kind.title(count);
     }
 
-    /** Returns one line for each notification that is kept in full. */
+    /** Returns the affected accounts, and one line for each notification that is kept in full. */
     String text() {
+        return text(any -> true);
+    }
+
+    /** Returns the fullest text that a channel accepts. The accounts' names are the last to be left out. */
+    String text(Predicate<String> fits) {
         String lines = newest.stream().map(Notification::text).collect(Collectors.joining("\n"));
-        return count > newest.size() ? "the latest:\n" + lines : lines;
+        String latest = count > newest.size() ? "the latest:\n" + lines : lines;
+        if (accounts.isEmpty() || (count == newest.size() && fits.test(latest))) {
+            int length = latest.codePointCount(0, latest.length());
+            return longest(length, kept -> kept == length ? latest : latest.substring(0, latest.offsetByCodePoints(0, kept)) + "…", fits);
+        }
+        List<String> names = accounts.entrySet().stream()
+                .sorted(Map.Entry.<String, Long>comparingByValue().reversed().thenComparing(Map.Entry::getKey))
+                .map(Map.Entry::getKey)
+                .toList();
+        long unnamed = count - accounts.values().stream().mapToLong(Long::longValue).sum();
+        String others = unnamed > 0 ? "\nother workers: " + unnamed : "";
+        String counts = names.stream().map(name -> name + ": " + accounts.get(name)).collect(Collectors.joining("\n")) + others;
+        return Stream.of(counts + "\n\n" + latest, counts)
+                .filter(fits)
+                .findFirst()
+                .orElseGet(() -> longest(names.size(), kept -> listed(names, kept) + others, fits));
+    }
+
+    private static String listed(List<String> names, int kept) {
+        String rest = kept == names.size() ? "" : " and " + (names.size() - kept) + " more; see the Operator page";
+        return String.join(", ", names.subList(0, kept)) + rest;
+    }
+
+    /** Returns the text with the most parts that fits. */
+    private static String longest(int parts, IntFunction<String> textOf, Predicate<String> fits) {
+        int low = 0;
+        int high = parts;
+        for (int kept = parts; low < high; kept = (low + high + 1) >>> 1) {
+            if (fits.test(textOf.apply(kept))) {
+                low = kept;
+            } else {
+                high = kept - 1;
+            }
+        }
+        return textOf.apply(low);
     }
 }

@@ -113,19 +113,14 @@ public final class PoolPicture {
 
     /** Returns a worker as the API shows it. */
     public WorkerView view(WorkerSnapshot worker) {
-        return WorkerView.of(worker, multiplier(), takenMillis);
+        return WorkerView.of(worker, takenMillis);
     }
 
     /** Returns how many of the workers have a {@link HashrateDrop}. */
     int countDropped(List<WorkerSnapshot> subset) {
-        long multiplier = multiplier();
         return (int) subset.stream()
-                .filter(worker -> HashrateDrop.of(worker, multiplier, takenMillis) != null)
+                .filter(worker -> HashrateDrop.of(worker, takenMillis) != null)
                 .count();
-    }
-
-    private long multiplier() {
-        return PoolViews.multiplier(snapshot.algorithm());
     }
 
     public synchronized Optional<WorkerSnapshot> worker(String name) {

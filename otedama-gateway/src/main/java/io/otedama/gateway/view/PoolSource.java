@@ -15,6 +15,7 @@ import io.otedama.RegionStatus;
 import io.otedama.WorkerSnapshot;
 import io.otedama.annotation.Internal;
 import io.otedama.event.PoolListener;
+import io.otedama.metrics.Fleet;
 import io.otedama.payment.PayoutRun;
 import io.otedama.security.Guard;
 import io.otedama.spi.AccountIssue;
@@ -135,6 +136,12 @@ public interface PoolSource {
     @Internal
     default Map<String, List<AccountIssue>> accountIssues(String ticker) {
         return engine().map(pool -> pool.accountIssues(ticker)).orElse(Map.of());
+    }
+
+    /** Returns the workers that need attention; empty before the pool has started, or for a pool on another host. */
+    @Internal
+    default Optional<Fleet> fleet() {
+        return engine().flatMap(Pool::fleet);
     }
 
     /** Returns the results of the pool's trial blocks. Does not block. */

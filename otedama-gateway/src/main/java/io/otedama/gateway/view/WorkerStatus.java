@@ -3,6 +3,7 @@ package io.otedama.gateway.view;
 import io.otedama.WorkerSnapshot;
 import io.otedama.metrics.RejectReason;
 import io.otedama.metrics.WorkerActivity;
+import io.otedama.metrics.WorkerCondition.State;
 import java.time.Duration;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -13,16 +14,16 @@ public enum WorkerStatus {
     REJECTED,
     /** Not connected. */
     OFFLINE,
-    /** Connected, but without an accepted share for ten minutes. */
+    /** Connected, but without an accepted share for so long that the pool judges it offline. */
     IDLE,
     /** Logged in recently, and has not had a share accepted yet. */
     STARTING,
     /** Connected and submitting valid shares. */
     ONLINE,
-    /** Offline for over a week, and presumably taken out of service. */
+    /** Dismissed, or offline for over a week and presumably taken out of service. */
     RETIRED;
 
-    /** Vardiff aims at a share every few seconds, so this long without one is not bad luck. */
+    /** Applies only to a worker that the pool has not judged, as in the report of an older version. */
     private static final Duration IDLE_AFTER = Duration.ofMinutes(10);
 
     private static final Duration RETIRED_AFTER = Duration.ofDays(7);
@@ -35,12 +36,18 @@ public enum WorkerStatus {
 
     public static WorkerStatus of(WorkerSnapshot worker, long nowMillis) {
         long inactiveMillis = nowMillis - lastActiveMillis(worker);
+        State state = worker.activity().condition().state();
+        if (state == State.DISMISSED) {
+            return RETIRED;
+        }
         if (!worker.connected()) {
             return inactiveMillis < RETIRED_AFTER.toMillis() ? OFFLINE : RETIRED;
         }
         boolean neverAccepted = worker.acceptedShares() == 0;
         // A report from an older pool has no login times.
-        boolean idle = lastActiveMillis(worker) > 0 && inactiveMillis >= IDLE_AFTER.toMillis();
+        boolean idle = state == State.UNKNOWN
+                ? lastActiveMillis(worker) > 0 && inactiveMillis >= IDLE_AFTER.toMillis()
+                : state == State.OFFLINE;
         long rejected =
                 neverAccepted ? worker.rejectedShares() : worker.activity().rejectedInARow();
         if (rejected >= CONSECUTIVE_REJECTIONS || (rejected > 0 && (neverAccepted || idle))) {
@@ -77,6 +84,7 @@ public enum WorkerStatus {
                 describeRejection(Objects.requireNonNullElse(activity.lastRejection(), RejectReason.OTHER));
             case IDLE ->
                 "Connected, but not submitting shares. Check that it is hashing and that its difficulty is not too high.";
+            case OFFLINE -> activity.condition().state() == State.EXCUSED ? "Not seen since an interruption at the pool. The miner itself may be fine." : null;
             default -> null;
         };
     }

@@ -31,7 +31,7 @@ public record WorkerView(
         @Nullable HashrateDrop hashrateDrop,
         @Nullable String region) {
 
-    static WorkerView of(WorkerSnapshot worker, long multiplier, long nowMillis) {
+    static WorkerView of(WorkerSnapshot worker, long nowMillis) {
         WorkerStatus status = WorkerStatus.of(worker, nowMillis);
         String device = worker.activity().userAgent();
         return new WorkerView(
@@ -48,7 +48,7 @@ public record WorkerView(
                 status,
                 status.reason(worker.activity()),
                 device.isBlank() ? null : device,
-                HashrateDrop.of(worker, multiplier, nowMillis),
+                HashrateDrop.of(worker, nowMillis),
                 worker.region().isEmpty() ? null : worker.region());
     }
 

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-class SilenceWatchTest {
+class FleetWatchTest {
     private static final Duration SILENCE = Duration.ofMinutes(10);
     private static final Duration MOMENT = Duration.ofMillis(1);
 
@@ -32,12 +32,12 @@ class SilenceWatchTest {
     private final EventBus bus = new EventBus((where, error, isFatal) -> errors.add(error));
     private final Queue<PoolEvent> events = new ConcurrentLinkedQueue<>();
     private boolean isAccepting = true;
-    private final SilenceWatch watch = new SilenceWatch(workers, SILENCE, () -> isAccepting, bus, clock);
+    private final FleetWatch watch = new FleetWatch(workers, SILENCE, () -> isAccepting, bus, clock);
 
     @BeforeEach
     void start() {
         bus.add(events::add);
-        watch.recall(0);
+        watch.recall(List.of(), 0);
     }
 
     @AfterEach
@@ -74,7 +74,7 @@ class SilenceWatchTest {
         share("alice.back");
         clock.advance(Duration.ofHours(5));
 
-        watch.recall(beforeTheStop);
+        watch.recall(List.of(), beforeTheStop);
         scanAfter(SILENCE.minus(MOMENT));
         share("alice.back");
         long silent = scanAfter(MOMENT);
@@ -128,7 +128,7 @@ class SilenceWatchTest {
     void aRetiredWorkerIsForgottenAndNotReportedAgain() {
         share("alice.rig");
         scanAfter(SILENCE);
-        scanAfter(Duration.ofMillis(SilenceWatch.RETIRED_MS));
+        scanAfter(Duration.ofMillis(FleetWatch.RETIRED_MS));
         scanAfter(MOMENT);
 
         assertThat(watch.silentWorkers()).isZero();

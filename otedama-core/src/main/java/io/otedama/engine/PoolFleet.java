@@ -1,0 +1,65 @@
+package io.otedama.engine;
+
+import io.otedama.accounting.Accounting;
+import io.otedama.activity.ActivityLog;
+import io.otedama.activity.Change;
+import io.otedama.internal.FutureResults;
+import io.otedama.metrics.Fleet;
+import io.otedama.pipeline.BackupWait;
+import io.otedama.pipeline.BooksGate;
+import io.otedama.spi.PoolClock;
+import io.otedama.spi.WorkerMark;
+import io.otedama.spi.WorkerMarkRecord;
+import io.otedama.watch.FleetWatch;
+import java.util.List;
+import java.util.function.IntSupplier;
+
+/** Connects the {@link FleetWatch} to the journal and the activity log. Thread-safe. */
+final class PoolFleet implements Fleet {
+    private final FleetWatch watch;
+    private final BooksGate gate;
+    private final ActivityLog activity;
+
+    /** Applies the journal's marks. Call before the first miner connects. */
+    PoolFleet(FleetWatch watch, PoolAccounting accounting, PoolClock clock, ActivityLog activity) {
+        BooksGate ledger = accounting.primary().gate();
+        this.watch = watch;
+        this.gate = ledger;
+        this.activity = activity;
+        if (ledger.ask(Accounting::supportsHosting)) { // A cluster node of an older version could not read the record.
+            watch.storeWith(marks -> write(ledger, marks, clock.epochMillis()));
+        }
+        watch.recall(ledger.ask(state -> state.workerMarks().all()), accounting.previousRunMillis());
+    }
+
+    /** Lets the journal flush the records together. */
+    private static void write(BooksGate ledger, List<WorkerMark> marks, long nowMillis) {
+        marks.stream()
+                .map(mark -> ledger.publish(WorkerMarkRecord.of(nowMillis, mark)))
+                .toList()
+                .forEach(written -> FutureResults.await(written, "could not write a worker's state to the journal"));
+    }
+
+    @Override
+    public Scan latest() {
+        return watch.latest();
+    }
+
+    @Override
+    public int dismissWorker(String worker) {
+        return dismiss(new Change("Dismiss a worker", worker), () -> watch.dismissWorker(worker));
+    }
+
+    @Override
+    public int dismissAccount(String account) {
+        return dismiss(new Change("Dismiss offline workers", account), () -> watch.dismissAccount(account));
+    }
+
+    private int dismiss(Change change, IntSupplier dismissal) {
+        return activity.record(change, () -> {
+            int count = dismissal.getAsInt();
+            BackupWait.await(gate.journal(), BackupWait.RECORDED);
+            return count;
+        });
+    }
+}

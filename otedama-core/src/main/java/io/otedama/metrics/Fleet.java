@@ -1,0 +1,39 @@
+package io.otedama.metrics;
+
+import io.otedama.annotation.Internal;
+import java.util.List;
+
+/** The workers of a running pool that need attention. Thread-safe. */
+@Internal
+public interface Fleet {
+    /** Stands for every account in {@link #dismissAccount}. */
+    String ALL_ACCOUNTS = "*";
+
+    /** Returns the result of the latest scan. Does not block. */
+    Scan latest();
+
+    /**
+     * Dismisses a missing worker until its next share, or accepts an underperforming worker's hashrate as its usual one.
+     *
+     * @return 1, or 0 if no worker of that name needs attention
+     * @throws io.otedama.error.PoolException if the journal cannot store it
+     */
+    int dismissWorker(String worker);
+
+    /** Dismisses an account's stopped and offline workers, and returns their number. */
+    int dismissAccount(String account);
+
+    /**
+     * @param mining the number of workers that show no problem
+     * @param findings the others, unless they are dismissed; also those that are only just overdue
+     */
+    @Internal
+    record Scan(long epochMillis, int mining, List<Finding> findings) {}
+
+    /**
+     * @param lastShareMillis 0 if it has never had a share accepted
+     * @param silenceMs for how long it has been missing, without an outage of the pool or bad luck to explain it
+     */
+    @Internal
+    record Finding(String worker, String account, boolean connected, WorkerCondition condition, long lastShareMillis, long silenceMs) {}
+}

@@ -1,0 +1,43 @@
+package io.otedama.watch;
+
+/**
+ * How long bad luck can keep one worker without a share. Not thread-safe.
+ *
+ * <p>Shares are a Poisson process whose rate is only estimated. After n shares in the time t, the next takes longer than x with
+ * the probability (1 + x / t)^-n. The limit is the x at which that is exp(-{@value #SURPRISE}), once in 500 million shares: 23
+ * average gaps for a known worker, and more for a new one.
+ */
+final class ShareGaps {
+    private static final double SURPRISE = 20;
+
+    /** Few enough to follow a worker that slows down. */
+    private static final double RECENT_SHARES = 64;
+
+    /** Without this, a worker that hangs after its first shares would be excused for years. */
+    private static final double MAX_GAPS = 500;
+
+    private final ShareWindow recent = new ShareWindow();
+    private double limitMs;
+
+    /** @param nextHashes the work that the next share is expected to take */
+    void add(double millis, double hashes, double squaredHashes, double nextHashes) {
+        recent.add(millis, hashes, squaredHashes);
+        recent.fadeTo(RECENT_SHARES, 0);
+        double rate = recent.hashesPerMilli();
+        double gaps = Math.min(recent.shares() * Math.expm1(SURPRISE / recent.shares()), MAX_GAPS);
+        limitMs = rate > 0 ? gaps * Math.max(nextHashes, recent.shareHashes()) / rate : 0;
+    }
+
+    /** Returns the limit for a worker of which only one gap is known. */
+    static double limitAfter(long gapMs) {
+        return MAX_GAPS * gapMs;
+    }
+
+    double limitMs() {
+        return limitMs;
+    }
+
+    double shareHashes() {
+        return recent.shareHashes();
+    }
+}

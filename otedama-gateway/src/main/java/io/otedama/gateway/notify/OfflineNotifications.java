@@ -1,0 +1,89 @@
+package io.otedama.gateway.notify;
+
+import io.otedama.gateway.notify.Notification.Kind;
+import io.otedama.metrics.Fleet;
+import io.otedama.metrics.Fleet.Finding;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Reports the workers that have been missing for one value of {@code notify[].workerSilence}. The workers of one outage reach it at
+ * slightly different times, so they are gathered until no more follow. Not thread-safe.
+ */
+final class OfflineNotifications {
+    private static final long GATHER_MS = 60_000;
+
+    /** Workers that keep failing one by one delay a message by at most this many times the gathering. */
+    private static final int MAX_GATHERINGS = 3;
+
+    /** A start reports recent outages again, because the previous run or leader may have ended before it sent them. */
+    private static final long REPEAT_MS = TimeUnit.DAYS.toMillis(1);
+
+    private final Duration threshold;
+    private final long oldestShareMillis;
+    private Set<Outage> reported = new HashSet<>();
+    private Set<Outage> gathered = Set.of();
+    private long firstGatheredMillis;
+    private long lastGatheredMillis;
+    private long scannedMillis;
+
+    private record Outage(String worker, String account, long lastShareMillis) {}
+
+    OfflineNotifications(Duration threshold, long startMillis) {
+        this.threshold = threshold;
+        this.oldestShareMillis = Math.max(0, startMillis - Math.max(REPEAT_MS, threshold.toMillis()));
+    }
+
+    List<Notification> check(Fleet.Scan scan) {
+        long now = scan.epochMillis();
+        if (now == scannedMillis) {
+            return List.of();
+        }
+        scannedMillis = now;
+        gather(scan.findings(), now);
+        long gatherMs = Math.min(GATHER_MS, threshold.toMillis());
+        if (now - lastGatheredMillis < gatherMs && now - firstGatheredMillis < MAX_GATHERINGS * gatherMs) {
+            return List.of();
+        }
+        List<Notification> notifications = gathered.stream()
+                .sorted(Comparator.comparing(Outage::worker))
+                .map(outage -> notification(outage, now))
+                .toList();
+        reported.addAll(gathered);
+        gathered = Set.of();
+        return notifications;
+    }
+
+    private void gather(List<Finding> findings, long now) {
+        Set<Outage> lasting = new HashSet<>();
+        Set<Outage> due = new HashSet<>();
+        for (Finding finding : findings) {
+            Outage outage = new Outage(finding.worker(), finding.account(), finding.lastShareMillis());
+            if (reported.contains(outage)) {
+                lasting.add(outage);
+            } else if (finding.silenceMs() >= threshold.toMillis() && finding.lastShareMillis() > oldestShareMillis) {
+                due.add(outage);
+            }
+        }
+        if (gathered.isEmpty()) {
+            firstGatheredMillis = now;
+        }
+        if (!gathered.containsAll(due)) {
+            lastGatheredMillis = now;
+        }
+        reported = lasting;
+        gathered = due;
+    }
+
+    private Notification notification(Outage outage, long now) {
+        Duration silence = Duration.ofMillis(now - outage.lastShareMillis());
+        String time = silence.toMinutes() < 2 ? silence.toSeconds() + " seconds" : silence.toMinutes() + " minutes";
+        Map<String, Object> facts = Map.of("worker", outage.worker(), "account", outage.account(), PoolNotifications.SECONDS, threshold.toSeconds());
+        return new Notification(Kind.WORKER_SILENT, now, outage.worker() + " has sent no share for " + time, facts);
+    }
+}
