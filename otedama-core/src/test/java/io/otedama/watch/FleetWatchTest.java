@@ -7,6 +7,7 @@ import io.otedama.event.EventBus;
 import io.otedama.event.PoolEvent;
 import io.otedama.event.PoolEvent.WorkerResumed;
 import io.otedama.event.PoolEvent.WorkerSilent;
+import io.otedama.session.Worker;
 import io.otedama.session.WorkerTable;
 import io.otedama.spi.MinerAuthenticator;
 import io.otedama.spi.Owner;
@@ -118,6 +119,7 @@ class FleetWatchTest {
         share("miner.rig.DOGE=" + FakeAddresses.of(1));
         clock.advance(SILENCE);
         long lastShare = share("miner.rig.DOGE=" + FakeAddresses.of(2));
+        workers.forEach(FleetWatchTest::disconnect);
         scanAfter(MOMENT);
         long silent = scanAfter(SILENCE);
 
@@ -162,6 +164,13 @@ class FleetWatchTest {
                 .statistics()
                 .accepted(clock.epochMillis(), 0, 1, FakeNode.HARD_BITS, false);
         return clock.epochMillis();
+    }
+
+    private static void disconnect(Worker worker) {
+        worker.markJournaled(true);
+        while (worker.isInUse()) {
+            worker.release();
+        }
     }
 
     private long scanAfter(Duration time) {

@@ -32,11 +32,13 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.UnaryOperator;
 import javax.crypto.spec.SecretKeySpec;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -54,11 +56,11 @@ final class HttpDelivery implements Delivery {
     private static final String TELEGRAM = "https://api.telegram.org";
     private static final ObjectMapper JSON = new ObjectMapper();
 
-    /** ntfy and Telegram accept at most 4,096 characters. */
-    private static final int MAX_TEXT = 4_000;
+    /** ntfy turns a longer message into an attachment. */
+    private static final int MAX_NTFY_BYTES = 4_095;
 
-    /** Escaping can double the length of a text, and Discord accepts at most 2,000 characters. */
-    private static final int MAX_DISCORD_TEXT = 950;
+    private static final int MAX_TELEGRAM_CHARS = 4_096;
+    private static final int MAX_DISCORD_CHARS = 2_000;
 
     /** The Discord flag that suppresses link previews. */
     private static final int SUPPRESS_EMBEDS = 4;
@@ -149,15 +151,14 @@ final class HttpDelivery implements Delivery {
             case NTFY ->
                 newAuthorizedRequest(target.to())
                         .header("Title", digest.title())
-                        .POST(BodyPublishers.ofString(truncate(digest.text(), MAX_TEXT)))
+                        .POST(BodyPublishers.ofString(digest.text(text -> text.getBytes(StandardCharsets.UTF_8).length <= MAX_NTFY_BYTES)))
                         .build();
             case DISCORD ->
                 json(
                         withWaitParameter(target.to()),
                         Map.of(
                                 "content",
-                                "**" + digest.title() + "**\n"
-                                        + escapeMarkdown(truncate(digest.text(), MAX_DISCORD_TEXT)),
+                                fitted(digest, text -> "**" + digest.title() + "**\n" + escapeMarkdown(text), MAX_DISCORD_CHARS),
                                 "flags",
                                 SUPPRESS_EMBEDS,
                                 "allowed_mentions",
@@ -170,7 +171,7 @@ final class HttpDelivery implements Delivery {
                                 "chat_id",
                                 chat,
                                 "text",
-                                truncate(digest.title() + "\n" + digest.text(), MAX_TEXT),
+                                fitted(digest, text -> digest.title() + "\n" + text, MAX_TELEGRAM_CHARS),
                                 "link_preview_options",
                                 Map.of("is_disabled", true)));
             case EVENTS -> json(target.to(), eventPayload(digest));
@@ -214,6 +215,9 @@ final class HttpDelivery implements Delivery {
         content.put("count", digest.count());
         content.put("title", digest.title());
         content.put("newest", digest.newest().stream().map(HttpDelivery::fields).toList());
+        if (!digest.accounts().isEmpty()) {
+            content.put("accounts", new TreeMap<>(digest.accounts()));
+        }
         return content;
     }
 
@@ -248,10 +252,9 @@ final class HttpDelivery implements Delivery {
         return text.replaceAll("([^\\p{L}\\p{N}\\s.,])", "\\\\$1");
     }
 
-    private static String truncate(String text, int maxChars) {
-        int end = Math.min(maxChars, text.length());
-        boolean splitsSurrogatePair = end < text.length() && Character.isLowSurrogate(text.charAt(end));
-        return end == text.length() ? text : text.substring(0, splitsSurrogatePair ? end - 1 : end) + "…";
+    /** Returns the fullest message that is within the limit once it is formatted. */
+    private static String fitted(Digest digest, UnaryOperator<String> format, int maxChars) {
+        return format.apply(digest.text(text -> format.apply(text).length() <= maxChars));
     }
 
     /** Interprets an unsuccessful HTTP response: whether to retry, and when. */
