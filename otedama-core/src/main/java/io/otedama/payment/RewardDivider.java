@@ -16,6 +16,7 @@ import io.otedama.payment.repair.SendsNotInJournal;
 import io.otedama.spi.WalletSigner;
 import io.otedama.spi.WalletSigner.Reward;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -24,6 +25,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -51,9 +53,6 @@ final class RewardDivider {
 
     /** Kept until the reward is divided, so that a failing division does not repeat its replay. */
     private final Map<Income, AccountAmounts> replayed = new HashMap<>();
-
-    /** The credits that were divided while the opening balance had to wait, and that the signer no longer lists. */
-    private AccountAmounts aheadOfOpening = AccountAmounts.NONE;
 
     private String replayFailure = "";
     private long nextReplayNs;
@@ -120,14 +119,14 @@ final class RewardDivider {
     private void divideListed() {
         List<Reward> listed = signer.undivided();
         Map<Reward, List<Income>> credited = credited(listed);
-        Map<Income, AccountAmounts> credits = credits(credited);
         Optional<Reward> balance = listed.stream().filter(Reward::isOpening).findAny();
+        List<Income> sinceInit = new ArrayList<>(incomes(credited));
         if (balance.isPresent()) {
-            attempt("the opening balance", () -> divideOpening(balance.get(), credited, credits));
+            sinceInit.addAll(incomes(credited(signer.dividedBeforeOpening())));
         }
-        boolean isOpeningLeft = balance.isPresent() && failure != null;
-        if (!isOpeningLeft) {
-            aheadOfOpening = AccountAmounts.NONE;
+        Map<Income, AccountAmounts> credits = credits(sinceInit);
+        if (balance.isPresent()) {
+            attempt("the opening balance", () -> divideOpening(balance.get(), credited, () -> sum(sinceInit, credits)));
         }
         credited.forEach((reward, incomes) -> attempt("reward " + reward.id(), () -> {
             if (isWhollyCredited(reward, incomes)) {
@@ -135,18 +134,12 @@ final class RewardDivider {
                 Map<Integer, Long> byAccount = new HashMap<>();
                 sum.forEach(byAccount::put);
                 divide(reward, byAccount);
-                if (isOpeningLeft) {
-                    aheadOfOpening = aheadOfOpening.plus(sum);
-                }
             }
         }));
     }
 
-    private void divideOpening(
-            Reward balance, Map<Reward, List<Income>> credited, Map<Income, AccountAmounts> credits) {
-        Map<Integer, Long> owed = balance.amount() == 0
-                ? Map.of()
-                : opening.without(sum(incomes(credited), credits).plus(aheadOfOpening));
+    private void divideOpening(Reward balance, Map<Reward, List<Income>> credited, Supplier<AccountAmounts> sinceInit) {
+        Map<Integer, Long> owed = balance.amount() == 0 ? Map.of() : opening.without(sinceInit.get());
         if (!credited(signer.undivided()).equals(credited)) {
             throw new PoolException("a reward was credited while the balances were read");
         }
@@ -191,8 +184,8 @@ final class RewardDivider {
     }
 
     /** Returns the credits of this income, except where a replay has failed. */
-    private Map<Income, AccountAmounts> credits(Map<Reward, List<Income>> credited) {
-        Set<Income> missing = new HashSet<>(incomes(credited));
+    private Map<Income, AccountAmounts> credits(List<Income> incomes) {
+        Set<Income> missing = new HashSet<>(incomes);
         replayed.keySet().retainAll(missing);
         Map<Income, AccountAmounts> credits = ledger.query(accounting -> {
             Map<Income, AccountAmounts> kept = new HashMap<>();

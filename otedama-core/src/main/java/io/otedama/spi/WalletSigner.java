@@ -32,6 +32,9 @@ public interface WalletSigner {
     /** Returns the rewards that have not been divided yet. */
     List<Reward> undivided();
 
+    /** Returns the rewards that were divided while the opening balance waits. It is empty once that is divided too. */
+    List<Reward> dividedBeforeOpening();
+
     /**
      * Divides a reward. The first division is final, even if it is empty.
      *

@@ -224,6 +224,7 @@ class RewardDividerTest {
         Reward opening = signer.list("opening", 1_000_000, null);
         assertDivided(block(2, Status.IN_CHAIN), Map.of(BOB, REWARD));
         assertUndivided(opening);
+        rig.reboot();
         rig.publish(FundsRecord.restoreClosed(now()));
         assertDivided(opening, Map.of(ALICE, 700L));
     }

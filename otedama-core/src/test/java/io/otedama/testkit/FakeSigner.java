@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
 
 /** A signer whose budget covers only fees, and whose divisions and signatures count at once. Thread-safe. */
 public final class FakeSigner implements WalletSigner {
+    private final List<Reward> dividedSinceInit = new ArrayList<>();
     private final List<Reward> rewards = new ArrayList<>();
     private final Map<Reward, Map<String, Long>> divisions = new HashMap<>();
     private final Map<String, Long> allowances = new HashMap<>();
@@ -31,6 +32,9 @@ public final class FakeSigner implements WalletSigner {
     public synchronized Reward list(String id, long amount, @Nullable Hash256 coinbaseOf) {
         Reward reward = new Reward(id, amount, coinbaseOf);
         rewards.add(reward);
+        if (reward.isOpening()) {
+            dividedSinceInit.clear();
+        }
         return reward;
     }
 
@@ -40,10 +44,16 @@ public final class FakeSigner implements WalletSigner {
     }
 
     @Override
+    public synchronized List<Reward> dividedBeforeOpening() {
+        return rewards.stream().anyMatch(Reward::isOpening) ? List.copyOf(dividedSinceInit) : List.of();
+    }
+
+    @Override
     public synchronized void divide(Reward reward, Map<String, Long> amounts) {
         beforeDivision.accept(reward);
         rewards.remove(reward);
         divisions.put(reward, amounts);
+        dividedSinceInit.add(reward);
         amounts.forEach(this::allow);
     }
 

@@ -97,9 +97,18 @@ final class RpcMethods {
                 .put("changeaddress", guard.changeAddress().toString())
                 .put("budget", overview.budget());
         config.income().stream().map(Address::canonical).forEach(result.putArray("income")::add);
-        ArrayNode rewards = result.putArray("rewards");
-        for (Reward reward : overview.undivided()) {
-            ObjectNode listed = rewards.addObject()
+        list(overview.undivided(), result.putArray("rewards"));
+        list(overview.dividedBeforeOpening(), result.putArray("beforeopening"));
+        ArrayNode anchors = result.putArray("anchors");
+        for (TxOutPoint anchor : overview.unbroadcastAnchors()) {
+            anchors.addObject().put("txid", anchor.txid().toString()).put("vout", anchor.index());
+        }
+        return result;
+    }
+
+    private static void list(List<Reward> rewards, ArrayNode array) {
+        for (Reward reward : rewards) {
+            ObjectNode listed = array.addObject()
                     .put("id", reward.id())
                     .put("amount", reward.amount())
                     .put("coinbase", reward.coinbase());
@@ -107,11 +116,6 @@ final class RpcMethods {
                 listed.put("blockhash", reward.block());
             }
         }
-        ArrayNode anchors = result.putArray("anchors");
-        for (TxOutPoint anchor : overview.unbroadcastAnchors()) {
-            anchors.addObject().put("txid", anchor.txid().toString()).put("vout", anchor.index());
-        }
-        return result;
     }
 
     private JsonNode divide(String reward, JsonNode amounts) {

@@ -47,7 +47,11 @@ final class WalletGuard {
     private long refilledNs;
 
     /** What the pool needs to know in each round. */
-    record Overview(long budget, List<Reward> undivided, List<TxOutPoint> unbroadcastAnchors) {}
+    record Overview(
+            long budget,
+            List<Reward> undivided,
+            List<Reward> dividedBeforeOpening,
+            List<TxOutPoint> unbroadcastAnchors) {}
 
     WalletGuard(SignerConfig config, WalletDaemon daemon, SignerLog log, PoolClock clock, SignerAlerts alerts) {
         this.daemon = daemon;
@@ -68,6 +72,7 @@ final class WalletGuard {
         return whenCurrent(policy -> new Overview(
                 policy.budget(),
                 largest(policy.undivided(follower.recentRewards())),
+                largest(policy.dividedBeforeOpening()),
                 policy.openAnchors().stream()
                         .map(PolicyKeys::outPoint)
                         .filter(daemon::isUnspent)

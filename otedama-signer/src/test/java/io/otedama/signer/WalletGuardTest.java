@@ -171,6 +171,15 @@ class WalletGuardTest {
     }
 
     @Test
+    void poolLearnsWhatWasDividedBeforeTheOpeningBalance() {
+        String txid = receive(wallet.income);
+        wallet.divide(txid, alice, 1);
+
+        assertThat(wallet.call("getsignerinfo").path("beforeopening").findValuesAsText("id"))
+                .containsExactly(txid);
+    }
+
+    @Test
     void sendIsFinalOnlyIfTheChainHasIt() {
         wallet.pay(utxo, alice, 1_000);
         String emptyBlock =

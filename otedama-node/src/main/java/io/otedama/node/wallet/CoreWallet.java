@@ -340,6 +340,11 @@ public final class CoreWallet implements Wallet, AutoCloseable {
             }
 
             @Override
+            public List<Reward> dividedBeforeOpening() {
+                return execute(signer::dividedBeforeOpening);
+            }
+
+            @Override
             public void divide(Reward reward, Map<String, Long> amounts) {
                 execute(() -> signer.divide(reward, amounts));
             }

@@ -34,6 +34,14 @@ final class SignerRpc {
         return rpc.call(INFO).path("rewards").valueStream().map(this::reward).toList();
     }
 
+    List<Reward> dividedBeforeOpening() {
+        return rpc.call(INFO)
+                .path("beforeopening")
+                .valueStream()
+                .map(this::reward)
+                .toList();
+    }
+
     private Reward reward(JsonNode entry) {
         long amount = entry.path("amount").asLong(-1);
         if (amount < 0) {

@@ -269,8 +269,7 @@ class OtedamaBuilderTest {
         OtedamaBuilder fromCode = key.call().apply(file(others));
 
         // The files of chains and walletKey leave no trace in the settings, and family conflicts with the other keys of
-        // this Bitcoin
-        // pool.
+        // this Bitcoin pool.
         if (List.of("chains", "walletKey", "family").contains(key.name())) {
             assertThat(problems(fromCode)).isEqualTo(problems(fromFile));
         } else {

@@ -51,6 +51,7 @@ public final class SignerPolicy {
     private final Set<String> appliedTxids = new HashSet<>();
     private final Map<String, Reward> undivided = new LinkedHashMap<>();
     private final Map<String, Event.Divided> maturing = new LinkedHashMap<>();
+    private final List<Reward> dividedBeforeOpening = new ArrayList<>();
     private final Map<String, String> divisionDigests = new HashMap<>();
     private final Map<String, Event.Allowed> allowedByReference = new HashMap<>();
 
@@ -191,6 +192,9 @@ public final class SignerPolicy {
             maturing.put(id, divided);
             if (id.equals(Reward.OPENING)) {
                 mature(id);
+                dividedBeforeOpening.clear();
+            } else if (undivided.containsKey(Reward.OPENING)) {
+                dividedBeforeOpening.add(divided.reward());
             }
         } else if (event instanceof Event.Signed signed) {
             open.add(signed.spend());
@@ -243,6 +247,11 @@ public final class SignerPolicy {
                         undivided.values().stream(),
                         recent.stream().filter(reward -> !divisionDigests.containsKey(reward.id())))
                 .toList();
+    }
+
+    /** Returns the rewards whose credits the pool must leave out when it divides the opening balance. */
+    public List<Reward> dividedBeforeOpening() {
+        return List.copyOf(dividedBeforeOpening);
     }
 
     /** Returns the divisions that do not count yet. */

@@ -30,12 +30,24 @@ class SignerPolicyTest {
         divide("block", Map.of("alice", 400L, "bob", 600L));
         assertThat(policy.allowances()).containsOnly(entry("alice", 5_000L));
         assertThat(policy.maturing()).hasSize(1);
+        assertThat(policy.dividedBeforeOpening()).isEmpty();
 
         policy.apply(new Event.Matured("block"));
 
         assertThat(policy.allowances()).containsOnly(entry("alice", 5_400L), entry("bob", 600L));
         assertThat(policy.maturing()).isEmpty();
         assertThat(policy.decisions()).isEqualTo(2);
+    }
+
+    @Test
+    void dividedRewardsAreRememberedWhileTheOpeningBalanceWaits() {
+        divide("block", Map.of("bob", 600L));
+        policy.apply(new Event.Matured("block"));
+        assertThat(policy.dividedBeforeOpening()).containsExactly(BLOCK);
+
+        divide(Reward.OPENING, Map.of());
+
+        assertThat(policy.dividedBeforeOpening()).isEmpty();
     }
 
     @Test
