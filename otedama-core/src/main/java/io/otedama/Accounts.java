@@ -9,6 +9,11 @@ import io.otedama.account.Settlement;
 import io.otedama.annotation.Internal;
 import io.otedama.engine.PoolAccounts;
 import io.otedama.internal.ConfigChecks;
+import io.otedama.operator.ApproveAddressAction;
+import io.otedama.operator.LinkKind;
+import io.otedama.operator.LinksAction;
+import io.otedama.operator.NewLinks;
+import io.otedama.operator.OwnerChangeAction;
 import io.otedama.operator.PutAccountsAction;
 import io.otedama.operator.ResumeTransfersAction;
 import io.otedama.operator.SettlementAction;
@@ -142,8 +147,48 @@ public final class Accounts {
     }
 
     /**
+     * Creates an owner's link, {@code /#/owner/SECRET}, for each of these accounts that has none. It needs {@link
+     * AccountPolicy#selfService()}. The pool stores only hashes of the secrets.
+     *
+     * @return the new secrets by account
+     */
+    public CompletableFuture<Map<String, String>> newOwnerSecrets(List<String> names) {
+        NewLinks links = new NewLinks(LinkKind.OWNER, names);
+        return accounts.apply(() -> links.action(false)).thenApply(links::issued);
+    }
+
+    /** Revokes the account's owner's link, if it has one, and cancels the address requests that are pending. */
+    public CompletableFuture<Account> revokeOwner(String name) {
+        return accounts.apply(() -> LinksAction.revoking(LinkKind.OWNER, List.of(name)))
+                .thenApply(report -> find(name).orElseThrow());
+    }
+
+    /** Returns the account of an owner's secret; empty if the secret is unknown or revoked. */
+    public Optional<Account> ownedBy(String secret) {
+        return Optional.ofNullable(accounts.customers().findByOwner(WatcherAction.hash(secret)))
+                .map(RegisteredAccount::settings);
+    }
+
+    /**
+     * Like {@link #put}, with the rights of an owner's link: a threshold and a schedule within the {@linkplain #policy()
+     * policy's} bounds, and one payout address for each coin. That address waits for the address delay or {@link
+     * #approveAddress}, and storing the previous address cancels it. A link can make 20 changes a day.
+     */
+    public CompletableFuture<Account> putAsOwner(String secret, Account account) {
+        return accounts.applyAsOwner(new OwnerChangeAction(WatcherAction.hash(secret), account))
+                .thenApply(outcome -> outcome.account().settings());
+    }
+
+    /** Ends the delay of the owner's request for exactly this address. Verify it with the customer first. */
+    public CompletableFuture<Account> approveAddress(String name, String ticker, String address) {
+        return accounts.apply(() -> new ApproveAddressAction(name, ticker, address))
+                .thenApply(outcome -> outcome.account().settings());
+    }
+
+    /**
      * Lets the pool pay named accounts again after a restore. First repeat the account changes that the backup lacks: it
-     * may list an address that has since been replaced.
+     * may list an address that has since been replaced. This revokes all owner's links, and cancels the address requests that
+     * were pending in the backup.
      *
      * @return whether their payouts were suspended
      */

@@ -39,6 +39,11 @@ public interface AccountDirectory {
     @Nullable
     RegisteredAccount findByWatcher(String watcherHash);
 
+    /** Returns the account whose owner's secret has this hash; null if there is none. */
+    default @Nullable RegisteredAccount findByOwner(String ownerHash) {
+        return null;
+    }
+
     /** Returns all accounts, in name order. */
     Collection<RegisteredAccount> all();
 

@@ -16,18 +16,36 @@ import java.util.Objects;
  *     change by a thief can be noticed before money moves; at most 90 days
  * @param workerSilence how long a worker may go without an accepted share before the pool publishes {@code
  *     PoolEvent.WorkerSilent}; at most a day, and zero for never. A connected worker whose shares are rare gets longer
+ * @param selfService whether an owner's link can change its account. It needs an address delay of at least an hour
+ * @param ownerThresholdFactor an owner can choose a threshold from the pool's own for that coin up to this multiple of it
+ * @param ownerSchedule the most frequent schedule that an owner can choose
  */
-public record AccountPolicy(Logins logins, Duration addressDelay, Duration workerSilence) {
+public record AccountPolicy(
+        Logins logins,
+        Duration addressDelay,
+        Duration workerSilence,
+        boolean selfService,
+        int ownerThresholdFactor,
+        Schedule ownerSchedule) {
     /** The longest {@link #addressDelay()}. */
     public static final Duration MAX_ADDRESS_DELAY = Duration.ofDays(90);
 
     private static final Duration MAX_WORKER_SILENCE = Duration.ofDays(1);
+
+    private static final Duration MIN_SELF_SERVICE_DELAY = Duration.ofHours(1);
+    private static final int DEFAULT_THRESHOLD_FACTOR = 100;
+
+    /** Creates a policy without self-service. */
+    public AccountPolicy(Logins logins, Duration addressDelay, Duration workerSilence) {
+        this(logins, addressDelay, workerSilence, false, DEFAULT_THRESHOLD_FACTOR, Schedule.EVERY_RUN);
+    }
 
     /** Rejects null values. */
     public AccountPolicy {
         Objects.requireNonNull(logins, "logins");
         Objects.requireNonNull(addressDelay, "addressDelay");
         Objects.requireNonNull(workerSilence, "workerSilence");
+        Objects.requireNonNull(ownerSchedule, "ownerSchedule");
     }
 
     /** Returns the defaults: logins by address, an address delay of two days, and a worker silence of ten minutes. */
@@ -37,17 +55,32 @@ public record AccountPolicy(Logins logins, Duration addressDelay, Duration worke
 
     /** Returns a copy that accepts other user names. */
     public AccountPolicy withLogins(Logins accepted) {
-        return changed("logins", new AccountPolicy(accepted, addressDelay, workerSilence));
+        return changed("logins", new AccountPolicy(accepted, addressDelay, workerSilence, selfService, ownerThresholdFactor, ownerSchedule));
     }
 
     /** Returns a copy with another address delay. Delays that are already running keep their deadline. */
     public AccountPolicy withAddressDelay(Duration delay) {
-        return changed("addressDelay", new AccountPolicy(logins, delay, workerSilence));
+        return changed("addressDelay", new AccountPolicy(logins, delay, workerSilence, selfService, ownerThresholdFactor, ownerSchedule));
     }
 
     /** Returns a copy that reports a worker as offline after this long without an accepted share. */
     public AccountPolicy withWorkerSilence(Duration silence) {
-        return changed("workerSilence", new AccountPolicy(logins, addressDelay, silence));
+        return changed("workerSilence", new AccountPolicy(logins, addressDelay, silence, selfService, ownerThresholdFactor, ownerSchedule));
+    }
+
+    /** Returns a copy in which owner's links can, or cannot, change their accounts. */
+    public AccountPolicy withSelfService(boolean isAllowed) {
+        return changed("selfService", new AccountPolicy(logins, addressDelay, workerSilence, isAllowed, ownerThresholdFactor, ownerSchedule));
+    }
+
+    /** Returns a copy in which an owner's threshold can be up to this multiple of the pool's. */
+    public AccountPolicy withOwnerThresholdFactor(int factor) {
+        return changed("ownerThresholdFactor", new AccountPolicy(logins, addressDelay, workerSilence, selfService, factor, ownerSchedule));
+    }
+
+    /** Returns a copy in which an owner can choose this schedule or a less frequent one. */
+    public AccountPolicy withOwnerSchedule(Schedule mostFrequent) {
+        return changed("ownerSchedule", new AccountPolicy(logins, addressDelay, workerSilence, selfService, ownerThresholdFactor, mostFrequent));
     }
 
     private AccountPolicy changed(String component, AccountPolicy copy) {
@@ -59,6 +92,13 @@ public record AccountPolicy(Logins logins, Duration addressDelay, Duration worke
         ConfigChecks checks = new ConfigChecks("accounts.");
         checkRange(checks, "addressDelay", addressDelay, MAX_ADDRESS_DELAY);
         checkRange(checks, "workerSilence", workerSilence, MAX_WORKER_SILENCE);
+        checks.require(
+                !selfService || addressDelay.compareTo(MIN_SELF_SERVICE_DELAY) >= 0,
+                "selfService",
+                "is on with an address delay of " + addressDelay.toSeconds()
+                        + " seconds, so a stolen link could redirect a payout before anybody notices",
+                "Set accounts.addressDelay to at least " + MIN_SELF_SERVICE_DELAY.toSeconds());
+        checks.atLeast("ownerThresholdFactor", ownerThresholdFactor, 1);
         return checks.problems();
     }
 

@@ -4,6 +4,7 @@ import io.otedama.annotation.Internal;
 import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 
 /**
@@ -14,6 +15,8 @@ import java.util.Optional;
  * @param watcherHash the hash of the watcher link's secret; empty if there is no link
  * @param isSignUpHold whether a sign-up service has placed its hold, and so may lift it. A hold whose origin the journal lacks
  *     counts as the operator's
+ * @param earlierEqualVersions how many versions just before this one have the same settings. A new link, for example, makes a
+ *     version without changing them
  */
 @Internal
 public record RegisteredAccount(
@@ -21,17 +24,31 @@ public record RegisteredAccount(
         boolean isAddress,
         Map<String, AddressChange> addressChanges,
         String watcherHash,
-        boolean isSignUpHold) {
+        boolean isSignUpHold,
+        Ownership owner,
+        int earlierEqualVersions) {
 
     /** Creates an account whose hold, if it has one, is the operator's. */
     public RegisteredAccount(
             Account settings, boolean isAddress, Map<String, AddressChange> addressChanges, String watcherHash) {
-        this(settings, isAddress, addressChanges, watcherHash, false);
+        this(settings, isAddress, addressChanges, watcherHash, false, Ownership.NONE, 0);
     }
 
     /** Copies the map. */
     public RegisteredAccount {
         addressChanges = Map.copyOf(addressChanges);
+        owner = Objects.requireNonNullElse(owner, Ownership.NONE); // An older pool's report to a gateway has none.
+    }
+
+    /** Returns whether a change that is derived from the given version would overwrite no newer setting. */
+    public boolean hasSettingsOf(long otherVersion) {
+        return otherVersion <= version() && otherVersion >= version() - earlierEqualVersions;
+    }
+
+    /** Returns this version with another state of its owner's link. */
+    public RegisteredAccount withOwner(Ownership newOwner) {
+        return new RegisteredAccount(
+                settings, isAddress, addressChanges, watcherHash, isSignUpHold, newOwner, earlierEqualVersions);
     }
 
     public String name() {

@@ -29,6 +29,10 @@ public final class Customers implements AccountDirectory {
     private final ConcurrentNavigableMap<String, RegisteredAccount> sorted = new ConcurrentSkipListMap<>();
 
     private final Map<String, String> nameByWatcherHash = new ConcurrentHashMap<>();
+    private final Map<String, String> nameByOwnerHash = new ConcurrentHashMap<>();
+
+    /** The start of each account's history, whose records refer to their predecessors. */
+    private final Map<String, Long> lastRecords = new ConcurrentHashMap<>();
 
     // These three let metrics count without a pass over all accounts.
     private final AtomicInteger heldCount = new AtomicInteger();
@@ -56,12 +60,8 @@ public final class Customers implements AccountDirectory {
         }
         RegisteredAccount replaced = byName.put(account.name(), account);
         sorted.put(account.name(), account);
-        if (replaced != null && !replaced.watcherHash().equals(account.watcherHash())) {
-            nameByWatcherHash.remove(replaced.watcherHash());
-        }
-        if (!account.watcherHash().isEmpty()) {
-            nameByWatcherHash.put(account.watcherHash(), account.name());
-        }
+        index(nameByWatcherHash, replaced == null ? "" : replaced.watcherHash(), account.watcherHash(), account);
+        index(nameByOwnerHash, replaced == null ? "" : replaced.owner().linkHash(), account.owner().linkHash(), account);
         if (replaced != null) {
             count(replaced, -1);
         }
@@ -69,6 +69,24 @@ public final class Customers implements AccountDirectory {
         withAddressChanges.compute(
                 account.name(), (name, old) -> account.addressChanges().isEmpty() ? null : account);
         revision.incrementAndGet();
+    }
+
+    private static void index(Map<String, String> nameByHash, String oldHash, String hash, RegisteredAccount account) {
+        if (!oldHash.equals(hash)) {
+            nameByHash.remove(oldHash);
+        }
+        if (!hash.isEmpty()) {
+            nameByHash.put(hash, account.name());
+        }
+    }
+
+    void noteRecord(String name, long sequence) {
+        lastRecords.put(name, sequence);
+    }
+
+    /** Returns the sequence of the account's latest journal record; 0 if that is older than BOOT format 12. */
+    public long lastRecord(String name) {
+        return lastRecords.getOrDefault(name, 0L);
     }
 
     private void count(RegisteredAccount account, int sign) {
@@ -89,6 +107,12 @@ public final class Customers implements AccountDirectory {
     @Override
     public @Nullable RegisteredAccount findByWatcher(String watcherHash) {
         String name = nameByWatcherHash.get(watcherHash);
+        return name == null ? null : byName.get(name);
+    }
+
+    @Override
+    public @Nullable RegisteredAccount findByOwner(String ownerHash) {
+        String name = nameByOwnerHash.get(ownerHash);
         return name == null ? null : byName.get(name);
     }
 
@@ -128,5 +152,13 @@ public final class Customers implements AccountDirectory {
 
     void read(StateReader in) {
         in.getList(() -> AccountRecord.decodeBody(in.getBytes())).forEach(this::put);
+    }
+
+    void writeLastRecords(StateWriter out) {
+        sorted.keySet().forEach(name -> out.putLong(lastRecord(name)));
+    }
+
+    void readLastRecords(StateReader in) {
+        sorted.keySet().forEach(name -> noteRecord(name, in.getLong()));
     }
 }

@@ -33,11 +33,11 @@ final class ActivityLines {
     private static final String FROM = "from";
 
     /**
-     * Keys, watcher secrets, tokens, passwords in URLs, and JSON fields that are named like a secret. No change needs one as
+     * Keys, the secrets of links, tokens, passwords in URLs, and JSON fields that are named like a secret. No change needs one as
      * an argument, but people paste a key where its ID belongs.
      */
     private static final Pattern SECRET =
-            Pattern.compile("ot[kw]_[\\w-]{16,}+|eyJ[\\w-]{8,}+\\.[\\w.-]*+|(?<=://)[^/\\s@\"]++(?=@)"
+            Pattern.compile("ot[kwo]_[\\w-]{16,}+|eyJ[\\w-]{8,}+\\.[\\w.-]*+|(?<=://)[^/\\s@\"]++(?=@)"
                     + "|(?i:(?<=(?:secret|password|passphrase|token)\":\")[^\"]++)");
 
     /** These would break a line, or reverse the text that follows them on a screen. */
@@ -73,7 +73,7 @@ final class ActivityLines {
                 .getBytes(StandardCharsets.UTF_8);
     }
 
-    private static String clean(String field) {
+    static String clean(String field) {
         // The margin lets the patterns see the whole of a secret that the limit cuts.
         String start = field.substring(0, Math.min(field.length(), 2 * MAX_FIELD_CHARS));
         String text =

@@ -12,6 +12,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.Function;
@@ -43,10 +44,13 @@ public final class ActivityLog {
     /** Shared, because a pool and its gateway may each have a log on the same directory. */
     private static final Object LOCK = new Object();
 
-    /** Where the current thread's changes are recorded, and in whose name. */
-    private record Scope(ActivityLog log, Actor actor) {}
+    /**
+     * Where the current thread's changes are recorded, and in whose name.
+     *
+     * @param recording the change that the thread is making, if it has been recorded
+     */
+    private record Scope(ActivityLog log, Actor actor, @Nullable Recording recording) {}
 
-    private static final Scope RECORDED = new Scope(NONE, Actor.command(""));
     private static final ThreadLocal<@Nullable Scope> SCOPE = new ThreadLocal<>();
 
     private final @Nullable Segments segments;
@@ -73,7 +77,7 @@ public final class ActivityLog {
 
     /** Runs work whose changes go to this log, in this actor's name. */
     public <T> T attributing(Actor actor, Supplier<T> work) {
-        return within(new Scope(this, actor), work);
+        return within(new Scope(this, actor, null), work);
     }
 
     /** Returns work for another thread, whose changes are recorded as if the current thread had made them. */
@@ -123,7 +127,7 @@ public final class ActivityLog {
 
     /** Records that a change begins, for a caller that reports the outcome itself. */
     public Recording begin(Actor actor, Change change) {
-        return begin(actor, change, Retention.ARCHIVED);
+        return begin(actor, change, actor.kind() == Actor.Kind.OWNER ? Retention.RECENT : Retention.ARCHIVED);
     }
 
     /** Like {@link #begin(Actor, Change)}, for a change that may not be worth archiving. */
@@ -132,6 +136,7 @@ public final class ActivityLog {
         // entries.
         boolean fsync = actor.kind() != Actor.Kind.JAVA;
         return new Recording(
+                actor,
                 segments == null
                         ? null
                         : append(ActivityLines.change(clock.epochMillis(), actor, change, retention), fsync),
@@ -143,14 +148,33 @@ public final class ActivityLog {
         private final @Nullable Position position;
         private final Retention retention;
 
-        private Recording(@Nullable Position position, Retention retention) {
+        private final Actor actor;
+        private volatile String effect = "";
+
+        private Recording(Actor actor, @Nullable Position position, Retention retention) {
+            this.actor = actor;
             this.retention = retention;
             this.position = position;
         }
 
         /** Makes the change. Nothing that the work calls records it again. */
         public <T> T quietly(Supplier<T> work) {
-            return within(RECORDED, work);
+            return within(new Scope(NONE, actor, current().orElse(this)), work);
+        }
+
+        /** Returns who makes the change, with the name as the log stores it. */
+        public Actor actor() {
+            return new Actor(actor.kind(), actor.id(), ActivityLines.clean(actor.name()));
+        }
+
+        /** Returns the entry's ID; empty if it could not be written. */
+        public String id() {
+            return position == null ? "" : position.toString();
+        }
+
+        /** Sets the entry's note, unless the change ends with another. */
+        public void noteEffect(String text) {
+            effect = text;
         }
 
         private <T> T make(Supplier<T> work) {
@@ -172,14 +196,19 @@ public final class ActivityLog {
 
         public void end(Outcome outcome, String note) {
             if (position != null) {
-                var unused = append(ActivityLines.outcome(position, outcome, note, retention), false);
+                var unused = append(ActivityLines.outcome(position, outcome, note.isEmpty() ? effect : note, retention), false);
             }
         }
     }
 
+    /** Returns the change that the current thread is making, as its outermost entry point has recorded it. */
+    public static Optional<Recording> current() {
+        return Optional.ofNullable(SCOPE.get()).map(Scope::recording);
+    }
+
     private Scope scope() {
         Scope scope = SCOPE.get();
-        return scope == null ? new Scope(this, Actor.javaCaller()) : scope;
+        return scope == null ? new Scope(this, Actor.javaCaller(), null) : scope;
     }
 
     private static <T> T within(Scope scope, Supplier<T> work) {

@@ -15,7 +15,13 @@ public record Actor(Kind kind, String id, String name) {
         KEY,
         TOKEN,
         COMMAND,
-        JAVA
+        JAVA,
+        /** Through an owner's link. The actor's name is the account's. */
+        OWNER
+    }
+
+    public static Actor owner(String account) {
+        return new Actor(Kind.OWNER, "", account);
     }
 
     public static Actor command(String user) {

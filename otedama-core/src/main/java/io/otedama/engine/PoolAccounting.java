@@ -24,6 +24,7 @@ import io.otedama.internal.FutureResults;
 import io.otedama.internal.LittleEndian;
 import io.otedama.internal.SafeClose;
 import io.otedama.operator.AccountScope;
+import io.otedama.operator.OwnerLimits;
 import io.otedama.pipeline.BooksGate;
 import io.otedama.pipeline.JournalReplay;
 import io.otedama.pipeline.MergedGate;
@@ -55,6 +56,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -168,7 +170,16 @@ final class PoolAccounting {
                     mergedCoins().get(i).accounting(),
                     Set.of(settings.merged.get(i).address())));
         }
-        return new AccountScope(scopes, settings.config.accounts().addressDelay(), events::publish, !settings.config.accounts().logins().acceptsNames());
+        return new AccountScope(scopes, settings.config.accounts().addressDelay(), events::publish, !settings.config.accounts().logins().acceptsNames(), ownerLimits());
+    }
+
+    private OwnerLimits ownerLimits() {
+        Map<String, Long> thresholds = new HashMap<>();
+        Stream.concat(Stream.of(primary()), mergedCoins().stream().map(RunningCoin::accounting))
+                .map(CoinAccounting::coin)
+                .filter(coin -> coin.wallet() != null)
+                .forEach(coin -> thresholds.put(coin.chain().rules().ticker().toUpperCase(Locale.ROOT), coin.policy().threshold()));
+        return new OwnerLimits(settings.config.accounts(), thresholds);
     }
 
     private static AccountScope.Coin scopeOf(CoinAccounting coin, Set<String> poolAddresses) {

@@ -6,8 +6,10 @@ import io.otedama.activity.ActivityLog;
 import io.otedama.error.ConfigurationException;
 import io.otedama.error.PoolException;
 import io.otedama.internal.Threads;
+import io.otedama.operator.AccountOutcome;
 import io.otedama.operator.OperatorAction;
 import io.otedama.operator.OperatorLedger;
+import io.otedama.operator.OwnerChangeAction;
 import io.otedama.spi.PoolClock;
 import io.otedama.spi.SharedCredentials;
 import java.util.List;
@@ -70,6 +72,11 @@ public final class PoolAccounts implements AutoCloseable {
     /** Applies an action to the ledger of the coin with this ticker. */
     public <R> CompletableFuture<R> apply(String ticker, Supplier<OperatorAction<R>> action) {
         return submit(() -> ledgerOf(ticker).applyWithoutWaiting(action.get()));
+    }
+
+    /** Applies a change in the name of the account's owner. */
+    public CompletableFuture<AccountOutcome> applyAsOwner(OwnerChangeAction action) {
+        return submit(() -> coins.get(0).operatorLedger().applyAsOwner(action));
     }
 
     private OperatorLedger ledgerOf(String ticker) {

@@ -12,9 +12,10 @@ import java.util.Set;
  * @param coins the coin whose ledger is used, then the pool's other coins
  * @param rejectsNames whether the settings are known to let nobody log in with an account's name
  */
-public record AccountSetup(List<Coin> coins, Duration addressDelay, boolean rejectsNames) {
+public record AccountSetup(List<Coin> coins, Duration addressDelay, boolean rejectsNames, boolean selfService) {
+    /** Creates a setup without self-service. */
     public AccountSetup(List<Coin> coins, Duration addressDelay) {
-        this(coins, addressDelay, false);
+        this(coins, addressDelay, false, false);
     }
 
     /**

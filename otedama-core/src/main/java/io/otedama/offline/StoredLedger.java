@@ -11,6 +11,7 @@ import io.otedama.operator.AccountScope;
 import io.otedama.operator.CoinLedger;
 import io.otedama.operator.OperatorAction;
 import io.otedama.operator.OperatorLedger;
+import io.otedama.operator.OwnerLimits;
 import io.otedama.pipeline.BooksGate;
 import io.otedama.snapshot.CoinSnapshots;
 import io.otedama.spi.JournalSource;
@@ -114,7 +115,7 @@ public final class StoredLedger {
                         coin.hasWallet(),
                         coin.poolAddresses()))
                 .toList();
-        AccountScope scope = new AccountScope(coins, setup.addressDelay(), event -> {}, setup.rejectsNames());
+        AccountScope scope = new AccountScope(coins, setup.addressDelay(), event -> {}, setup.rejectsNames(), OwnerLimits.ofStoppedPool(setup.selfService()));
         return new OperatorLedger(new CoinLedger(
                 chain, gate, replay(records), PoolClock.system(), null, () -> scope, false, null, surplus));
     }

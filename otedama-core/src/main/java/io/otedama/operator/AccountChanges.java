@@ -2,10 +2,12 @@ package io.otedama.operator;
 
 import io.otedama.account.Account;
 import io.otedama.account.AddressChange;
+import io.otedama.account.Ownership;
 import io.otedama.account.Payout;
 import io.otedama.account.RegisteredAccount;
 import io.otedama.accounting.Accounting;
 import io.otedama.accounting.Customers;
+import io.otedama.activity.ActivityLog;
 import io.otedama.error.ConfigurationException;
 import io.otedama.error.PoolException;
 import io.otedama.error.StaleVersionException;
@@ -31,6 +33,7 @@ final class AccountChanges {
     private final long nowMillis;
     private final boolean isRestored;
     private final boolean tracksHolds;
+    private final boolean tracksEqualVersions;
 
     /** @param names those of all accounts that will be planned */
     AccountChanges(CoinLedger ledger, List<String> names) {
@@ -40,6 +43,7 @@ final class AccountChanges {
         this.nowMillis = ledger.clock().epochMillis();
         this.isRestored = scope.isSuspendedAfterRestore();
         this.tracksHolds = ledger.gate().ask(Accounting::tracksAccess);
+        this.tracksEqualVersions = ledger.gate().ask(Accounting::supportsHosting);
         for (List<String> batch : batches(
                 names.stream().filter(name -> customers.find(name) == null).toList())) {
             scope.coins().forEach(coin -> knownNames.addAll(coin.gate().ask(accounting -> knownTo(accounting, batch))));
@@ -86,7 +90,7 @@ final class AccountChanges {
         if (hasSameSettings && isSignUpHold == stored.isSignUpHold()) {
             return new AccountOutcome(stored, false, List.of());
         }
-        if (!hasSameSettings && next.version() != stored.version()) {
+        if (!hasSameSettings && !stored.hasSettingsOf(next.version())) {
             throw new StaleVersionException(stored.name(), next.version(), stored.version());
         }
         if (wasHeld && !next.held() && !stored.isSignUpHold() && !operatorSetsHold) {
@@ -102,23 +106,68 @@ final class AccountChanges {
         boolean hasHistory = exists || adopts;
         Map<String, AddressChange> changes =
                 hasHistory ? AddressDelays.after(stored, next, nowMillis, scope.addressDelay(), isRestored) : Map.of();
+        List<String> changedPayTo = hasHistory ? AddressDelays.changedCoins(stored.settings(), next) : List.of();
         return new AccountOutcome(
                 new RegisteredAccount(
                         next.withVersion(stored.version() + 1),
                         stored.isAddress(),
                         changes,
                         stored.watcherHash(),
-                        isSignUpHold),
+                        isSignUpHold,
+                        stored.owner().withoutRequests(changedPayTo),
+                        0),
                 true,
-                hasHistory ? AddressDelays.changedCoins(stored.settings(), next) : List.of());
+                changedPayTo);
+    }
+
+    /** Returns the next version of an account whose settings stay. It does not outdate an export, or an open form. */
+    RegisteredAccount withSameSettings(RegisteredAccount stored, String watcherHash, Map<String, AddressChange> changes) {
+        return new RegisteredAccount(
+                stored.settings().withVersion(stored.version() + 1),
+                stored.isAddress(),
+                changes,
+                watcherHash,
+                stored.isSignUpHold(),
+                stored.owner(),
+                tracksEqualVersions ? stored.earlierEqualVersions() + 1 : 0);
+    }
+
+    /**
+     * Returns the next version of an account with another owner's link. The old link may have been stolen, so the requests
+     * that were pending at the given time are cancelled. Their previous addresses are not validated again, because nothing
+     * must prevent a revocation.
+     */
+    AccountOutcome withOwnerLink(RegisteredAccount stored, String linkHash, long pendingAtMillis) {
+        Account next = stored.settings();
+        for (String ticker : stored.owner().requests().keySet()) {
+            next = stored.owner().cancel(next, ticker, pendingAtMillis);
+        }
+        List<String> cancelled = AddressDelays.changedCoins(stored.settings(), next);
+        RegisteredAccount account = new RegisteredAccount(
+                next.withVersion(stored.version() + 1),
+                false,
+                AddressDelays.after(stored, next, nowMillis, scope.addressDelay(), isRestored),
+                stored.watcherHash(),
+                stored.isSignUpHold(),
+                Ownership.ofLink(linkHash),
+                cancelled.isEmpty() ? stored.earlierEqualVersions() + 1 : 0);
+        return new AccountOutcome(account, true, cancelled);
+    }
+
+    /** Returns the time at which all changes are planned. */
+    long nowMillis() {
+        return nowMillis;
     }
 
     /** Writes the changed accounts and publishes their events. A failure can leave only the first ones written. */
     static void write(CoinLedger ledger, List<AccountOutcome> results) {
         List<AccountOutcome> changed =
                 results.stream().filter(AccountOutcome::isChanged).toList();
+        AccountHistory history = new AccountHistory(ledger);
+        String effect = changed.size() == 1 ? history.describe(changed.get(0).account()) : "";
         try {
-            batches(changed).forEach(batch -> writeBatch(ledger, batch));
+            batches(changed).forEach(batch -> writeBatch(ledger, history, batch));
+            ActivityLog.current().ifPresent(recording -> recording.noteEffect(effect));
         } catch (PoolException e) {
             throw changed.size() == 1
                     ? e
@@ -129,10 +178,10 @@ final class AccountChanges {
         }
     }
 
-    private static void writeBatch(CoinLedger ledger, List<AccountOutcome> batch) {
+    private static void writeBatch(CoinLedger ledger, AccountHistory history, List<AccountOutcome> batch) {
         long now = ledger.clock().epochMillis();
         ledger.writeAll(batch.stream()
-                .map(result -> AccountRecord.of(now, result.account(), result.changedPayTo()))
+                .map(result -> AccountRecord.of(now, result.account(), result.changedPayTo(), history.originOf(result.account())))
                 .toList());
         batch.stream()
                 .flatMap(result -> eventsOf(result, now))

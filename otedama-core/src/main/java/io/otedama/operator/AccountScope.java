@@ -1,6 +1,7 @@
 package io.otedama.operator;
 
 import io.otedama.chain.Network;
+import io.otedama.error.PoolException;
 import io.otedama.event.PoolEvent;
 import io.otedama.pipeline.BooksGate;
 import java.time.Duration;
@@ -17,10 +18,10 @@ import java.util.function.Consumer;
  * @param events receives the events that a change causes
  * @param rejectsNames whether the settings are known to let nobody log in with an account's name
  */
-public record AccountScope(List<Coin> coins, Duration addressDelay, Consumer<PoolEvent> events, boolean rejectsNames) {
+public record AccountScope(List<Coin> coins, Duration addressDelay, Consumer<PoolEvent> events, boolean rejectsNames, OwnerLimits owners) {
     /** Creates a scope whose changes publish no events, as in a stopped pool. */
     public AccountScope(List<Coin> coins, Duration addressDelay) {
-        this(coins, addressDelay, event -> {}, false);
+        this(coins, addressDelay, event -> {}, false, OwnerLimits.ofStoppedPool(false));
     }
 
     /**
@@ -41,6 +42,18 @@ public record AccountScope(List<Coin> coins, Duration addressDelay, Consumer<Poo
     /** Returns whether any coin's transfers wait for the operator to repeat the changes that a backup lacks. */
     boolean isSuspendedAfterRestore() {
         return coins.stream().anyMatch(Coin::isSuspendedAfterRestore);
+    }
+
+    /** @throws PoolException unless owner's links can be issued and used now */
+    OwnerLimits requireSelfService() {
+        if (!owners.policy().selfService()) {
+            throw new PoolException("self-service is off. The operator can allow it with accounts.selfService");
+        }
+        if (isSuspendedAfterRestore()) {
+            throw new PoolException("self-service is suspended, because the pool was restored from a backup. The operator"
+                    + " must run account resume, and then issue new owner's links");
+        }
+        return owners;
     }
 
     Optional<Coin> coin(String ticker) {

@@ -67,7 +67,12 @@ public record CoinLedger(
 
     /** @throws PoolException unless a named account of this name is registered */
     RegisteredAccount namedAccount(String name) {
-        RegisteredAccount account = customers().find(name);
+        return namedAccount(customers(), name);
+    }
+
+    /** Like {@link #namedAccount(String)}, without waiting for the ledger. */
+    static RegisteredAccount namedAccount(Customers customers, String name) {
+        RegisteredAccount account = customers.find(name);
         if (account == null || account.isAddress()) {
             throw new PoolException("there is no named account '" + name + "'. Check the name, or create the account");
         }

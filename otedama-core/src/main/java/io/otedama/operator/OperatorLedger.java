@@ -4,6 +4,7 @@ import io.otedama.EarningsReport;
 import io.otedama.Finances;
 import io.otedama.OpenRestore;
 import io.otedama.activity.ActivityLog;
+import io.otedama.activity.Actor;
 import io.otedama.activity.Change;
 import io.otedama.internal.Timeouts;
 import io.otedama.payment.PayoutRun;
@@ -54,6 +55,22 @@ public final class OperatorLedger {
     public <R> CompletableFuture<R> applyWithoutWaiting(OperatorAction<R> action) {
         R report = write(action);
         return BackupWait.request(ledger.gate().journal(), BackupWait.RECORDED).thenApply(done -> report);
+    }
+
+    /**
+     * Like {@link #applyWithoutWaiting}, in the owner's name. Only a change that takes effect is logged, so the link's daily
+     * limit also protects the activity log.
+     */
+    public CompletableFuture<AccountOutcome> applyAsOwner(OwnerChangeAction action) {
+        AccountOutcome planned = preview(action);
+        return planned.isChanged()
+                ? activity.attributing(Actor.owner(planned.account().name()), () -> applyWithoutWaiting(action))
+                : BackupWait.request(ledger.gate().journal(), BackupWait.RECORDED).thenApply(done -> planned);
+    }
+
+    /** Returns a reader of the accounts' changes. Use the primary coin's ledger. */
+    public AccountHistory accountHistory() {
+        return new AccountHistory(ledger);
     }
 
     /** Blocks until the journal and the key files are backed up, as {@link #apply} does. */

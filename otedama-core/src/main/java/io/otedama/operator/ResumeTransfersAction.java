@@ -1,6 +1,8 @@
 package io.otedama.operator;
 
+import io.otedama.account.RegisteredAccount;
 import io.otedama.spi.PaymentNoteRecord;
+import java.util.List;
 
 /**
  * Lets the pool pay named accounts again after a restore, in every coin. Run it on the primary coin's ledger. Its report
@@ -14,6 +16,9 @@ public record ResumeTransfersAction() implements OperatorAction<Boolean> {
 
     @Override
     public Boolean apply(CoinLedger ledger) {
+        if (preview(ledger)) {
+            revokeOwnerLinks(ledger); // First, so that a crash cannot leave them working.
+        }
         boolean wasSuspended = false;
         for (AccountScope.Coin coin : ledger.accountScope().coins()) {
             if (coin.isSuspendedAfterRestore()) {
@@ -27,5 +32,16 @@ public record ResumeTransfersAction() implements OperatorAction<Boolean> {
             }
         }
         return wasSuspended;
+    }
+
+    /** The backup may have a link that was since revoked, and nothing shows which. */
+    private static void revokeOwnerLinks(CoinLedger ledger) {
+        List<String> names = ledger.customers().all().stream()
+                .filter(account -> !account.owner().linkHash().isEmpty())
+                .map(RegisteredAccount::name)
+                .toList();
+        if (!names.isEmpty()) {
+            var unused = LinksAction.revoking(LinkKind.OWNER, names).apply(ledger);
+        }
     }
 }

@@ -3,10 +3,10 @@ package io.otedama.operator;
 import io.otedama.account.RegisteredAccount;
 import io.otedama.chain.Network;
 import io.otedama.chain.Sha256d;
-import io.otedama.spi.AccountRecord;
 import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;
 import java.util.Base64;
+import java.util.List;
 
 /**
  * Replaces or revokes the watcher link of a named account. Run it on the primary coin's ledger.
@@ -37,22 +37,16 @@ public record WatcherAction(String account, String secretHash) implements Operat
     @Override
     public RegisteredAccount preview(CoinLedger ledger) {
         RegisteredAccount stored = ledger.namedAccount(account);
-        if (stored.watcherHash().equals(secretHash)) {
-            return stored;
-        }
-        return new RegisteredAccount(
-                stored.settings().withVersion(stored.version() + 1),
-                false,
-                stored.addressChanges(),
-                secretHash,
-                stored.isSignUpHold());
+        return stored.watcherHash().equals(secretHash)
+                ? stored
+                : new AccountChanges(ledger, List.of()).withSameSettings(stored, secretHash, stored.addressChanges());
     }
 
     @Override
     public RegisteredAccount apply(CoinLedger ledger) {
         RegisteredAccount next = preview(ledger);
         if (!next.equals(ledger.namedAccount(account))) {
-            ledger.write(AccountRecord.of(ledger.clock().epochMillis(), next));
+            AccountChanges.write(ledger, List.of(new AccountOutcome(next, true, List.of())));
         }
         return next;
     }

@@ -48,6 +48,10 @@ final class RecordBody {
             buffer = bytes.duplicate().order(ByteOrder.LITTLE_ENDIAN).position(start);
         }
 
+        int position() {
+            return buffer.position();
+        }
+
         int getInt() {
             return buffer.getInt();
         }

@@ -76,6 +76,7 @@ final class MoneySettings {
     private static void addAccounts(Map<String, String> values, AccountPolicy policy) {
         values.put("accounts.logins", policy.logins().name().toLowerCase(Locale.ROOT));
         values.put("accounts.addressDelay", policy.addressDelay().toSeconds() + " s");
+        values.put("accounts.selfService", String.valueOf(policy.selfService()));
     }
 
     private static void addWallet(Map<String, String> values, String prefix, @Nullable WalletSettings wallet) {

@@ -85,6 +85,8 @@ abstract class AccountActionCommand<R> extends ActionCommand<R> {
                 setup.coins().stream()
                         .map(coin -> new AccountSetup.Coin(coin.chain(), true, coin.poolAddresses()))
                         .toList(),
-                setup.addressDelay());
+                setup.addressDelay(),
+                false,
+                setup.selfService());
     }
 }
