@@ -11,8 +11,8 @@ import io.otedama.engine.PoolAccounts;
 import io.otedama.internal.ConfigChecks;
 import io.otedama.operator.ApproveAddressAction;
 import io.otedama.operator.LinkKind;
+import io.otedama.operator.LinkRequest;
 import io.otedama.operator.LinksAction;
-import io.otedama.operator.NewLinks;
 import io.otedama.operator.OwnerChangeAction;
 import io.otedama.operator.PutAccountsAction;
 import io.otedama.operator.ResumeTransfersAction;
@@ -153,8 +153,9 @@ public final class Accounts {
      * @return the new secrets by account
      */
     public CompletableFuture<Map<String, String>> newOwnerSecrets(List<String> names) {
-        NewLinks links = new NewLinks(LinkKind.OWNER, names);
-        return accounts.apply(() -> links.action(false)).thenApply(links::issued);
+        LinkRequest links = new LinkRequest(LinkKind.OWNER, false, false);
+        LinksAction action = links.forNames(names);
+        return accounts.apply(() -> action).thenApply(links::issued);
     }
 
     /** Revokes the account's owner's link, if it has one, and cancels the address requests that are pending. */

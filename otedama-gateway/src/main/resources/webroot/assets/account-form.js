@@ -110,7 +110,7 @@ function settingsFields(account, coins) {
 }
 
 /** An omitted setting would keep its value; null clears it. */
-function nullIfEmpty(field) {
+export function nullIfEmpty(field) {
   return { ...field, read: () => field.read() ?? null };
 }
 

@@ -1,7 +1,9 @@
-// The operator's page of one customer account: its balances and workers, settings, pending address changes, settlements and watcher link.
+// The operator's page of one customer account: its balances and workers, settings, pending address changes, settlements, links and history.
 import { ACCOUNT_ACTION, accountAddressAlert, accountFacts, accountPath, editAccountButton, forCoin, putAccount, withAccountPreview } from "./account-form.js";
+import { ownerLinkPanel } from "./account-links.js";
+import { historyTable } from "./activity.js";
 import { amount, isPositive, sum, toBaseUnits } from "./amounts.js";
-import { get, post, remove } from "./api.js";
+import { get, hasScope, post, remove } from "./api.js";
 import { actionButton } from "./ask.js";
 import { shownOnce } from "./credentials.js";
 import { h, redraw } from "./dom.js";
@@ -17,6 +19,7 @@ export function accountPanels(context, name) {
   const coins = context.coins().filter(Boolean);
   const body = h("div", { class: "column" }, loading());
   const tiles = figures("Balances and workers", "boxed");
+  const history = h("div", { class: "column" });
   // Returns nothing, so that a dialog does not wait for it.
   const refresh = () => {
     load(context, body, accountPath(name), async ({ stats, ...account }, isLatest) => {
@@ -26,7 +29,10 @@ export function accountPanels(context, name) {
         stats && sectionWithControls("Balance and workers", h("a", { href: minerHref(account.name) }, "Workers, charts and statement"), tiles.node),
         settingsPanel(account, coins, refresh),
         settlementPanel(account, coins, refresh),
-        watcherPanel(account, refresh)]);
+        watcherPanel(account, refresh),
+        !account.address && ownerLinkPanel(account, refresh),
+        history]);
+      redraw(history, account.version, () => hasScope("admin:read") && historyPanel(context, account.name));
       if (stats) {
         const byCoin = await Promise.all(coins.map(async (coin) => (coin.merged ? (await get(coinPath(accountPath(name), coin), context.signal)).stats : stats)));
         if (isLatest()) {
@@ -57,11 +63,29 @@ function pendingChange(account, coin, coins, refresh) {
   if (change && !change.reversible) {
     return accountAddressAlert(account, coin, h("p", null, "The previous addresses come from a restored backup, so returning to them does not end the delay."));
   }
-  return change && accountAddressAlert(account, coin, h("p", { class: "toolbar" }, actionButton("Undo the change", "undo-change", () => ({
+  return change && accountAddressAlert(account, coin, h("p", { class: "toolbar" }, approveButton(account, coin, refresh), actionButton("Undo the change", "undo-change", () => ({
     title: "Undo the " + sanitize(coin.ticker) + " address change",
     text: "Restores the previous addresses, which ends the delay.",
     ...withAccountPreview(coins, () => ({ name, version, payouts: { [coin.ticker.toUpperCase()]: { payTo: change.previous } } }), refresh),
   }), ACCOUNT_ACTION)));
+}
+
+function approveButton(account, coin, refresh) {
+  return account.ownerRequests.includes(coin.ticker.toUpperCase()) && actionButton("Approve the owner's request", "approve-address", () => {
+    const [{ address }] = forCoin(account.payouts, coin).payTo;
+    return {
+      title: "Approve the " + sanitize(coin.ticker) + " address of " + sanitize(account.name),
+      text: ["The next payout run can then pay the whole balance to ", h("code", null, sanitize(address)), ". A thief with the link could have requested it, so confirm it with the customer first."],
+      action: "Approve",
+      run: () => post(coinPath(accountPath(account.name) + "/approve", coin), { address }).finally(refresh),
+    };
+  });
+}
+
+function historyPanel(context, name) {
+  const table = historyTable(context, accountPath(name) + "/history");
+  table.load();
+  return section("History", h("div", { class: "activity" }, table.node));
 }
 
 function settingsPanel(account, coins, refresh) {

@@ -1,6 +1,7 @@
 // The console's list of customer accounts. The pool sorts and filters it.
 import { accountHref, createAccountButton } from "./account-form.js";
 import { importButton } from "./account-import.js";
+import { allLinksButton } from "./account-links.js";
 import { accountStatuses, feeLabel } from "./account-settings.js";
 import { coins } from "./amounts.js";
 import { download, get, hasScope, post, query } from "./api.js";
@@ -90,7 +91,7 @@ export function accountsPanel(context) {
   context.every(REFRESH_MS, () => table.refresh());
   const actions = h("div", { class: "account-actions" },
     h("button", { type: "button", id: "account-export", title: "Saves the settings of the listed accounts as CSV", click: exportList }, "Export"),
-    importButton(context, () => table.load()), createAccountButton(context));
+    importButton(context, () => table.load()), allLinksButton(), createAccountButton(context));
   return sectionWithControls("Accounts", actions, suspension,
     h("div", { class: "account-filters" },
       h("form", { class: "toolbar account-search", role: "search", submit }, h("label", { for: input.id }, "Search"), input, h("button", { type: "submit" }, "Open")),
@@ -102,7 +103,7 @@ function suspensionAlert(refresh) {
   return h("div", { class: "toolbar trouble" }, "Payouts to named accounts are suspended, because the pool was restored from a backup.",
     actionButton("Resume them", "resume", () => ({
       title: "Resume payouts to named accounts",
-      text: "The backup may list a payout address that has since been replaced, for example because it was stolen. Repeat every account change that the backup lacks before you resume.",
+      text: "The backup may list a payout address that has since been replaced, for example because it was stolen. Repeat every account change that the backup lacks before you resume. Resuming revokes all owner's links, and cancels the address requests that were pending in the backup.",
       action: "Resume",
       run: () => post(PATH + "/resume").finally(refresh),
     })));

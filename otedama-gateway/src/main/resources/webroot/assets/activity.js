@@ -6,8 +6,9 @@ import { PagedTable } from "./table.js";
 
 const REFRESH_MS = 15_000;
 const SEARCH_DEBOUNCE_MS = 250;
+const HISTORY_ROWS = 10;
 const DAY_MS = 86_400_000;
-const SOURCES = { KEY: "API key", TOKEN: "Token", COMMAND: "Command", JAVA: "Java API" };
+const SOURCES = { KEY: "API key", TOKEN: "Token", COMMAND: "Command", JAVA: "Java API", OWNER: "Owner's link" };
 const OUTCOMES = { DONE: ["Done", "good"], STARTED: ["Started", "busy"], FAILED: ["Failed", "bad"], UNKNOWN: ["Unknown", "warn"] };
 
 const COLUMNS = [
@@ -23,6 +24,13 @@ function actor({ source, actor: name, credential }) {
 
 function change({ action, details, note }) {
   return h("div", { class: "activity-lines" }, h("strong", null, sanitize(action)), note ? h("span", null, sanitize(note)) : null, details ? h("code", { class: "quiet" }, sanitize(details)) : null);
+}
+
+/** The changes of one account. */
+export function historyTable(context, path) {
+  const difference = ({ setting, before, after }) => h("span", null, h("strong", null, sanitize(setting) + ":"), " " + sanitize(before) + " → " + sanitize(after));
+  const columns = [...COLUMNS.slice(0, 2), { label: "Change", spot: "g", text: true, cell: ({ changes }) => h("div", { class: "activity-lines" }, changes.map(difference)) }];
+  return new PagedTable(context, { path, caption: "Changes of this account", columns, empty: "No changes are recorded.", limit: HISTORY_ROWS, sizes: false });
 }
 
 export function activityPage(context) {

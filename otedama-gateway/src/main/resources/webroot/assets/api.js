@@ -4,7 +4,8 @@ import { parseJson, toJson } from "./amounts.js";
 const TIMEOUT_MS = 10_000;
 const MAX_ATTEMPTS = 5;
 const TOKEN_KEY = "token";
-const WATCHER_PREFIX = "otw_";
+/** What precedes a link's secret in its credential, by the link's page. */
+const LINK_PREFIXES = { watch: "otw_", owner: "oto_" };
 export const NO_STORE_MESSAGE = "This history is unavailable because the pool runs without a data directory.";
 
 /** Without storage, a sign-in lasts until the page is reloaded. */
@@ -65,18 +66,19 @@ export function setToken(value) {
   }
 }
 
-export function watcherCredential(secret) {
-  return WATCHER_PREFIX + secret;
+export function linkCredential(page, secret) {
+  return LINK_PREFIXES[page] + secret;
 }
 
-/** The secret of the watcher link with which this tab is signed in, or null. */
-export function watcherSecret() {
-  return token()?.startsWith(WATCHER_PREFIX) ? token().slice(WATCHER_PREFIX.length) : null;
+/** The watcher link or owner's link with which this tab is signed in, or null. */
+export function signedInLink() {
+  const page = Object.keys(LINK_PREFIXES).find((name) => token()?.startsWith(LINK_PREFIXES[name]));
+  return page ? "#/" + page + "/" + token().slice(LINK_PREFIXES[page].length) : null;
 }
 
-/** Whether the visitor has entered a key or token, rather than opened a watcher link. */
+/** Whether the visitor has entered a key or token, rather than opened a link. */
 export function hasKeyOrToken() {
-  return Boolean(token()) && watcherSecret() === null;
+  return Boolean(token()) && signedInLink() === null;
 }
 
 /** Reads what the key or token in use may do, unless that is known. Call it before `hasScope` and `isOwnCredential`. Never fails. */

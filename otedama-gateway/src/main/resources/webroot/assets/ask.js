@@ -16,11 +16,11 @@ const OUTCOME_UNKNOWN = "The pool did not confirm this request, so it may or may
  * - `result(response)`, optional: what to show afterwards. Without it the dialog closes.
  * - `ifUnconfirmed`, for an action that is unsafe to repeat: how to find out whether it was carried out. No retry is offered then.
  *
- * The button is hidden from a credential that lacks its `scope`.
+ * The button is hidden from a credential that lacks its `scope`, unless that is null.
  */
 export function actionButton(label, order, describe, { primary, subject, scope = "admin:write" } = {}) {
   const open = () => new ActionDialog({ action: label, ...describe() }).open();
-  return h("button", { type: "button", hidden: !hasScope(scope), class: primary ? "primary" : null, "data-order": order, "aria-label": subject ? label + " " + sanitize(subject) : null, click: open }, label);
+  return h("button", { type: "button", hidden: scope !== null && !hasScope(scope), class: primary ? "primary" : null, "data-order": order, "aria-label": subject ? label + " " + sanitize(subject) : null, click: open }, label);
 }
 
 class ActionDialog {

@@ -26,7 +26,8 @@ const BLOCK_OUTCOMES = {
   LOST: "A reorganisation has removed it from the chain.",
 };
 
-export function minerPage(context, account) {
+/** `owner` has the `alerts` and `settings` of an owner's link, which replace the read-only ones. */
+export function minerPage(context, account, owner) {
   const referral = regionalServerPanel(context.pool());
   if (referral) {
     return { title: "Miner", node: [referral] };
@@ -42,7 +43,7 @@ export function minerPage(context, account) {
     h("code", { dir: "ltr", title: sanitize(account) }, h("span", { class: "wide-only" }, sanitize(account)), h("span", { class: "phone-only" }, shortHash(account)))), copyButton(account, "address"));
   const update = (miner) => {
     if (!view) {
-      view = minerView(context, miner, coin);
+      view = minerView(context, miner, coin, owner);
       fill(body, view.node);
       if (miner.settings?.named) {
         fill(subject, h("strong", null, safeName(account)));
@@ -109,7 +110,7 @@ function invalidAddressPanels(context, account, problem) {
   return [explanation, lookupPanel(context.pool(), account)];
 }
 
-function minerView(context, initial, coin) {
+function minerView(context, initial, coin, owner) {
   const path = "miners/" + encode(initial.account);
   const notices = h("div", { class: "alerts account-notices" });
   const mergedNotices = h("div", { class: "alerts account-notices" });
@@ -170,7 +171,7 @@ function minerView(context, initial, coin) {
     showMerged([]);
   }
   return {
-    node: [accountAlerts, blockNews, mergedBlockNews, terms, mergedTerms, notices, mergedNotices, problems, addressWarnings, banner.node, chart.node, section("Workers", workers.node), primaryEarnings.node, mergedEarnings, settings, history, glossary()],
+    node: [owner?.alerts ?? accountAlerts, blockNews, mergedBlockNews, terms, mergedTerms, notices, mergedNotices, problems, addressWarnings, banner.node, chart.node, section("Workers", workers.node), primaryEarnings.node, mergedEarnings, owner?.settings ?? settings, history, glossary()],
     show(miner) {
       const state = JSON.stringify([miner.connected, miner.silentCount, miner.droppedCount]);
       if (lastWorkerState !== null && lastWorkerState !== state) {

@@ -1,23 +1,42 @@
-// The page behind a watcher link. It signs this tab in with the link's secret, so that the account's workers and statements open too.
-import { getAs, token, watcherCredential } from "./api.js";
+// The page behind a watcher link or an owner's link. It signs this tab in with the link's secret, so that the account's workers and statements open too.
+import { getAs, linkCredential, token } from "./api.js";
 import { fill, h } from "./dom.js";
 import { minerPage } from "./miner.js";
-import { loading } from "./parts.js";
+import { loading, loadOnDemand } from "./parts.js";
 
-export const INVALID_LINK = "This watcher link is incomplete or has been revoked. Ask the pool's operator for a new one.";
+export const INVALID_LINK = "This link is incomplete or has been revoked. Ask the pool's operator for a new one.";
 /** Other characters would not fit into a request header. */
 const SECRET = /^[\w-]+$/;
 
 export function watchPage(context, secret) {
-  const credential = watcherCredential(secret);
+  return linkPage(context, "watch", secret);
+}
+
+export function ownerPage(context, secret) {
+  return linkPage(context, "owner", secret);
+}
+
+/** The parts of the miner's page that its owner gets with buttons. */
+function ownerParts(context) {
+  const alerts = h("div", { class: "alerts" });
+  return { alerts, settings: loadOnDemand(context, import("./owner.js"), ({ ownerPanels }) => ownerPanels(context, alerts)) };
+}
+
+function linkPage(context, page, secret) {
+  const credential = linkCredential(page, secret);
   const subject = h("div", { class: "subject" });
   const body = h("div", { class: "column" }, loading());
   const showMessage = (...children) => fill(body, h("p", { class: "empty" }, children));
-  const showAccount = ({ account }) => {
+  const showAccount = async ({ account }) => {
     if (token() === credential) {
-      const miner = minerPage(context, account);
+      // Where self-service is unavailable, an owner's link still reads.
+      const problem = page === "owner" ? await getAs(credential, "owner", context.signal).then(() => null, (failure) => failure) : null;
+      if (context.signal.aborted) {
+        return;
+      }
+      const miner = minerPage(context, account, page === "owner" && !problem ? ownerParts(context) : null);
       fill(subject, miner.subject);
-      fill(body, miner.node);
+      fill(body, problem && h("p", { class: "trouble" }, "You cannot change settings now: ", problem.message), miner.node);
     } else {
       context.signIn(credential); // Builds this page again.
     }

@@ -178,7 +178,7 @@ final class PoolAccounting {
         Stream.concat(Stream.of(primary()), mergedCoins().stream().map(RunningCoin::accounting))
                 .map(CoinAccounting::coin)
                 .filter(coin -> coin.wallet() != null)
-                .forEach(coin -> thresholds.put(coin.chain().rules().ticker().toUpperCase(Locale.ROOT), coin.policy().threshold()));
+                .forEach(coin -> thresholds.put(coin.chain().rules().ticker().toUpperCase(Locale.ROOT), coin.payments().threshold()));
         return new OwnerLimits(settings.config.accounts(), thresholds);
     }
 

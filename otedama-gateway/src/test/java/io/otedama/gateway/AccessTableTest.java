@@ -159,6 +159,7 @@ class AccessTableTest {
             case OPEN -> true;
             case POOL, ACCOUNT, ACCOUNT_OF_WHAT_IS_FOUND -> scope.equals("read") || scope.equals("miner");
             case MINERS -> scope.equals("read");
+            case OWNER -> false;
             case OWN_ACCOUNT -> scope.equals("miner");
             case ACCOUNTS_READ -> scope.startsWith("admin:") || scope.equals("accounts:write");
             case ACCOUNTS_WRITE -> scope.equals("admin:write") || scope.equals("accounts:write");

@@ -12,6 +12,7 @@ import io.otedama.account.Account;
 import io.otedama.account.Payout;
 import io.otedama.activity.ActivityFiles;
 import io.otedama.gateway.http.ApiRoute;
+import io.otedama.gateway.http.Permission;
 import io.otedama.gateway.view.PoolSource;
 import io.otedama.operator.AccountEdit;
 import io.otedama.operator.EditAccountAction;
@@ -70,7 +71,7 @@ class ActivityRoutesTest {
     @Test
     void everyRouteThatIsNotAReadIsRecordedOnceWithATitle() {
         List<ApiRoute> changes =
-                rig.gateway.routes().stream().filter(route -> !route.isRead()).toList();
+                rig.gateway.routes().stream().filter(route -> !route.isRead() && route.permission() != Permission.OWNER).toList();
         changes.forEach(route -> rig.admin(route.method(), route.path().replaceAll("\\{[a-z]+}", "nobody"), null));
 
         assertThat(lines("?limit=500", "source", "actor", "action"))

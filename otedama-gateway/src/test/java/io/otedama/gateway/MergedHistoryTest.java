@@ -253,6 +253,7 @@ class MergedHistoryTest {
             if (!route.method().equals("GET")
                     || route.permission().isAdmin()
                     || route.permission() == Permission.OWN_ACCOUNT
+                    || route.permission() == Permission.OWNER
                     || route.permission() == Permission.OPEN) {
                 continue;
             }

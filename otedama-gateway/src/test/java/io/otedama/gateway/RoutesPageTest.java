@@ -43,6 +43,7 @@ class RoutesPageTest {
             case OPEN -> "open";
             case POOL -> "pool";
             case MINERS, ACCOUNT, ACCOUNT_OF_WHAT_IS_FOUND -> "miners";
+            case OWNER -> "owner";
             case OWN_ACCOUNT -> "miner";
             case ACCOUNTS_WRITE -> "accounts:write";
             case ADMIN_READ, ACCOUNTS_READ -> "admin:read";

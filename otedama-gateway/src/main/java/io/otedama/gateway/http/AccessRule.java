@@ -2,6 +2,7 @@ package io.otedama.gateway.http;
 
 import io.otedama.gateway.auth.Caller;
 import io.otedama.gateway.auth.Scope;
+import io.otedama.gateway.auth.Watchers;
 import io.otedama.gateway.view.KnownAccounts;
 import io.otedama.gateway.view.PoolSite;
 import io.vertx.ext.web.RoutingContext;
@@ -87,6 +88,7 @@ public final class AccessRule {
             case ACCOUNTS_READ -> caller.has(Scope.ADMIN_READ) || caller.has(Scope.ACCOUNTS_WRITE);
             case ACCOUNTS_WRITE -> caller.has(Scope.ACCOUNTS_WRITE);
             case OWN_ACCOUNT -> caller.has(Scope.MINER);
+            case OWNER -> Watchers.isOwner(caller);
         };
     }
 

@@ -61,7 +61,7 @@ public record ApiContext(
         }
         throttle.onRejected(address);
         return new ProblemException(
-                ProblemType.UNAUTHORIZED, "The watcher link is unknown or was revoked. Ask the operator for a new one");
+                ProblemType.UNAUTHORIZED, "The link is unknown or was revoked. Ask the operator for a new one");
     }
 
     /** Returns false once the caller's credential has been revoked or has expired. Cheap enough for every second. */

@@ -27,7 +27,9 @@ public enum Permission {
     /** Requires the {@code accounts:write} scope. */
     ACCOUNTS_WRITE,
     /** Requires the {@code miner} scope, which a watcher link has. */
-    OWN_ACCOUNT;
+    OWN_ACCOUNT,
+    /** Requires an owner's link, whose account is the caller's subject. No key or token has this permission. */
+    OWNER;
 
     /** Returns whether this is an admin permission. */
     public boolean isAdmin() {

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.concurrent.ExecutorService;
 
 /**
- * Separate thread pools for health probes, metrics scrapes, account changes, other authenticated requests and anonymous
+ * Separate thread pools for health probes, metrics scrapes, account changes, owners, other authenticated requests and anonymous
  * requests, so that none can starve another. Thread-safe.
  */
 public final class RequestPools implements AutoCloseable {
@@ -24,12 +24,16 @@ public final class RequestPools implements AutoCloseable {
     /** Applications send these in bursts, and each waits for the continuous backup. */
     private final ExecutorService accountChanges;
 
+    /** These wait for the ledger, and must delay neither visitors nor the operator who revokes a link. */
+    private final ExecutorService owners;
+
     /**
      * @param maxWaiting the queue capacity of each pool, except those for health probes and metrics
      */
     public RequestPools(int maxWaiting) {
         this.authenticated = Threads.pool(NAME, HttpLimits.WORKER_THREADS, maxWaiting);
         this.anonymous = Threads.pool(NAME, HttpLimits.WORKER_THREADS, maxWaiting);
+        this.owners = Threads.pool(NAME, HttpLimits.WORKER_THREADS, maxWaiting);
         this.accountChanges = Threads.pool(NAME, HttpLimits.WORKER_THREADS, maxWaiting);
     }
 
@@ -44,6 +48,9 @@ public final class RequestPools implements AutoCloseable {
     private ExecutorService poolOf(ApiRoute route, boolean hasCredential) {
         if (route.permission() == Permission.OPEN) {
             return probes;
+        }
+        if (route.permission() == Permission.OWNER) {
+            return owners;
         }
         if (!hasCredential) {
             return route.path().equals(METRICS) ? metrics : anonymous;
@@ -64,7 +71,7 @@ public final class RequestPools implements AutoCloseable {
     /** Shuts down the pools, waiting for running tasks. */
     @Override
     public void close() {
-        List.of(anonymous, accountChanges, authenticated, metrics, probes)
+        List.of(anonymous, owners, accountChanges, authenticated, metrics, probes)
                 .forEach(executor -> Threads.shutdownOrInterrupt(executor, CLOSE_WAIT_MS));
     }
 }

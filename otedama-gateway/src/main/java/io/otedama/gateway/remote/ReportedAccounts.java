@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -28,16 +29,21 @@ final class ReportedAccounts implements KnownAccounts, AccountDirectory {
     private final List<Part> parts;
 
     private record Part(
-            long revision, Map<String, RegisteredAccount> byName, Map<String, RegisteredAccount> byWatcher) {
-        static final Part EMPTY = new Part(0, Map.of(), Map.of());
+            long revision, Map<String, RegisteredAccount> byName, Map<String, RegisteredAccount> byWatcher, Map<String, RegisteredAccount> byOwner) {
+        static final Part EMPTY = new Part(0, Map.of(), Map.of(), Map.of());
 
         static Part of(long revision, List<RegisteredAccount> accounts) {
             return new Part(
                     revision,
-                    accounts.stream().collect(Collectors.toMap(RegisteredAccount::name, account -> account)),
-                    accounts.stream()
-                            .filter(account -> !account.watcherHash().isEmpty())
-                            .collect(Collectors.toMap(RegisteredAccount::watcherHash, account -> account)));
+                    index(accounts, RegisteredAccount::name),
+                    index(accounts, RegisteredAccount::watcherHash),
+                    index(accounts, account -> account.owner().linkHash()));
+        }
+
+        private static Map<String, RegisteredAccount> index(List<RegisteredAccount> accounts, Function<RegisteredAccount, String> key) {
+            return accounts.stream()
+                    .filter(account -> !key.apply(account).isEmpty())
+                    .collect(Collectors.toMap(key, account -> account));
         }
     }
 
@@ -89,8 +95,17 @@ final class ReportedAccounts implements KnownAccounts, AccountDirectory {
 
     @Override
     public @Nullable RegisteredAccount findByWatcher(String watcherHash) {
+        return findByLink(Part::byWatcher, watcherHash);
+    }
+
+    @Override
+    public @Nullable RegisteredAccount findByOwner(String ownerHash) {
+        return findByLink(Part::byOwner, ownerHash);
+    }
+
+    private @Nullable RegisteredAccount findByLink(Function<Part, Map<String, RegisteredAccount>> index, String hash) {
         return parts.stream()
-                .map(part -> part.byWatcher().get(watcherHash))
+                .map(part -> index.apply(part).get(hash))
                 .filter(Objects::nonNull)
                 .findFirst()
                 .orElse(null);

@@ -24,6 +24,7 @@ import io.otedama.gateway.view.AccountView;
 import io.otedama.gateway.view.PoolSource;
 import io.otedama.operator.AccountOutcome;
 import io.otedama.operator.ImportAccountsAction;
+import io.otedama.operator.LinkKind;
 import io.otedama.operator.OperatorAction;
 import io.otedama.operator.OperatorLedger;
 import io.otedama.operator.PutAccountsAction;
@@ -120,19 +121,23 @@ public final class AccountRoutes {
      */
     record Stored(@JsonUnwrapped AccountView account, boolean changed) {}
 
-    private Reply put(ApiRequest request) {
-        String name = request.param("name");
+    /** Returns the stored settings with the changes in a request's body, at the version that the body names. */
+    static Account patched(ApiRequest request, Account stored) {
         long version = request.bodyNumber("version")
                 .filter(number -> number >= 0)
                 .orElseThrow(() ->
                         BodyFields.invalid("version", "must be the version that you read, or 0 to create the account"));
-        Account stored = accounts(pool).find(name).orElse(Account.named(name));
         Account changed = AccountPatch.apply(Objects.requireNonNull(request.body()), stored);
         // The omitted settings were taken from the stored version, so the change must not replace a later one.
         if (version > stored.version()) {
-            throw stale(new StaleVersionException(name, version, stored.version()));
+            throw stale(new StaleVersionException(stored.name(), version, stored.version()));
         }
-        List<Account> accounts = List.of(changed.withVersion(version));
+        return changed.withVersion(version);
+    }
+
+    private Reply put(ApiRequest request) {
+        String name = request.param("name");
+        List<Account> accounts = List.of(patched(request, accounts(pool).find(name).orElse(Account.named(name))));
         try {
             boolean isOperator = request.caller().has(Scope.ADMIN_WRITE);
             PutAccountsAction action = new PutAccountsAction(
@@ -255,7 +260,7 @@ public final class AccountRoutes {
         WatcherAction action = new WatcherAction(existing(pool, request).name(), WatcherAction.hash(secret));
         RegisteredAccount account = perform(request, ledger(pool), action);
         return Reply.created(new WatcherLink(
-                account.name(), account.version(), secret, "/#/watch/" + secret, Watchers.PREFIX + secret));
+                account.name(), account.version(), secret, LinkKind.WATCHER.path(secret), Watchers.PREFIX + secret));
     }
 
     private Reply revokeWatcher(ApiRequest request) {
@@ -280,12 +285,12 @@ public final class AccountRoutes {
         return Reply.ok(new Resumed(perform(request, ledger(pool), new ResumeTransfersAction())));
     }
 
-    private static <R> R perform(ApiRequest request, OperatorLedger ledger, OperatorAction<R> action) {
+    static <R> R perform(ApiRequest request, OperatorLedger ledger, OperatorAction<R> action) {
         return translated(() -> request.bodyFlag("dryRun") ? ledger.preview(action) : ledger.apply(action));
     }
 
     /** Calls the ledger, and turns its rejections into problem responses. */
-    private static <R> R translated(Supplier<R> call) {
+    static <R> R translated(Supplier<R> call) {
         try {
             return call.get();
         } catch (StaleVersionException e) {

@@ -10,6 +10,7 @@ import io.otedama.gateway.auth.Authenticator;
 import io.otedama.gateway.auth.Scope;
 import io.otedama.gateway.http.ApiRequest;
 import io.otedama.gateway.http.ApiRoute;
+import io.otedama.gateway.http.Permission;
 import io.otedama.gateway.http.ProblemException;
 import io.otedama.gateway.http.Reply;
 import java.util.Map;
@@ -35,7 +36,8 @@ public final class ActivityRecorder {
 
     /** Returns the route with a handler that records. It runs only for a caller who has the route's permission. */
     public ApiRoute recording(ApiRoute route) {
-        return route.isRead()
+        // An owner's requests may hold contact details, and must not flood the log. The ledger records what they change.
+        return route.isRead() || route.permission() == Permission.OWNER
                 ? route
                 : route.withHandler(
                         request -> isDryRun(request) ? route.handler().handle(request) : record(route, request));

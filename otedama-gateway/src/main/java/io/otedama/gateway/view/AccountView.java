@@ -17,6 +17,8 @@ import org.jspecify.annotations.Nullable;
  * @param feeBasisPoints null for the pool's fee
  * @param watcher whether it has a watcher link
  * @param addressChanges the changes that still delay payouts, by ticker
+ * @param owner whether it has an owner's link
+ * @param ownerRequests the tickers of those changes that the owner has requested
  */
 public record AccountView(
         String name,
@@ -28,7 +30,9 @@ public record AccountView(
         boolean closed,
         boolean watcher,
         Map<String, Payout> payouts,
-        Map<String, Change> addressChanges) {
+        Map<String, Change> addressChanges,
+        boolean owner,
+        List<String> ownerRequests) {
 
     public static AccountView of(RegisteredAccount account, long nowMillis) {
         Account settings = account.settings();
@@ -44,7 +48,9 @@ public record AccountView(
                 settings.closed(),
                 !account.watcherHash().isEmpty(),
                 new TreeMap<>(settings.payouts()),
-                changes);
+                changes,
+                !account.owner().linkHash().isEmpty(),
+                changes.keySet().stream().filter(account.owner().requests()::containsKey).toList());
     }
 
     /**

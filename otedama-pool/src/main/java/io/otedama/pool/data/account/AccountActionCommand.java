@@ -56,7 +56,7 @@ abstract class AccountActionCommand<R> extends ActionCommand<R> {
         return switch (key) {
             case "name" -> "NAME";
             case "payTo" -> "--pay-to";
-            case "fee", "schedule", "closed", "total" -> "--" + key;
+            case "fee", "schedule", "closed", "total", "url" -> "--" + key;
             default -> key;
         };
     }

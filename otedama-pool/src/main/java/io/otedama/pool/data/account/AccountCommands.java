@@ -16,6 +16,8 @@ import picocli.CommandLine.Command;
             AccountImportCommand.class,
             AccountSettleCommand.class,
             AccountWatcherCommand.class,
+            AccountLinksCommand.class,
+            AccountApproveCommand.class,
             AccountResumeCommand.class
         })
 public final class AccountCommands extends CommandGroup {}

@@ -12,7 +12,8 @@ import picocli.CommandLine.Command;
         description = "Lets the pool pay named accounts again after a restore, in every coin.",
         footer = {
             "",
-            "First repeat the account changes that the backup lacks: it may list a payout address that was since replaced."
+            "First repeat the account changes that the backup lacks: it may list a payout address that was since replaced.",
+            "This also revokes all owner's links, and cancels the address requests that were pending in the backup."
         })
 final class AccountResumeCommand extends AccountActionCommand<Boolean> {
     AccountResumeCommand() {

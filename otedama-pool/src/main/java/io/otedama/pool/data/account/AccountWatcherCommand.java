@@ -2,6 +2,7 @@ package io.otedama.pool.data.account;
 
 import io.otedama.account.RegisteredAccount;
 import io.otedama.chain.Network;
+import io.otedama.operator.LinkKind;
 import io.otedama.operator.OperatorAction;
 import io.otedama.operator.WatcherAction;
 import picocli.CommandLine.Command;
@@ -39,7 +40,7 @@ final class AccountWatcherCommand extends AccountActionCommand<RegisteredAccount
     protected void print(RegisteredAccount account, Network chain) {
         report(
                 "watcher",
-                new Link(account.name(), account.version(), revoke || isDryRun() ? "none" : "/#/watch/" + secret));
+                new Link(account.name(), account.version(), revoke || isDryRun() ? "none" : LinkKind.WATCHER.path(secret)));
     }
 
     @Override

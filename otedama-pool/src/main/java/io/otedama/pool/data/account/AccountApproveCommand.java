@@ -1,0 +1,42 @@
+package io.otedama.pool.data.account;
+
+import io.otedama.chain.Network;
+import io.otedama.operator.AccountOutcome;
+import io.otedama.operator.ApproveAddressAction;
+import io.otedama.operator.OperatorAction;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Parameters;
+
+/** The {@code account approve} command. */
+@Command(
+        name = "approve",
+        description = "Ends the delay of the payout address that an account's owner has requested.",
+        footer = {"", "A thief with the owner's link could have requested it, so get the address from the customer."})
+final class AccountApproveCommand extends AccountActionCommand<AccountOutcome> {
+    @Parameters(index = "0", paramLabel = "NAME", description = "The account's name.")
+    private String name = "";
+
+    @Parameters(index = "1", paramLabel = "ADDRESS", description = "The requested address.")
+    private String address = "";
+
+    AccountApproveCommand() {
+        super(AccountOutcome.class);
+    }
+
+    @Override
+    protected OperatorAction<AccountOutcome> action(Network chain) {
+        return new ApproveAddressAction(name, chain.rules().ticker(), address);
+    }
+
+    @Override
+    protected void print(AccountOutcome outcome, Network chain) {
+        report("approved", new Approved(name, outcome.account().version(), outcome.isChanged()));
+    }
+
+    @Override
+    protected String route() {
+        return "accounts/NAME/approve";
+    }
+
+    private record Approved(String account, long version, boolean changed) {}
+}
