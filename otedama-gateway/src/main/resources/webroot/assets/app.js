@@ -1,5 +1,5 @@
 // The application shell: header, footer, routing, the live connection and error messages.
-import { get, hasKeyOrToken, Problem, setToken, token, watcherSecret } from "./api.js";
+import { get, hasKeyOrToken, Problem, setToken, signedInLink, token } from "./api.js";
 import { rememberedAccount } from "./connect.js";
 import { fill, h, outLink, redraw, setText } from "./dom.js";
 import { eventsPage } from "./events.js";
@@ -13,13 +13,13 @@ import { loadOnDemand, withOwnCredential } from "./parts.js";
 import { hasNoPayments } from "./payout.js";
 import { statementPage } from "./statement.js";
 import { watchHealth } from "./troubles.js";
-import { INVALID_LINK, watchPage } from "./watch.js";
+import { INVALID_LINK, ownerPage, watchPage } from "./watch.js";
 import { workerPage, workersPage } from "./workers.js";
 
 const PAGES = new Map([["", overviewPage], ["blocks", blocksPage], ["workers", workersPage], ["payments", paymentsPage], ["events", eventsPage], ["operator", operatorPage]]);
 /** Pages about the account, worker or sub-page that follows in the URL. */
-const SUBJECT_PAGES = new Map([["miner", minerPage], ["worker", workerPage], ["statement", statementPage], ["watch", watchPage], ["account", accountPage], ["operator", operatorPage]]);
-const WATCH_ROUTE = "#/watch/";
+const SUBJECT_PAGES = new Map([["miner", minerPage], ["worker", workerPage], ["statement", statementPage], ["watch", watchPage], ["owner", ownerPage], ["account", accountPage], ["operator", operatorPage]]);
+const LINK_ROUTE = /^#\/(watch|owner)\//;
 const CONNECTION_LABELS = { connecting: "Connecting", live: "Live", reconnecting: "Reconnecting", polling: "Polling" };
 const THEMES = ["auto", "dark", "light"];
 const TIME_REFRESH_MS = 10_000;
@@ -44,7 +44,7 @@ function showError(problem) {
   if (!(problem instanceof Problem)) {
     console.error(problem);
   }
-  if (problem.status === 401 && watcherSecret()) {
+  if (problem.status === 401 && signedInLink()) {
     forgetToken();
     showNotice(INVALID_LINK);
     return;
@@ -186,8 +186,8 @@ function route(navigated) {
   fill(main, h("div", { class: view.untitled ? "hidden" : "title" }, heading, view.subject), view.node);
   document.title = view.title + " · " + sanitize(pool?.name || "Mining pool");
   const account = rememberedAccount();
-  byId("nav-miner").hidden = !account && !watcherSecret();
-  byId("nav-miner").setAttribute("href", watcherSecret() ? WATCH_ROUTE + watcherSecret() : minerHref(account));
+  byId("nav-miner").hidden = !account && !signedInLink();
+  byId("nav-miner").setAttribute("href", signedInLink() ?? minerHref(account));
   const current = ["operator", "account"].includes(kind) ? "#/operator" : location.hash || "#/";
   for (const link of byId("nav").children) {
     if (link.getAttribute("href") === current) {
@@ -259,9 +259,9 @@ function useToken(value) {
   start();
 }
 
-/** The page of a watcher link would sign in with that link again, so it is left. */
+/** The page of a link would sign in with that link again, so it is left. */
 function useEnteredToken(value) {
-  if (location.hash.startsWith(WATCH_ROUTE) && value !== token()) {
+  if (LINK_ROUTE.test(location.hash) && value !== token()) {
     location.hash = "#/";
   }
   useToken(value);

@@ -308,6 +308,9 @@ public final class Accounting implements AutoCloseable {
             state.decisions.reject(record);
             return;
         }
+        if (state.rules.supportsHosting()) {
+            state.customers.noteRecord(account.name(), record.sequence());
+        }
         state.restoreOffsets.beforeAccount(account);
         Integer previousFee = OwnFees.of(state.customers.find(account.name()));
         Integer fee = OwnFees.of(account);

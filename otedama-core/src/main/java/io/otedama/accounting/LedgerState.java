@@ -132,6 +132,7 @@ final class LedgerState {
             reconciliations.write(out);
         }
         if (format >= LedgerRules.HOSTING) {
+            customers.writeLastRecords(out);
             workerMarks.write(out);
             importedBalances.write(out);
         }
@@ -192,6 +193,7 @@ final class LedgerState {
             reconciliations.read(in);
         }
         if (format >= LedgerRules.HOSTING) {
+            customers.readLastRecords(in);
             workerMarks.read(in);
             importedBalances.read(in);
         }

@@ -37,6 +37,7 @@ import io.otedama.gateway.route.LedgerRoutes;
 import io.otedama.gateway.route.MetaRoutes;
 import io.otedama.gateway.route.MinerRoutes;
 import io.otedama.gateway.route.OtherPoolsRoutes;
+import io.otedama.gateway.route.OwnerRoutes;
 import io.otedama.gateway.route.PayoutPreviewRoutes;
 import io.otedama.gateway.route.PayoutRoutes;
 import io.otedama.gateway.route.PoolRoutes;
@@ -182,15 +183,17 @@ final class GatewayAssembly implements AutoCloseable {
                         new LedgerRoutes(pool, parts.clock()).routes(),
                         new FundsRoutes(pool).routes(),
                         new ReconcileRoutes(pool).routes(),
-                        new ActivityRoutes(activity).routes(),
+                        new ActivityRoutes(pool, activity).routes(),
                         ledgerFeed.routes(),
                         new RegionRoutes(pool).routes(),
                         new AccountListRoutes(pool, parts.clock()).routes(),
                         new AccountRoutes(pool, parts.clock()).routes(),
+                        new OwnerRoutes(pool, parts.clock()).routes(),
                         new KeyRoutes(pool, authenticator, parts.clock()).routes(),
                         new MetaRoutes(events, new HealthProbe(pool, parts.clock()), metrics, config.access())
                                 .routes(this::openApiDocument))
                 .flatMap(List::stream)
+                .map(route -> OwnerRoutes.restrict(route, pool))
                 .map(route -> RegionRoutes.restrict(route, views.coin().role()));
         return pool.elsewhere().isEmpty()
                 ? routes.map(new ActivityRecorder(activity, authenticator)::recording)
