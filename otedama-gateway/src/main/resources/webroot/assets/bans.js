@@ -25,7 +25,7 @@ export function bansPanel(context) {
 
 /** With an `address`, the dialog starts with it, and warns of the `otherWorkers` that are connected from it. */
 export function banButton(refresh, { address, otherWorkers = 0 } = {}) {
-  return actionButton(address ? "Ban" : "Add a ban", "ban", () => ({
+  return actionButton(address ? "Ban address" : "Add a ban", "ban", () => ({
     title: address ? "Ban " + sanitize(address) : "Add a ban",
     text: [
       otherWorkers > 0 && h("strong", null, "This also disconnects " + count(otherWorkers, "other worker") + ". The address may be a whole farm's, or that of a load balancer without the PROXY protocol. "),
@@ -39,6 +39,16 @@ export function banButton(refresh, { address, otherWorkers = 0 } = {}) {
     run: (ban) => post(PATH, ban).finally(refresh),
     result: address && ((ban) => h("p", null, safeName(ban.network), " is banned until " + dateTime(ban.untilAt) + ".")),
   }), { subject: address });
+}
+
+/** Bans one worker at one address. */
+export function banWorkerButton(refresh, address, worker) {
+  return actionButton("Ban worker", "ban-worker", () => ({
+    title: "Ban a worker",
+    text: [safeName(worker), " is disconnected and cannot log in from " + sanitize(address) + ". Other workers keep mining, and so could this device under another name."],
+    fields: [selectField({ name: "seconds", label: "Duration", choices: DURATIONS, value: DAY_S }), reasonField({ optional: true })],
+    run: (ban) => post(PATH, { ...ban, network: address + " " + worker }).finally(refresh),
+  }), { subject: "at " + address });
 }
 
 function liftButton({ network }, refresh) {

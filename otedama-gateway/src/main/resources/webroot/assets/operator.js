@@ -4,10 +4,12 @@ import { accountsPanel } from "./accounts.js";
 import { activityPage } from "./activity.js";
 import { adminElsewhere, hasKeyOrToken, hasScope } from "./api.js";
 import { bansPanel } from "./bans.js";
+import { chartPanel } from "./chart.js";
 import { regionalServerPanel } from "./connect.js";
 import { keysPanel, tokensPanel } from "./credentials.js";
 import { pinsPanel } from "./difficulty.js";
 import { h } from "./dom.js";
+import { fleetPanel } from "./fleet.js";
 import { count, hashrate, integer, sanitize, withFullStop } from "./format.js";
 import { healthPanels } from "./health.js";
 import { financesPage, payoutsPage } from "./money.js";
@@ -71,11 +73,14 @@ function overviewPage(context) {
   const tiles = figures("The pool now", "boxed");
   context.onPool((pool) => tiles.show([
     ["hashrate", "Pool hashrate", hashrate(pool.hashrate?.fiveMinutes), "24 h: " + hashrate(pool.hashrate?.oneDay)],
-    ["workers", "Workers online", integer(pool.connectedWorkers), "of " + count(pool.workers, "known worker")],
+    ["workers", "Workers connected", integer(pool.connectedWorkers), "of " + count(pool.workers, "known worker")],
     ["blocks", "Blocks found", integer(pool.blocks), count(pool.orphans, "orphan")],
     pool.nextPayout?.state && ["payout", "Next payout", nextRun(pool.nextPayout)],
   ]));
-  return [problemsPanel(context), context.pool() && tiles.node, regionalServerPanel(context.pool())];
+  const fleet = fleetPanel();
+  const chart = context.pool() && chartPanel(context, "Hashrate of the pool", "hashrate");
+  context.onPool((pool) => chart?.setLiveRate(pool.hashrate?.fiveMinutes));
+  return [problemsPanel(context, fleet.show), h("div", { class: "pairs" }, fleet.node, chart?.node), context.pool() && tiles.node, regionalServerPanel(context.pool())];
 }
 
 function workerSearchHint() {

@@ -1,7 +1,8 @@
-// The console's answer to "Is anything wrong?": health issues and security alarms.
+// The console's answer to "Is anything wrong?": workers, health issues and security alarms.
 import { adminElsewhere, get } from "./api.js";
 import { banButton } from "./bans.js";
 import { h, redraw } from "./dom.js";
+import { fleetFindings, readFleet } from "./fleet.js";
 import { count, integer, sanitize, safeName, time, withFullStop } from "./format.js";
 import { accountLink, loading, section, workerLink } from "./parts.js";
 import { remedyButtons } from "./remedies.js";
@@ -14,7 +15,7 @@ const CHECK_FIRMWARE = "Ask the miner to check the device and its firmware. The 
 /** Each kind's `advice`, and what its `subject` is. The kinds that cost the most come first, as they do on the page. */
 const KINDS = new Map(Object.entries({
   BLOCK_WITHHOLDING: { subject: "miner", advice: "Far too few blocks for the credited work. Bad luck and faulty hardware look the same, so contact the miner before you ban it." },
-  UPSTREAM_WITHHOLDING: { subject: "miner", advice: "The worker submits easy shares and keeps those that the upstream pool pays for. Ban it." },
+  UPSTREAM_WITHHOLDING: { subject: "miner", advice: "The worker submits easy shares and keeps those that the upstream pool pays for. Ban it on its page." },
   CHAIN_DIFFERENCE: { advice: "Check that your nodes are synchronised and follow the chain that you intend to mine." },
   UPSTREAM_UNKNOWN_BLOCK: { advice: "Check that your nodes are synchronised, and that the upstream pool mines the same chain." },
   UPSTREAM_SHORTFALL: { advice: "Look at the upstream pool's rejected and dropped shares, and for withholding workers." },
@@ -30,7 +31,8 @@ const KINDS = new Map(Object.entries({
   HASHRATE_JUMP: { subject: "miner", advice: "The miner may have added or rented hashrate." },
 }));
 
-export function problemsPanel(context) {
+/** `onFleet(fleet, refresh)` receives each reading of the fleet, so that its panel agrees with the verdict. */
+export function problemsPanel(context, onFleet) {
   const verdictLine = h("div", { role: "status" }, loading());
   const issueList = h("div", { class: "alerts" });
   const alarmList = h("div", { class: "alerts" });
@@ -38,9 +40,10 @@ export function problemsPanel(context) {
   const refresh = async () => {
     latestRequest += 1;
     const request = latestRequest;
-    const [health, alarms] = await Promise.all([get(HEALTH_PATH, context.signal).catch((problem) => ({ unread: problem.message })), readAlarms(context.signal)]);
+    const [health, alarms, fleet] = await Promise.all([get(HEALTH_PATH, context.signal).catch((problem) => ({ unread: problem.message })), readAlarms(context.signal), readFleet(context.signal)]);
     if (request === latestRequest) {
-      const verdict = verdictOf(health, alarms, context.pool());
+      onFleet(fleet, refresh);
+      const verdict = verdictOf(health, alarms, fleet, context.pool());
       redraw(verdictLine, verdict, () => [h("p", { class: "verdict", "data-tone": verdict.tone }, verdict.text), verdict.notes.map((note) => h("p", { class: "quiet" }, note))]);
       redraw(issueList, health.troubles, () => health.troubles?.map((issue) => operatorIssue(issue, remedyButtons(context, issue.remedy, refresh))));
       if (!alarms.hasFailed) {
@@ -53,13 +56,14 @@ export function problemsPanel(context) {
   return section("Problems", h("div", { class: "problems" }, verdictLine, issueList, alarmList));
 }
 
-/** Returns `{tone, text, notes}`. All is well only if both sources were read and report nothing. */
-function verdictOf(health, alarms, pool) {
+/** Returns `{tone, text, notes}`. All is well only if all three sources were read and report nothing. */
+function verdictOf(health, alarms, fleet, pool) {
   const issues = health.troubles ?? [];
   const recent = alarms.items.filter(isRecentAlarm).length;
   const older = alarms.items.length - recent;
   const findings = [
     !health.unread && stateLabel(health) !== "running" && "Pool state: " + stateLabel(health),
+    ...fleetFindings(fleet),
     issues.length > 0 && count(issues.length, "health issue"),
     recent > 0 && count(recent, "security alarm") + " in the last 24 hours",
     older > 0 && count(older, "older security alarm")].filter(Boolean);
@@ -68,10 +72,13 @@ function verdictOf(health, alarms, pool) {
     alarms.unread && "Security alarms could not be checked. " + (adminElsewhere() ? "Only the pool's own gateway has them." : withFullStop(sanitize(alarms.unread))),
     pool?.regions?.length > 0 && "Each regional server lists the alarms about its own miners on its own Operator page."].filter(Boolean);
   if (findings.length > 0) {
-    return { tone: issues.some((issue) => issue.status === "DOWN") ? "bad" : "warn", text: findings.join(" · "), notes };
+    return { tone: fleet.offline > 0 || issues.some((issue) => issue.status === "DOWN") ? "bad" : "warn", text: findings.join(" · "), notes };
   }
   if (health.unread || alarms.unread) {
     return { tone: "warn", text: health.unread ? "Health is unknown" : "No health issues; alarms are unknown", notes };
+  }
+  if (fleet.unread) {
+    return { tone: "warn", text: "No health issues; the state of the workers is unknown", notes };
   }
   return { tone: "good", text: "No health issues and no security alarms", notes };
 }

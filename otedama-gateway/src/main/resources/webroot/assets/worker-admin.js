@@ -1,8 +1,9 @@
 // The operator's panel on a worker's page: its IP addresses, with buttons to ban them and to pin its difficulty.
 import { adminElsewhere, get, hasScope } from "./api.js";
-import { banButton } from "./bans.js";
+import { banButton, banWorkerButton } from "./bans.js";
 import { pinButton, unpinButton } from "./difficulty.js";
 import { h, redraw } from "./dom.js";
+import { dismissButton } from "./fleet.js";
 import { count, encode, integer, sanitize, time, withFullStop } from "./format.js";
 import { copyLine, loading, sectionWithControls } from "./parts.js";
 import { DataTable } from "./table.js";
@@ -22,7 +23,7 @@ export function workerAdminPanel(context, name) {
     const request = latestRequest;
     const worker = await get("admin/workers/" + encode(name), context.signal).catch((problem) => ({ error: problem.message }));
     if (request === latestRequest) {
-      redraw(body, worker, () => (worker.error ? h("p", { class: "empty" }, withFullStop(sanitize(worker.error))) : [addresses(worker, refresh), difficulty(worker, refresh)]));
+      redraw(body, worker, () => (worker.error ? h("p", { class: "empty" }, withFullStop(sanitize(worker.error))) : [addresses(worker, refresh), difficulty(worker, refresh), dismissal(worker, refresh)]));
     }
   };
   refresh();
@@ -30,14 +31,14 @@ export function workerAdminPanel(context, name) {
   return panel(body);
 }
 
-function addresses({ addresses: items, region, unlistedConnections }, refresh) {
+function addresses({ name, addresses: items, region, unlistedConnections }, refresh) {
   const table = new DataTable({
     caption: "IP addresses of this worker",
     columns: [
       { label: "IP address", spot: "a", text: true, cell: (item) => copyLine(item.address, "IP address") },
       { label: "Connections", spot: "c", cell: (item) => (item.connections > 0 ? count(item.connections, "connection") : ["Disconnected ", time(item.seenAt)]) },
       { label: "Other workers", spot: "e", hint: "Other workers at this address:", number: true, cell: (item) => integer(item.otherWorkers) },
-      { label: "Ban", spot: "b", number: true, cell: (item) => banCell(item, refresh) },
+      { label: "Ban", spot: "b", number: true, cell: (item) => banCell(item, name, refresh) },
     ],
   });
   table.show(items);
@@ -47,11 +48,17 @@ function addresses({ addresses: items, region, unlistedConnections }, refresh) {
     unlistedConnections > 0 && h("p", { class: "quiet" }, "It also has " + count(unlistedConnections, "connection") + " from further addresses.")];
 }
 
-function banCell(item, refresh) {
+function banCell(item, name, refresh) {
   if (!item.bannable) {
     return h("span", { class: "badge", title: "It is listed under guard.exempt or guard.allow" }, "Exempt");
   }
-  return item.banned ? h("a", { class: "badge", "data-tone": "bad", href: "#/operator/workers" }, "Banned") : banButton(refresh, item);
+  const badge = (text) => h("a", { class: "badge", "data-tone": "bad", href: "#/operator/workers" }, text);
+  return item.banned ? badge("Banned")
+    : h("span", { class: "ban-choices" }, item.workerBanned ? badge("Worker banned") : banWorkerButton(refresh, item.address, name), banButton(refresh, item));
+}
+
+function dismissal({ name, problem }, refresh) {
+  return problem && h("div", { class: "toolbar" }, h("p", null, problem === "UNDERPERFORMING" ? "It is underperforming." : "It is not mining."), dismissButton({ name, state: problem }, refresh));
 }
 
 /** A pin does not reach a regional server. */

@@ -63,7 +63,7 @@ final class WorkerOrigins {
                         .orElse(""),
                 own.values().stream()
                         .flatMap(entry ->
-                                describe(
+                                describe(name,
                                         entry,
                                         others.getOrDefault(entry.address(), Set.of())
                                                 .size())
@@ -83,7 +83,7 @@ final class WorkerOrigins {
     }
 
     /** Returns empty for the connection of a front end that reports no IP address. */
-    private Optional<WorkerAddress> describe(Entry entry, int otherWorkers) {
+    private Optional<WorkerAddress> describe(String worker, Entry entry, int otherWorkers) {
         String text = entry.address().replaceFirst("%.*", ""); // A ban cannot name an IPv6 zone.
         try {
             InetAddress address =
@@ -94,7 +94,8 @@ final class WorkerOrigins {
                     entry.seenMillis(),
                     otherWorkers,
                     guard.isBanned(address),
-                    guard.isBannable(address)));
+                    guard.isBannable(address),
+                    guard.isBanned(address, worker)));
         } catch (IllegalArgumentException | UnknownHostException notAnAddress) {
             return Optional.empty();
         }

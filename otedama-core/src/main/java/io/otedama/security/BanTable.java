@@ -80,8 +80,7 @@ final class BanTable {
      *
      * @throws IllegalArgumentException if the maximum number of networks is already banned
      */
-    synchronized BanRecord banManually(AddressRange network, Duration duration, String reason, long nowMillis) {
-        Subject subject = new Subject(network, null);
+    synchronized BanRecord banManually(Subject subject, Duration duration, String reason, long nowMillis) {
         BanRecord previous = find(subject);
         int times = 1 + (previous == null ? 0 : previous.banCountAt(nowMillis, memoryMillis()));
         BanRecord ban = new BanRecord(subject, nowMillis, nowMillis + duration.toMillis(), times, reason);

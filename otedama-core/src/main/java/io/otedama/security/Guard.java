@@ -145,6 +145,12 @@ public final class Guard {
         return judge.findActiveBan(from.getAddress(), null) != null;
     }
 
+    /** Returns whether the worker is banned at the address, alone or with all of it. */
+    @Internal
+    public boolean isBanned(InetAddress from, String worker) {
+        return judge.findActiveBan(from.getAddress(), worker) != null;
+    }
+
     /**
      * Scores misbehaviour outside a {@link GuardedConnection}, such as over HTTP or before a protocol has started.
      *
@@ -182,13 +188,14 @@ public final class Guard {
     }
 
     /**
-     * Bans an address or network. Its connections close within a second.
+     * Bans an address, a network, or with {@code ADDRESS WORKER} one worker at an address. Its connections close within a second.
      *
      * @throws IllegalArgumentException if the network is malformed, exempt or on the allow list, the duration is not
      *     positive or exceeds ten years, or the reason is too long
      */
     public Ban ban(String network, Duration duration, String reason) {
-        AddressRange range = AddressRange.parse(network);
+        Subject subject = Subject.toBan(network);
+        AddressRange range = subject.network();
         for (AddressRange protectedRange : judge.config.exempt()) {
             require(
                     !protectedRange.containsAll(range),
@@ -203,7 +210,7 @@ public final class Guard {
                 duration.toMillis() > 0 && duration.compareTo(MAX_BAN_DURATION) <= 0,
                 "a ban's duration must be positive and at most ten years");
         require(reason.length() <= MAX_REASON_CHARS, "a reason has at most " + MAX_REASON_CHARS + " characters");
-        BanRecord ban = judge.bans.banManually(range, duration, reason, judge.clock.epochMillis());
+        BanRecord ban = judge.bans.banManually(subject, duration, reason, judge.clock.epochMillis());
         judge.publishBan(ban);
         return ban.toBan();
     }

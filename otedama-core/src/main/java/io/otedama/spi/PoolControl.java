@@ -24,7 +24,8 @@ public interface PoolControl {
      * Bans an address or network and closes its connections. The ban applies even if the {@link GuardStore} or the
      * journal fails.
      *
-     * @param network an address or a CIDR network, {@code 203.0.113.7} or {@code 203.0.113.0/24}
+     * @param network an address or a CIDR network, {@code 203.0.113.7} or {@code 203.0.113.0/24}; or
+     *     {@code 203.0.113.7 WORKER}, which spares the other workers at that address
      * @param duration positive, and at most ten years
      * @param reason a note of at most 200 characters
      * @throws IllegalArgumentException if the network is malformed or exempt from bans
@@ -94,10 +95,11 @@ public interface PoolControl {
      * @param seenMillis the worker's latest login or disconnect there
      * @param otherWorkers how many others are connected from it, which a ban would disconnect too
      * @param bannable false if it is exempt or on the allow list
+     * @param workerBanned whether this worker is banned there, alone or with the whole address
      */
     @Internal
     record WorkerAddress(
-            String address, int connections, long seenMillis, int otherWorkers, boolean banned, boolean bannable) {}
+            String address, int connections, long seenMillis, int otherWorkers, boolean banned, boolean bannable, boolean workerBanned) {}
 
     /**
      * A ban of an IP address, a network, or one worker at an address.

@@ -75,13 +75,13 @@ class BanTableTest {
     void numberOfBannedNetworksIsLimited() {
         BanTable table = banTable(16);
         for (int i = 0; i < GuardConfig.MAX_NETWORKS; i++) {
-            table.banManually(network(i), Duration.ofHours(1), "test", 0);
+            table.banManually(new Subject(network(i), null), Duration.ofHours(1), "test", 0);
         }
-        assertThatThrownBy(() -> table.banManually(network(2_000), Duration.ofHours(1), "test", 0))
+        assertThatThrownBy(() -> table.banManually(new Subject(network(2_000), null), Duration.ofHours(1), "test", 0))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining("1000 networks");
-        table.banManually(network(5), Duration.ofHours(2), "again", 0);
-        table.banManually(network(2_000), Duration.ofHours(1), "room", 3_600_001);
+        table.banManually(new Subject(network(5), null), Duration.ofHours(2), "again", 0);
+        table.banManually(new Subject(network(2_000), null), Duration.ofHours(1), "room", 3_600_001);
         assertThat(table.all()).hasSize(2);
     }
 

@@ -29,6 +29,7 @@ import io.otedama.gateway.route.AccountRoutes;
 import io.otedama.gateway.route.ActivityRecorder;
 import io.otedama.gateway.route.ActivityRoutes;
 import io.otedama.gateway.route.ControlRoutes;
+import io.otedama.gateway.route.FleetRoutes;
 import io.otedama.gateway.route.FundsRoutes;
 import io.otedama.gateway.route.HealthProbe;
 import io.otedama.gateway.route.KeyRoutes;
@@ -178,6 +179,7 @@ final class GatewayAssembly implements AutoCloseable {
                         new PublicPoolRoutes(views).routes(),
                         new OtherPoolsRoutes(views, parts.clock()).routes(),
                         new ControlRoutes(pool).routes(),
+                        new FleetRoutes(pool).routes(),
                         new PayoutRoutes(pool, parts.clock()).routes(),
                         new PayoutPreviewRoutes(pool, parts.clock()).routes(),
                         new LedgerRoutes(pool, parts.clock()).routes(),

@@ -7,6 +7,7 @@ import io.otedama.gateway.http.Permission;
 import io.otedama.gateway.http.Reply;
 import io.otedama.gateway.http.Response;
 import io.otedama.gateway.view.PoolSource;
+import io.otedama.metrics.WorkerCondition;
 import io.otedama.spi.MergedName;
 import io.otedama.spi.PoolControl;
 import java.time.Duration;
@@ -72,7 +73,8 @@ public final class ControlRoutes {
     }
 
     private Reply ban(ApiRequest request) {
-        String network = request.bodyText("network", 64);
+        String input = request.bodyText("network", ApiRequest.MAX_TEXT_CHARS);
+        String network = input.contains(" ") ? request.access().canonicalName(input) : input;
         String reason = request.optionalBodyText("reason", MAX_REASON_CHARS).orElse("by the operator");
         Duration duration = request.bodySeconds(MAX_BAN);
         return Reply.created(ApiRequest.validated("network", () -> control().ban(network, duration, reason)));
@@ -113,7 +115,18 @@ public final class ControlRoutes {
                 Objects.toString(control().fixedDifficulties().get(name), null),
                 origin.region().isEmpty() ? null : origin.region(),
                 origin.addresses().stream().map(AdminWorker.Address::of).toList(),
-                origin.unlistedConnections());
+                origin.unlistedConnections(),
+                problemOf(name));
+    }
+
+    private WorkerCondition.@Nullable State problemOf(String worker) {
+        return pool.fleet().stream()
+                .flatMap(fleet -> fleet.latest().findings().stream())
+                .filter(finding -> finding.worker().equals(worker))
+                .map(finding -> finding.condition().state())
+                .filter(state -> state != WorkerCondition.State.MINING)
+                .findFirst()
+                .orElse(null);
     }
 
     /** What only the operator may know about a worker; see {@link PoolControl.WorkerOrigin}. */
@@ -122,9 +135,10 @@ public final class ControlRoutes {
             @Nullable String fixedDifficulty,
             @Nullable String region,
             List<Address> addresses,
-            int unlistedConnections) {
+            int unlistedConnections,
+            WorkerCondition.@Nullable State problem) {
         record Address(
-                String address, int connections, long seenAt, int otherWorkers, boolean banned, boolean bannable) {
+                String address, int connections, long seenAt, int otherWorkers, boolean banned, boolean bannable, boolean workerBanned) {
             static Address of(PoolControl.WorkerAddress seen) {
                 return new Address(
                         seen.address(),
@@ -132,7 +146,8 @@ public final class ControlRoutes {
                         seen.seenMillis(),
                         seen.otherWorkers(),
                         seen.banned(),
-                        seen.bannable());
+                        seen.bannable(),
+                        seen.workerBanned());
             }
         }
     }

@@ -1,0 +1,49 @@
+package io.otedama.gateway.route;
+
+import io.otedama.gateway.http.ApiRequest;
+import io.otedama.gateway.http.ApiRoute;
+import io.otedama.gateway.http.Permission;
+import io.otedama.gateway.http.Reply;
+import io.otedama.gateway.view.FleetView;
+import io.otedama.gateway.view.PoolSource;
+import io.otedama.metrics.Fleet;
+import io.otedama.spi.MergedName;
+import java.util.List;
+
+/** Admin routes for the workers that need attention. */
+public final class FleetRoutes {
+    private static final String FLEET = "/api/v1/admin/fleet";
+
+    private final PoolSource pool;
+
+    public FleetRoutes(PoolSource pool) {
+        this.pool = pool;
+    }
+
+    public List<ApiRoute> routes() {
+        return List.of(
+                ApiRoute.get(FLEET, Permission.ADMIN_READ, request -> FleetView.of(fleet().latest()))
+                        .withSummary("Offline and underperforming workers, by account.")
+                        .returning("Fleet"),
+                ApiRoute.post(FLEET + "/dismiss", this::dismiss)
+                        .withSummary("Dismisses workers that need attention.")
+                        .withBody("NewDismissal")
+                        .returning("Dismissal"));
+    }
+
+    private Fleet fleet() {
+        return pool.fleet().orElseThrow(ApiRequest::notStarted);
+    }
+
+    private Reply dismiss(ApiRequest request) {
+        boolean isWorker = request.hasBodyField("worker");
+        if (isWorker == request.hasBodyField("account")) {
+            throw ApiRequest.badRequest("Give either worker, such as alice.rig1, or account, which is * for all accounts");
+        }
+        String name = request.access().canonicalName(request.bodyText(isWorker ? "worker" : "account", ApiRequest.MAX_TEXT_CHARS));
+        return Reply.ok(new Dismissal(isWorker ? fleet().dismissWorker(MergedName.worker(name)) : fleet().dismissAccount(name)));
+    }
+
+    /** A repeated request dismisses 0 workers. */
+    record Dismissal(int dismissed) {}
+}

@@ -1,0 +1,94 @@
+// The workers that need attention, grouped by customer, with buttons to dismiss them.
+import { adminElsewhere, get, hasScope, post } from "./api.js";
+import { actionButton } from "./ask.js";
+import { h, redraw } from "./dom.js";
+import { count, hashrate, integer, safeName, sanitize, shortHash, time, withFullStop } from "./format.js";
+import { accountLink, loading, section, workerLink } from "./parts.js";
+
+const PATH = "admin/fleet";
+const ALL_ACCOUNTS = "*";
+
+/** By the name of their count in a response, the worst first. */
+const STATES = {
+  offline: { label: "offline", tone: "bad" },
+  stopped: { label: "just stopped", tone: "warn" },
+  underperforming: { label: "underperforming", tone: "warn" },
+};
+
+/** Resolves to the fleet, or to `{unread}` with the reason. */
+export async function readFleet(signal) {
+  if (!hasScope("admin:read")) {
+    return { unread: adminElsewhere() ? "Only the pool's own gateway lists them." : "They need the admin:read scope." };
+  }
+  return get(PATH, signal).catch((problem) => ({ unread: withFullStop(sanitize(problem.message)) }));
+}
+
+/** Returns one phrase for each kind of problem, such as "3 workers offline". */
+export function fleetFindings(fleet) {
+  return [...statesOf(fleet).map(([key, { label }]) => count(fleet[key], "worker") + " " + label),
+    fleet.excused > 0 && "Waiting for " + count(fleet.excused, "worker")].filter(Boolean);
+}
+
+function statesOf(counts) {
+  return Object.entries(STATES).filter(([key]) => counts[key] > 0);
+}
+
+/** `show(fleet, refresh)` takes the result of `readFleet`. */
+export function fleetPanel() {
+  const body = h("div", { class: "fleet" }, loading());
+  const expanded = new Set();
+  return {
+    node: section("Workers that need attention", body),
+    show(fleet, refresh) {
+      redraw(body, fleet, () => (fleet.unread ? h("p", { class: "empty" }, "Workers could not be checked. " + fleet.unread) : content(fleet, expanded, refresh)));
+    },
+  };
+}
+
+function content(fleet, expanded, refresh) {
+  const unlisted = fleet.affectedAccounts - fleet.accounts.length;
+  const total = fleet.mining + fleet.excused + fleet.offline + fleet.stopped + fleet.underperforming;
+  return [
+    h("p", null, total === 0 ? "No workers are mining." : h("strong", null, integer(fleet.mining) + " of " + count(total, "worker") + " mining normally."),
+      fleet.lostHashrate > 0 && " About " + hashrate(fleet.lostHashrate) + " is missing."),
+    fleet.excused > 0 && h("p", { class: "quiet" }, "Waiting for " + count(fleet.excused, "worker") + " after a restart or an outage of the pool or a regional server. That time does not count against them."),
+    fleet.accounts.length > 0 && h("div", { class: "fleet-accounts" }, fleet.accounts.map((group) => accountGroup(group, expanded, refresh))),
+    unlisted > 0 && h("p", { class: "quiet" }, "And " + count(unlisted, "more account") + ". ", h("a", { href: "#/operator/customers" }, "See all customers")),
+    fleet.affectedAccounts > 1 && h("p", { class: "toolbar" }, dismissAllButton({ ...fleet, account: ALL_ACCOUNTS }, refresh))];
+}
+
+function accountGroup(group, expanded, refresh) {
+  const { account, workers } = group;
+  const unlisted = group.offline + group.stopped + group.underperforming - workers.length;
+  return h("details", { open: expanded.has(account), toggle: (event) => (event.target.open ? expanded.add(account) : expanded.delete(account)) },
+    h("summary", null, h("strong", null, safeName(account, null, shortHash(account))),
+      statesOf(group).map(([key, { label, tone }]) => [" ", h("span", { class: "badge", "data-tone": tone }, integer(group[key]) + " " + label)])),
+    h("ul", null, workers.map((worker) => h("li", null,
+      h("span", null, workerLink(worker.name, account), " ", h("span", { class: "quiet" }, symptom(worker))), dismissButton(worker, refresh)))),
+    h("p", { class: "toolbar" }, h("span", null, unlisted > 0 ? integer(unlisted) + " more at " : "All workers of ", accountLink(account)), workers.length > 1 && dismissAllButton(group, refresh)));
+}
+
+function symptom(worker) {
+  if (worker.state === "UNDERPERFORMING") {
+    return [hashrate(worker.hashrate) + " instead of " + hashrate(worker.usualHashrate) + ", slowed down ", time(worker.sinceAt)];
+  }
+  return [worker.connected && "connected, ", worker.lastShareAt ? "last share " : "no accepted share, logged in ", time(worker.sinceAt)];
+}
+
+export function dismissButton({ name, state }, refresh) {
+  return actionButton("Dismiss", "dismiss", () => ({
+    title: "Dismiss a worker",
+    text: [safeName(name), state === "UNDERPERFORMING" ? " is then judged against its present hashrate. Choose this if it has been slowed down on purpose."
+      : " no longer counts as offline, here or on its owner's page. It is watched again from its next share."],
+    run: () => post(PATH + "/dismiss", { worker: name }).finally(refresh),
+  }), { subject: name });
+}
+
+function dismissAllButton({ account, offline, stopped }, refresh) {
+  const owner = account === ALL_ACCOUNTS ? "all accounts" : account;
+  return offline + stopped > 0 && actionButton("Dismiss all", account === ALL_ACCOUNTS ? "dismiss-all" : "dismiss-account", () => ({
+    title: "Dismiss " + count(offline + stopped, "worker"),
+    text: ["The offline and stopped workers of ", safeName(owner), " no longer need attention. Each is watched again from its next share."],
+    run: () => post(PATH + "/dismiss", { account }).finally(refresh),
+  }), { subject: "offline workers of " + owner });
+}
