@@ -3,7 +3,7 @@ import { accountHref, createAccountButton } from "./account-form.js";
 import { importButton } from "./account-import.js";
 import { allLinksButton } from "./account-links.js";
 import { accountStatuses, feeLabel } from "./account-settings.js";
-import { coins } from "./amounts.js";
+import { about, coins, isPositive } from "./amounts.js";
 import { download, get, hasScope, post, query } from "./api.js";
 import { actionButton } from "./ask.js";
 import { debounce, h, redraw, setText } from "./dom.js";
@@ -39,9 +39,14 @@ function columns() {
     { ...figure, label: "Hashrate", spot: "b", sort: "hashrate", cell: ({ stats }) => hashrate(stats?.hashrate) },
     { ...figure, label: "Online", cell: ({ stats }) => integer(stats?.onlineWorkers) },
     { ...figure, label: "Offline", spot: "d", hint: true, sort: "offline", cell: ({ stats }) => offlineCount(stats?.offlineWorkers) },
-    { ...figure, label: "Unpaid", spot: "c", hint: true, sort: "balance", cell: ({ stats, coin }) => coins(stats?.payable, coin) },
+    { ...figure, label: "Unpaid", spot: "c", hint: true, sort: "balance", cell: unpaid },
     { label: "Fee", spot: "f", hint: true, number: true, cell: (account) => (account.feeBasisPoints === null ? "default" : feeLabel(account)) },
   ];
+}
+
+/** Under an upstream the balance is 0 for most of the day, so the work that it has yet to pay for is shown too. */
+function unpaid({ stats, coin }) {
+  return h("div", null, coins(stats?.payable, coin), isPositive(stats?.unsettled) && h("div", { class: "quiet" }, about(stats.unsettled, coin) + " unsettled"));
 }
 
 function offlineCount(workers) {

@@ -152,8 +152,8 @@ export function remove(path) {
 }
 
 /** Saves a response as a file. */
-export async function download(path, fileName) {
-  saveFile(await request(path, { readBody: (response) => response.blob() }), fileName);
+export async function download(path, fileName, timeoutMs) {
+  saveFile(await request(path, { timeoutMs, readBody: (response) => response.blob() }), fileName);
 }
 
 export function saveFile(blob, fileName) {

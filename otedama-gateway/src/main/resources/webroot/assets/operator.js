@@ -16,6 +16,7 @@ import { financesPage, payoutsPage } from "./money.js";
 import { figures, section } from "./parts.js";
 import { nextRun } from "./payout.js";
 import { problemsPanel } from "./problems.js";
+import { reportPage } from "./report.js";
 
 /**
  * The pages under `#/operator/PATH`, in the order of their tabs. `build(context)` returns a page's panels. A page is offered to a credential
@@ -26,6 +27,7 @@ const PAGES = [
   { path: "customers", label: "Customers", scopes: ["admin:read", "accounts:write"], ledger: true, build: accountsPanel },
   { path: "payouts", label: "Payouts", scopes: ["admin:read"], ledger: true, build: payoutsPage },
   { path: "finances", label: "Finances", scopes: ["admin:read"], ledger: true, build: financesPage },
+  { path: "report", label: "Report", scopes: ["admin:read"], ledger: true, build: reportPage },
   { path: "workers", label: "Workers", scopes: ["admin:read", "admin:write"], build: (context) => [workerSearchHint(), bansPanel(context), pinsPanel(context)] },
   { path: "activity", label: "Activity", scopes: ["admin:read"], build: activityPage },
   { path: "system", label: "Keys and system", scopes: ["admin:read", "admin:write"], build: (context) => [keysPanel(context), tokensPanel(context), healthPanels(context).node] },

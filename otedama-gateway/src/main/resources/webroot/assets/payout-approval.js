@@ -12,6 +12,17 @@ import { PagedTable } from "./table.js";
 const PATH = "admin/payout/preview";
 const ROWS = 10;
 const SEARCH_DEBOUNCE_MS = 250;
+const SKIP_REASONS = {
+  BELOW_THRESHOLD: "Below the minimum payout",
+  DUST: "Below the dust limit",
+  NOT_AN_ADDRESS: "The name is not an address",
+  REFUSED_BY_NODE: "The node rejects payments to it",
+  HELD: "Payouts on hold",
+  NO_PAYOUT_ADDRESS: "No payout address",
+  ADDRESS_DELAY: "Address change pending",
+  SCHEDULE: "Already paid in this period of its schedule",
+  TRANSFERS_SUSPENDED: "Suspended after a restore",
+};
 
 export function approvalButton(label, coin, refresh) {
   return actionButton(label, "approve", () => ({
@@ -65,21 +76,27 @@ function totals({ total, payees, transactions, estimatedFee, maxFee, maxFeeRate,
       "The fee is set when a transaction is signed. One that would cost more than " + amount(maxFee, coin) + rateLimit + " waits for lower fees.")];
 }
 
-function payeeLists({ id, payees, transferCount, transferred }, coin) {
+function payeeLists({ id, transferCount, transferred }, coin) {
   // The lists report their own errors, and live as long as the dialog.
   const context = { signal: new AbortController().signal, reached: () => {}, showError: () => {} };
-  const list = (name, caption, columns) => new PagedTable(context, { path: coinPath(PATH + "/" + id + "/" + name, coin), caption, columns, empty: "Nobody is due.", limit: ROWS, sizes: false });
+  const list = (name, caption, columns, empty = "Nobody is due.") => new PagedTable(context, { path: coinPath(PATH + "/" + id + "/" + name, coin), caption, columns, empty, limit: ROWS, sizes: false });
   const amountColumn = (spot) => ({ label: "Amount", spot, number: true, cell: (row) => coins(row.amount, coin) });
   const destinations = ({ to }) => h("div", null, to.map((part) => h("div", null, safeName(part.account), to.length > 1 ? " " + amount(part.amount, coin) : null)));
   const addresses = list("payees", "Payees", [{ label: "Address", spot: "g", text: true, cell: (row) => safeName(row.account) }, amountColumn("a")]);
   const accounts = transferCount > 0 && list("transfers", "Named accounts", [
     { label: "Account", spot: "a", cell: (row) => safeName(row.account) }, { label: "Paid at", spot: "g", text: true, cell: destinations }, amountColumn("b")]);
-  const search = (text) => [addresses, accounts].filter(Boolean).forEach((table) => table.setParameters({ search: text.trim() }));
+  const skipped = list("skipped", "Skipped accounts", [
+    { label: "Account", spot: "a", text: true, cell: (row) => safeName(row.account) },
+    { label: "Reason", spot: "g", text: true, cell: (row) => SKIP_REASONS[row.reason] ?? sanitize(row.reason) },
+    { label: "Balance", spot: "b", number: true, cell: (row) => coins(row.payable, coin) }], "Nobody with a balance is skipped.");
+  addresses.node.classList.add("payees");
+  const search = (text) => [addresses, accounts, skipped].filter(Boolean).forEach((table) => table.setParameters({ search: text.trim() }));
   const searchSoon = debounce(SEARCH_DEBOUNCE_MS, search);
-  const input = h("input", { id: uniqueId("payee"), type: "search", name: "payee", placeholder: accounts ? "Address or account" : "Address", autocomplete: "off", spellcheck: "false", maxlength: "128", input: () => searchSoon(input.value) });
+  const input = h("input", { id: uniqueId("payee"), type: "search", name: "payee", placeholder: "Address or account", autocomplete: "off", spellcheck: "false", maxlength: "128", input: () => searchSoon(input.value) });
   search("");
   return [
-    Math.max(payees, transferCount) > ROWS && h("div", { class: "toolbar" }, h("label", { for: input.id }, "Search"), input),
-    h("h3", null, "Payees, largest first"), addresses.node,
-    accounts && [h("h3", null, "Including " + amount(transferred, coin) + " for " + count(transferCount, "named account")), accounts.node]];
+    h("div", { class: "toolbar" }, h("label", { for: input.id }, "Search"), input),
+    accounts && [h("h3", null, amount(transferred, coin) + " for " + count(transferCount, "named account")), accounts.node],
+    h("h3", null, accounts ? "All payees, including those accounts' addresses" : "Payees, largest first"), addresses.node,
+    h("h3", null, "Not paid in this run"), skipped.node];
 }

@@ -1,5 +1,5 @@
 // A miner's account statement for one coin and period, with a CSV download.
-import { amount, coins } from "./amounts.js";
+import { amount, coins, isPositive } from "./amounts.js";
 import { apiUrl, download, query, token } from "./api.js";
 import { fill, h } from "./dom.js";
 import { encode, integer, minerHref, safeName, sanitize, shortHash } from "./format.js";
@@ -10,7 +10,9 @@ const DAY_MS = 86_400_000;
 const DEFAULT_DAYS = 30;
 const EXPLORER_LINK_KINDS = { PAYMENT: "transaction", TRANSFER: "transaction", RECEIPT: "transaction", NETWORK_FEE: "transaction", BLOCK: "block", COINBASE: "block", ORPHAN: "block", REVERSAL: "block" };
 
-function formatUtc(at, length) {
+const EARNINGS = ["BLOCK", "SHARES", "RECEIPT", "LOST_INCOME"];
+
+export function formatUtc(at, length) {
   return new Date(at).toISOString().slice(0, length).replace("T", " ");
 }
 
@@ -52,10 +54,17 @@ function csvLink(context, path, fileName) {
   return link;
 }
 
+function feeNote({ gross, fee }, coin) {
+  return isPositive(gross) ? "earned " + amount(gross, coin) + " gross, less a pool fee of " + amount(fee, coin) : "";
+}
+
 function statementPanels(context, statement, coin, csv) {
   const totals = figures("Totals", "boxed");
   totals.show([["opening", "Opening balance"], ["credits", "Credits"], ["corrections", "Corrections"], ["payments", "Payments"], ["closing", "Closing balance"]]
-    .map(([key, label]) => [key, label, amount(statement[key], coin)]));
+    .map(([key, label]) => [key, label, amount(statement[key], coin), key === "credits" ? feeNote(statement, coin) : ""]));
+  const paysFees = !statement.account?.startsWith("pool:");
+  const feeColumn = (label, key, spot) => ({ label, spot, number: true, cell: (entry) => EARNINGS.includes(entry.kind)
+    && h("span", { class: "cell", "data-hint": label }, entry[key] === null ? "unknown" : coins(entry[key], coin)) });
   const entries = new PagedTable(context, {
     caption: "Entries", empty: "No entries in this period.",
     read: async ({ limit }, cursor) => {
@@ -66,6 +75,7 @@ function statementPanels(context, statement, coin, csv) {
       { label: "Time (UTC)", spot: "a", cell: (entry) => formatUtc(entry.at, 16) },
       { label: "Description", spot: "g", text: true, cell: (entry) => h("span", null,
         entry.reference ? explorerLink(coin, EXPLORER_LINK_KINDS[entry.kind], entry.reference, sanitize(entry.description)) : sanitize(entry.description), entry.reason ? ": " + sanitize(entry.reason) : null) },
+      ...(paysFees ? [feeColumn("Gross", "gross", "e"), feeColumn("Pool fee", "fee", "f")] : []),
       { label: "Amount", spot: "b", number: true, cell: (entry) => coins(entry.amount, coin) },
       { label: "Balance", spot: "d", hint: true, number: true, cell: (entry) => coins(entry.balance, coin) },
     ],

@@ -3,6 +3,7 @@ package io.otedama.accounting;
 import io.otedama.ledger.AccountTable;
 import io.otedama.payout.BlockWeights;
 import java.math.BigInteger;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -25,12 +26,32 @@ public record UnsettledWork(List<BlockWeights> periods, Map<Integer, String> own
         return of(accounting, accounting.earnings().overdueAccounts(nowMillis));
     }
 
-    private static UnsettledWork of(Accounting accounting, List<EarningsAccount> upstreams) {
-        List<BlockWeights> periods = upstreams.stream()
+    /** Like {@link #byMiner}, for a few accounts. Must be called on the thread that owns {@code accounting}. */
+    public static Map<String, Long> ofMiners(Accounting accounting, Collection<String> names) {
+        List<BlockWeights> periods = unsettledPeriods(accounting.earnings().accounts());
+        Map<String, Long> amounts = new HashMap<>();
+        for (String name : names) {
+            int owner = accounting.accounts().find(name);
+            if (accounting.accounts().isMiner(owner)) {
+                BigInteger value = accounting.ledger().withMerged(owner).boxed()
+                        .flatMap(account -> periods.stream().map(period -> period.weight(account)))
+                        .reduce(BigInteger.ZERO, BigInteger::add);
+                amounts.put(name, EarningsPeriod.toBaseUnits(value));
+            }
+        }
+        return amounts;
+    }
+
+    private static List<BlockWeights> unsettledPeriods(List<EarningsAccount> upstreams) {
+        return upstreams.stream()
                 .flatMap(account -> account.periods().stream())
                 .filter(period -> !period.settled())
                 .map(EarningsPeriod::values)
                 .toList();
+    }
+
+    private static UnsettledWork of(Accounting accounting, List<EarningsAccount> upstreams) {
+        List<BlockWeights> periods = unsettledPeriods(upstreams);
         if (periods.isEmpty()) {
             return new UnsettledWork(periods, Map.of());
         }

@@ -11,6 +11,7 @@ import io.otedama.ledger.StateReader;
 import io.otedama.ledger.StateWriter;
 import io.otedama.spi.AccountRecord;
 import io.otedama.spi.EntryEvent;
+import io.otedama.spi.EntrySum;
 import io.otedama.spi.JournalSource;
 import io.otedama.spi.RecordType;
 import io.otedama.spi.RecordView;
@@ -55,7 +56,7 @@ public final class StoreProjection {
     private final BitSet changedAccounts = new BitSet();
     private final StatementEntries postings = new StatementEntries();
     /** The share credits of one hour are summed here, so that the store writes each account's row once per batch. */
-    private final Map<EntryEvent, StoredEntry> entries = new TreeMap<>(EntryEvent.ORDER);
+    private final Map<EntryEvent, EntrySum> entries = new TreeMap<>(EntryEvent.ORDER);
 
     private final Map<Integer, StoredWorker> workers = new LinkedHashMap<>();
     private final List<StoredTransfer> transfers = new ArrayList<>();
@@ -203,7 +204,7 @@ public final class StoreProjection {
     }
 
     private void addEntry(StoredEntry entry) {
-        entries.merge(entry.event(), entry, StoredEntry::plus);
+        entries.computeIfAbsent(entry.event(), key -> new EntrySum()).add(entry);
     }
 
     private void addWork(RecordView record) {
@@ -371,7 +372,7 @@ public final class StoreProjection {
                 payments.rows(),
                 rounds.take(),
                 takeWork(),
-                List.copyOf(entries.values()),
+                entries.entrySet().stream().map(entry -> entry.getValue().toEntry(entry.getKey())).toList(),
                 transfers,
                 payments.cancellations(),
                 uptime.take(accounting));

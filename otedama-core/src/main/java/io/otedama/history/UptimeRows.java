@@ -3,15 +3,21 @@ package io.otedama.history;
 import io.otedama.accounting.Accounting;
 import io.otedama.ledger.StateReader;
 import io.otedama.ledger.StateWriter;
+import io.otedama.spi.MergedName;
+import io.otedama.spi.MergedRecord;
 import io.otedama.spi.RecordType;
 import io.otedama.spi.RecordView;
 import io.otedama.spi.ShareRecord;
 import io.otedama.spi.StoredUptime;
+import io.otedama.spi.WorkerMark;
+import io.otedama.spi.WorkerMarkRecord;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import org.agrona.collections.Long2LongHashMap;
 
@@ -34,6 +40,9 @@ public final class UptimeRows {
     /** The slot of each worker's last share, by worker id. */
     private final Long2LongHashMap lastSlots = new Long2LongHashMap(NONE);
 
+    /** The names of the workers that were dismissed in the open slot. */
+    private final Set<String> dismissed = new TreeSet<>();
+
     private final Map<Key, Count> counts = new HashMap<>();
     private long openSlot;
 
@@ -48,6 +57,7 @@ public final class UptimeRows {
     public void apply(RecordView record, Accounting accounting) {
         boolean isShare = record.type() == RecordType.SHARE;
         if (!isShare && record.type() != RecordType.JOB) {
+            noteDismissal(record);
             return;
         }
         long slot = Math.floorDiv(record.epochMillis(), SLOT_MILLIS);
@@ -65,11 +75,24 @@ public final class UptimeRows {
         }
     }
 
+    private void noteDismissal(RecordView record) {
+        // The journal of a merged coin wraps the records that its ledger skips.
+        RecordView inner = record.type() == RecordType.MERGED ? MergedRecord.of(record).record() : record;
+        if (inner.type() == RecordType.WORKER_MARK) {
+            WorkerMark mark = WorkerMarkRecord.of(inner).mark();
+            if (mark.dismissed()) {
+                dismissed.add(mark.worker());
+            }
+        }
+    }
+
     private void countUntil(long end, Accounting accounting) {
         List<Long> gone = new ArrayList<>();
         lastSlots.forEach((worker, last) -> {
             int account = accounting.ledger().owner(accounting.workers().account(worker.intValue()));
-            long goneAt = last + OFFLINE_SLOTS + 1;
+            boolean isDismissed = !dismissed.isEmpty()
+                    && dismissed.contains(MergedName.worker(accounting.workers().name(worker.intValue())));
+            long goneAt = last + 1 + (isDismissed ? 0 : OFFLINE_SLOTS);
             if (accounting.accounts().isMiner(account)) {
                 count(account, last, Math.min(end, goneAt));
             }
@@ -78,6 +101,7 @@ public final class UptimeRows {
             }
         });
         gone.forEach(worker -> lastSlots.remove(worker.longValue()));
+        dismissed.clear();
     }
 
     private void count(int account, long lastShare, long end) {
@@ -115,10 +139,12 @@ public final class UptimeRows {
 
     void write(StateWriter out) {
         out.putLong(openSlot).putAll(new TreeMap<>(lastSlots), (worker, last) -> out.putLong(worker).putLong(last));
+        out.putAll(dismissed, out::putText);
     }
 
     void read(StateReader in) {
         openSlot = in.getLong();
         in.getMap(in::getLong, in::getLong).forEach((worker, last) -> lastSlots.put(worker, last));
+        dismissed.addAll(in.getList(in::getText));
     }
 }

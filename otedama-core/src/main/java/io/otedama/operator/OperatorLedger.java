@@ -3,13 +3,16 @@ package io.otedama.operator;
 import io.otedama.EarningsReport;
 import io.otedama.Finances;
 import io.otedama.OpenRestore;
+import io.otedama.accounting.UnsettledWork;
 import io.otedama.activity.ActivityLog;
 import io.otedama.activity.Actor;
 import io.otedama.activity.Change;
 import io.otedama.internal.Timeouts;
 import io.otedama.payment.PayoutRun;
 import io.otedama.pipeline.BackupWait;
+import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
@@ -118,6 +121,11 @@ public final class OperatorLedger {
     /** Visits every account that has an unpaid balance, on the caller's thread. Waits for the ledger. */
     public void forEachUnpaidBalance(BiConsumer<String, UnpaidBalance> visitor) {
         UnpaidBalance.forEach(ledger.gate(), visitor);
+    }
+
+    /** Returns the expected value of these accounts' work that no upstream has paid for. Waits for the ledger. */
+    public Map<String, Long> unsettledValues(List<String> accounts) {
+        return ledger.gate().ask(accounting -> UnsettledWork.ofMiners(accounting, accounts));
     }
 
     /** Returns what upstream pools have paid and what they have yet to pay for, without blocking. */

@@ -17,14 +17,14 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Makes payout previews, and keeps the latest ones for an approval. They are kept in memory only, so that an approval never
- * reaches a process whose ledger the operator has not seen. Confined to the payment thread, except for {@link #find}.
+ * reaches a process whose ledger the operator has not seen. Confined to the payment thread, except for the two look-ups.
  */
 final class PayoutPreviews {
     static final int MAX_KEPT = 8;
 
     private static final SecureRandom RANDOM = new SecureRandom();
 
-    private record Kept(PayoutPreview preview, long lastPaymentId) {}
+    private record Kept(PayoutPreview preview, long lastPaymentId, List<PayoutPlan.Skipped> skipped) {}
 
     private final PaymentContext context;
     private final PaymentPolicy policy;
@@ -47,7 +47,7 @@ final class PayoutPreviews {
                 .orElseGet(() -> HexFormat.of().toHexDigits(RANDOM.nextLong()));
         PayoutPreview preview =
                 new PayoutPreview(id, plan, estimateFee(plan), policy.maxFee(), policy.maxFeeRate(), policy.feePayer());
-        kept.put(id, new Kept(preview, lastPaymentId));
+        kept.put(id, new Kept(preview, lastPaymentId, due.skipped()));
         return preview;
     }
 
@@ -68,6 +68,10 @@ final class PayoutPreviews {
 
     Optional<PayoutPreview> find(String id) {
         return Optional.ofNullable(kept.get(id)).map(Kept::preview);
+    }
+
+    Optional<List<PayoutPlan.Skipped>> findSkipped(String id) {
+        return Optional.ofNullable(kept.get(id)).map(Kept::skipped);
     }
 
     /** @throws PoolException if the preview is no longer kept */

@@ -372,6 +372,12 @@ public final class PayoutRun implements PoolComponent {
         return rounds.previews().find(id);
     }
 
+    /** Returns the accounts that a {@linkplain #findPreview preview} skips. They are no part of what is approved. */
+    @Internal
+    public Optional<List<PayoutPlan.Skipped>> findSkipped(String previewId) {
+        return rounds.previews().findSkipped(previewId);
+    }
+
     /**
      * Starts a run that pays nobody but the payees of a {@link #preview}, and none of them more than it shows. That limit
      * holds for all transactions of the run, however long they take. The run may pay less, for example if an account was

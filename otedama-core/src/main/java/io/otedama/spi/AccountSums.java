@@ -22,6 +22,8 @@ public final class AccountSums {
     public long online;
     public long expected;
 
+    public AccountSums() {}
+
     /** Returns the sums of a statement's lines. */
     public static AccountSums of(Statement statement) {
         AccountSums sums = new AccountSums();

@@ -27,18 +27,7 @@ public record StoredEntry(EntryEvent event, Map<String, Long> amounts, Map<Strin
 
     /** Adds a later entry of the same event. A line's fee is unknown if that of either part is. */
     public StoredEntry plus(StoredEntry later) {
-        Map<String, Long> amountSums = new HashMap<>(amounts);
-        Map<String, Long> feeSums = new HashMap<>(fees);
-        later.amounts.forEach((account, amount) -> {
-            amountSums.merge(account, amount, Math::addExact);
-            Long fee = later.fees.get(account);
-            if (fee == null) {
-                feeSums.remove(account);
-            } else if (fees.containsKey(account) || !amounts.containsKey(account)) {
-                feeSums.merge(account, fee, Math::addExact);
-            }
-        });
-        return new StoredEntry(event, amountSums, feeSums);
+        return new EntrySum().add(this).add(later).toEntry(event);
     }
 
     /** Returns an account's line, without the parts of a transfer; empty if the event does not affect it. */

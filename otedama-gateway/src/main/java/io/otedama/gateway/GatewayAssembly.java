@@ -45,6 +45,7 @@ import io.otedama.gateway.route.PoolRoutes;
 import io.otedama.gateway.route.PublicPoolRoutes;
 import io.otedama.gateway.route.ReconcileRoutes;
 import io.otedama.gateway.route.RegionRoutes;
+import io.otedama.gateway.route.ReportRoute;
 import io.otedama.gateway.view.CoinList;
 import io.otedama.gateway.view.EventRing;
 import io.otedama.gateway.view.EventTimes;
@@ -189,6 +190,7 @@ final class GatewayAssembly implements AutoCloseable {
                         ledgerFeed.routes(),
                         new RegionRoutes(pool).routes(),
                         new AccountListRoutes(pool, parts.clock()).routes(),
+                        new ReportRoute(pool, parts.clock()).routes(),
                         new AccountRoutes(pool, parts.clock()).routes(),
                         new OwnerRoutes(pool, parts.clock()).routes(),
                         new KeyRoutes(pool, authenticator, parts.clock()).routes(),

@@ -18,7 +18,7 @@ import org.openqa.selenium.Keys;
 
 /** The console answers "What exactly am I approving?" and "Who did that?". */
 class ApprovalAndActivityIT extends BrowserSession {
-    private static final String PAYEES = ".approval .paged";
+    private static final String PAYEES = ".approval .payees";
 
     private RigPool pool;
     private GatewayRig rig;
@@ -65,6 +65,8 @@ class ApprovalAndActivityIT extends BrowserSession {
                 .put(Account.named("bob").withPayout("BTC", Payout.to(RigPool.BOB)))
                 .join();
         credit("bob", 10_000_000);
+        pool.pool.accounts().put(Account.named("carol")).join();
+        credit("carol", 2_000_000);
         page.signIn(rig.uri("/").toString(), rig.adminKey, "payouts");
 
         DashboardDialog dialog = DashboardDialog.open(page, "approve");
@@ -75,9 +77,11 @@ class ApprovalAndActivityIT extends BrowserSession {
                         "(estimate)",
                         "would cost more than",
                         "0.1 BTC for 1 named account");
+        page.awaitText(".approval", text -> text.contains("carol") && text.contains("No payout address"));
+        assertThat(page.text(".approval .paged")).as("the first table").contains("bob");
         checkAtBothWidths("payout-preview");
 
-        dialog.click(".pager button:last-child");
+        dialog.click(".payees .pager button:last-child");
         page.awaitText(PAYEES, FakeAddresses.of(17));
         page.type("[name=payee]", FakeAddresses.of(2) + Keys.ENTER);
         page.awaitText(PAYEES, text -> text.contains("0.00200000") && !text.contains(FakeAddresses.of(17)));

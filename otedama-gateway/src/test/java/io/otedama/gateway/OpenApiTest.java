@@ -143,6 +143,10 @@ class OpenApiTest {
         }
         get("/api/v1/addresses/{address}", "/api/v1/addresses/" + RigPool.ALICE_RIG, 200);
         get("/api/v1/addresses/{address}", "/api/v1/addresses/nobody", 200);
+        String report = "/api/v1/admin/report";
+        get(report, report, 200);
+        get(report, report + "?format=csv", 200);
+        get(report, report + "?month=2020-13", 400);
         String statement = "/api/v1/miners/{account}/statement";
         get(statement, "/api/v1/miners/" + RigPool.ALICE + "/statement?format=csv&from=2020-01-01", 200);
         get(statement, "/api/v1/miners/" + RigPool.ALICE + "/statement?from=2020-02-30", 400);
@@ -367,7 +371,7 @@ class OpenApiTest {
             String id = GatewayRig.json(gatewayRig.admin("GET", path, null))
                     .at("/preview/id")
                     .asText();
-            for (String operation : List.of("GET ", "GET /{id}/payees", "GET /{id}/transfers", "POST /{id}/approve")) {
+            for (String operation : List.of("GET ", "GET /{id}/payees", "GET /{id}/transfers", "GET /{id}/skipped", "POST /{id}/approve")) {
                 String template = operation.replace(" ", " " + path);
                 check(gatewayRig, template, template.split(" ", 2)[1].replace("{id}", id), null, 200);
                 seen.put(template, Set.of("200"));

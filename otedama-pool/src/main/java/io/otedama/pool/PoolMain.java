@@ -27,6 +27,7 @@ import io.otedama.pool.data.LedgerDepositCommand;
 import io.otedama.pool.data.LedgerEarningsCommand;
 import io.otedama.pool.data.LedgerExplainCommand;
 import io.otedama.pool.data.LedgerReconcileCommand;
+import io.otedama.pool.data.LedgerReportCommand;
 import io.otedama.pool.data.LedgerReverseCommand;
 import io.otedama.pool.data.LedgerRewardsCommand;
 import io.otedama.pool.data.LedgerShareCommand;
@@ -343,6 +344,7 @@ public final class PoolMain extends CommandGroup {
                 LedgerShowCommand.class,
                 LedgerExplainCommand.class,
                 LedgerStatementCommand.class,
+                LedgerReportCommand.class,
                 LedgerSummaryCommand.class,
                 LedgerCorrectCommand.class,
                 LedgerDepositCommand.class,

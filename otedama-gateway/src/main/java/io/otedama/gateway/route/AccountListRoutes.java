@@ -101,7 +101,10 @@ public final class AccountListRoutes {
 
     /** @param stats null if the caller may not read them */
     record Listed(
-            @JsonUnwrapped AccountView account, @Nullable AccountStats stats) {}
+            @JsonUnwrapped AccountView account, @Nullable Stats stats) {}
+
+    /** @param unsettled read for one page at a time, because it takes a pass over every unsettled hour */
+    record Stats(@JsonUnwrapped AccountStats figures, long unsettled) {}
 
     /**
      * A page of accounts.
@@ -130,10 +133,13 @@ public final class AccountListRoutes {
         int limit = request.limit();
         AccountSelection.Result result =
                 ApiRequest.page(() -> selection.page(accounts.customers().all(), stats, request.cursor(), limit));
+        Map<String, Long> unsettled = mayReadStats(request)
+                ? unsettled(request, result.page().map(row -> row.account().name()).items())
+                : Map.of();
         Page<Listed> page = result.page()
                 .map(row -> new Listed(
                         AccountView.of(row.account(), selection.nowMillis()),
-                        mayReadStats(request) ? row.stats() : null));
+                        mayReadStats(request) ? new Stats(row.stats(), unsettled.getOrDefault(row.account().name(), 0L)) : null));
         boolean isSuspended = AccountRoutes.ledger(pool).preview(new ResumeTransfersAction());
         return Reply.ok(new AccountPage(page.items(), page.next(), accounts.count(), result.matched(), isSuspended));
     }
@@ -190,8 +196,12 @@ public final class AccountListRoutes {
         }
         UnpaidBalance balance =
                 UnpaidBalance.of(coin.treasury().operatorLedger().preview(new AccountPayoutQuery(account.name())));
-        return new Listed(
-                view, AccountStats.of(account.name(), balance, request.coin().picture()));
+        long unsettled = unsettled(request, List.of(account.name())).getOrDefault(account.name(), 0L);
+        return new Listed(view, new Stats(AccountStats.of(account.name(), balance, request.coin().picture()), unsettled));
+    }
+
+    private Map<String, Long> unsettled(ApiRequest request, List<String> accounts) {
+        return LedgerRoutes.coinOf(pool, request).treasury().operatorLedger().unsettledValues(accounts);
     }
 
     private static boolean mayReadStats(ApiRequest request) {

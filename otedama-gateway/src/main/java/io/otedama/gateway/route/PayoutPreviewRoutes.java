@@ -5,6 +5,7 @@ import io.otedama.gateway.http.ApiRequest;
 import io.otedama.gateway.http.ApiRoute;
 import io.otedama.gateway.http.Parameter;
 import io.otedama.gateway.http.Permission;
+import io.otedama.gateway.http.ProblemException;
 import io.otedama.gateway.http.Reply;
 import io.otedama.gateway.http.Response;
 import io.otedama.gateway.view.Cursor;
@@ -69,6 +70,14 @@ public final class PayoutPreviewRoutes {
                         .paginated()
                         .withCoins()
                         .returning("PreviewTransfers", "The transfers, largest amount first.")
+                        .failingWith(409),
+                ApiRoute.get(PATH + "/{id}/skipped", Permission.ADMIN_READ, PayoutPreviewRoutes::skipped)
+                        .withSummary("Lists the accounts with a balance that a preview does not pay, and why.")
+                        .withOperationId("getAdminPayoutPreviewSkipped")
+                        .withParameters(id, Parameter.text("search", "A case-insensitive part of an account."))
+                        .paginated()
+                        .withCoins()
+                        .returning("PreviewSkipped", "The accounts, largest balance first.")
                         .failingWith(409),
                 ApiRoute.post(PATH + "/{id}/approve", this::approve)
                         .withSummary("Approves a previewed payout. The run pays nobody else, and nobody more. Responds "
@@ -161,11 +170,24 @@ public final class PayoutPreviewRoutes {
                                 .reversed()));
     }
 
+    private static Page<PayoutPlan.Skipped> skipped(ApiRequest request) {
+        Predicate<String> matches = search(request);
+        return page(
+                request,
+                PayoutRoutes.payoutRun(request).findSkipped(request.param("id")).orElseThrow(PayoutPreviewRoutes::outdated).stream()
+                        .filter(entry -> matches.test(entry.account()))
+                        .sorted(Comparator.comparingLong(PayoutPlan.Skipped::payable).reversed()));
+    }
+
     private static PayoutPlan planOf(ApiRequest request) {
         return PayoutRoutes.payoutRun(request)
                 .findPreview(request.param("id"))
                 .map(PayoutPreview::plan)
-                .orElseThrow(() -> ApiRequest.notFound("This preview is no longer valid. Request a new one"));
+                .orElseThrow(PayoutPreviewRoutes::outdated);
+    }
+
+    private static ProblemException outdated() {
+        return ApiRequest.notFound("This preview is no longer valid. Request a new one");
     }
 
     private static Predicate<String> search(ApiRequest request) {

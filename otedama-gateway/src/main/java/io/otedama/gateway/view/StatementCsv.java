@@ -22,7 +22,7 @@ public final class StatementCsv {
         StringWriter out = new StringWriter();
         try (CsvWriter csv = CsvWriter.builder().build(out)) {
             csv.writeRecord(
-                    "time", "account", "coin", "kind", "amount", "balance", "reference", "description", "reason");
+                    "time", "account", "coin", "kind", "amount", "balance", "reference", "description", "reason", "gross", "fee");
             String opening =
                     statement.complete() ? "Opening balance" : "Opening balance; earlier lines are not available";
             csv.writeRecord(balanceRow(statement, statement.from(), "OPENING", statement.opening(), opening));
@@ -36,7 +36,8 @@ public final class StatementCsv {
                         CoinUnit.ofTicker(statement.ticker()).format(item.balance()),
                         escape(item.reference()),
                         item.description(),
-                        escape(Objects.requireNonNullElse(item.reason(), "")));
+                        escape(Objects.requireNonNullElse(item.reason(), "")),
+ statement.format(item, item.gross()), statement.format(item, item.fee()));
             }
             String closing = Stream.concat(
                             Stream.of("Closing balance"),
@@ -59,7 +60,6 @@ public final class StatementCsv {
                 "",
                 CoinUnit.ofTicker(statement.ticker()).format(units),
                 "",
-                description,
-                "");
+                description, "", "", "");
     }
 }

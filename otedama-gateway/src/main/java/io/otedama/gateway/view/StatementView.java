@@ -1,7 +1,9 @@
 package io.otedama.gateway.view;
 
 import io.otedama.chain.CoinUnit;
+import io.otedama.ledger.AccountTable;
 import io.otedama.ledger.HistoryGap;
+import io.otedama.spi.AccountSums;
 import io.otedama.spi.EntryEvent;
 import io.otedama.spi.EntryKind;
 import io.otedama.spi.Statement;
@@ -22,6 +24,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param items oldest first
  * @param gaps the restores that have lost a part of this period
+ * @param gross the period's earnings before the pool's fee; null if the fee is
+ * @param fee the pool's fee on those earnings; null if it is unknown, and for the pool's own accounts
  */
 public record StatementView(
         String account,
@@ -35,10 +39,19 @@ public record StatementView(
         long payments,
         long closing,
         List<Item> items,
-        List<Gap> gaps) {
+        List<Gap> gaps,
+        @Nullable Long gross,
+        @Nullable Long fee) {
 
     /** A period whose shares and entries were lost when the pool was restored from an old backup. */
     public record Gap(long from, long to) {
+        static List<Gap> within(List<HistoryGap> gaps, long from, long to) {
+            return gaps.stream()
+                    .filter(gap -> gap.overlaps(from, to))
+                    .map(gap -> new Gap(gap.fromMillis(), gap.toMillis()))
+                    .toList();
+        }
+
 
         /** Returns the sentence with which a statement points this out, without a final period. */
         public String describe() {
@@ -63,6 +76,8 @@ public record StatementView(
      * @param balance the unpaid balance after this line
      * @param reference a block hash or transaction id; empty if there is none
      * @param reason the operator's text; null if there is none or the reader may not see it
+     * @param gross the amount before the fee; null if the fee is
+     * @param fee see {@link StatementLine#fee()}
      */
     public record Item(
             long at,
@@ -71,7 +86,9 @@ public record StatementView(
             long balance,
             String reference,
             String description,
-            @Nullable String reason) {}
+            @Nullable String reason,
+            @Nullable Long gross,
+            @Nullable Long fee) {}
 
     /**
      * Creates the view.
@@ -94,15 +111,18 @@ public record StatementView(
                         balance,
                         event.reference(),
                         describe(line, ticker),
-                        withReasons && !event.reason().isEmpty() ? event.reason() : null));
+                        withReasons && !event.reason().isEmpty() ? event.reason() : null,
+ line.fee() == null ? null : line.amount() + line.fee(), line.fee()));
             }
             // The addresses of one transfer may be paid by different transactions, so each has an item of its own.
             for (StatementLine.Part part : line.parts()) {
                 balance -= part.amount();
                 items.add(new Item(
-                        event.epochMillis(), event.kind(), -part.amount(), balance, part.txid(), describe(part), null));
+                        event.epochMillis(), event.kind(), -part.amount(), balance, part.txid(), describe(part), null, null, null));
             }
         }
+        AccountSums sums = AccountSums.of(statement);
+        Long fee = AccountTable.isOwn(statement.account()) ? null : sums.commissionOf(statement.account());
         return new StatementView(
                 statement.account(),
                 ticker,
@@ -115,10 +135,14 @@ public record StatementView(
                 statement.payments(),
                 statement.closing(),
                 items,
-                gaps.stream()
-                        .filter(gap -> gap.overlaps(statement.fromMillis(), statement.toMillis()))
-                        .map(gap -> new Gap(gap.fromMillis(), gap.toMillis()))
-                        .toList());
+                Gap.within(gaps, statement.fromMillis(), statement.toMillis()),
+                fee == null ? null : sums.net + fee,
+                fee);
+    }
+
+    /** Formats a gross amount or fee of a line in coins; empty if the line has none. */
+    public String format(Item item, @Nullable Long amount) {
+        return item.kind.isEarning() && !AccountTable.isOwn(account) ? ReportView.format(amount, ticker) : "";
     }
 
     private static String describe(StatementLine line, String ticker) {

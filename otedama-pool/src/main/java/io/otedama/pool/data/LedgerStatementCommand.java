@@ -2,27 +2,21 @@ package io.otedama.pool.data;
 
 import io.otedama.OfflineLedger;
 import io.otedama.OfflineStatements;
-import io.otedama.StoreProjector;
 import io.otedama.chain.CoinUnit;
 import io.otedama.error.ConfigurationException;
-import io.otedama.error.StoreException;
+import io.otedama.gateway.view.ReportView;
 import io.otedama.gateway.view.StatementCsv;
 import io.otedama.gateway.view.StatementView;
-import io.otedama.internal.Timeline;
+import io.otedama.ledger.AccountTable;
 import io.otedama.pool.console.ExitCode;
 import io.otedama.pool.console.TextTable;
-import io.otedama.pool.store.CoinStore;
-import io.otedama.pool.store.StoreOption;
-import io.otedama.spi.JournalCursor;
 import io.otedama.spi.PoolClock;
 import io.otedama.spi.Statement;
 import io.otedama.spi.StoredWork;
 import io.otedama.storage.journal.JournalReader;
 import java.time.Instant;
-import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -39,10 +33,7 @@ import picocli.CommandLine.Parameters;
             "",
             "Example:  ledger statement ADDRESS --from 2026-01-01 --to 2026-01-31 --csv"
         })
-public final class LedgerStatementCommand extends LedgerDataCommand {
-    /** A busy pool writes its shares to the query store only every few seconds, however many they are. */
-    private static final long MAX_STORE_LAG_MS = 60_000;
-
+public final class LedgerStatementCommand extends LedgerHistoryCommand {
     @Parameters(
             index = "0",
             paramLabel = "ADDRESS",
@@ -58,17 +49,9 @@ public final class LedgerStatementCommand extends LedgerDataCommand {
     @Option(names = "--to", paramLabel = "DATE", description = "Last day, in the same forms. Default: now.")
     private @Nullable String to;
 
-    @Option(names = "--csv", description = "Prints CSV for a spreadsheet.")
-    private boolean csv;
-
-    @Mixin
-    private final StoreOption store = new StoreOption();
-
     @Override
     protected int execute(JournalReader journal) {
-        if (csv && isJson()) {
-            throw new ConfigurationException("--csv", "cannot be combined with --json", "Use one of them");
-        }
+        requireOneFormat();
         long start = from == null ? 0 : parseTime("--from", from);
         long end = to == null
                 ? StoredWork.hourOf(PoolClock.system().epochMillis()) + StoredWork.HOUR_MILLIS
@@ -84,18 +67,16 @@ public final class LedgerStatementCommand extends LedgerDataCommand {
                         "there is no account " + address,
                         "Copy it from 'ledger show'; a merged coin needs --coin"))
                 .account();
-        Statement statement = readFromStore(journal, ledger.sequence(), account, start, end)
+        Statement statement = readFromStore(journal, ledger.sequence(), query -> query.statement(account, start, end), Statement::complete)
                 .or(() -> OfflineStatements.replay(
                         coin().journal(journal), coin().snapshots(snapshots()), account, start, end, progress(journal)))
                 .orElseThrow();
         if (!statement.complete()) {
             output().note("the statement starts later than requested: older journal records were deleted");
         }
-        String ticker =
-                coin().network(ledger).map(chain -> chain.rules().ticker()).orElse("");
-        StatementView view = StatementView.of(statement, ledger.historyGaps(), ticker, true);
+        StatementView view = StatementView.of(statement, ledger.historyGaps(), ticker(ledger), true);
         view.gaps().forEach(gap -> output().note(gap.describe()));
-        print(view);
+        print(view, StatementCsv::of, this::printTable);
         return ExitCode.OK;
     }
 
@@ -107,68 +88,16 @@ public final class LedgerStatementCommand extends LedgerDataCommand {
         }
     }
 
-    /**
-     * Reads the statement from the query store if possible. That avoids replaying the whole journal, and the store
-     * still has the lines of deleted records.
-     */
-    private Optional<Statement> readFromStore(
-            JournalReader journal, long sequence, String account, long start, long end) {
-        CoinStore coinStore = store.resolve(location()).ofCoin(coin());
-        try {
-            return !coinStore.exists()
-                    ? Optional.empty()
-                    : coinStore.query(query -> isCurrent(query.position().sequence(), journal, sequence)
-                            ? query.statement(account, start, end)
-                                    .filter(found -> found.complete() || journal.firstSequence() > 1)
-                            : Optional.empty());
-        } catch (StoreException | IllegalArgumentException e) {
-            output().note("replaying the journal instead of using the query store: " + e.getMessage());
-            return Optional.empty();
-        }
-    }
-
-    /**
-     * Returns whether the store is up to date. The store of a running pool is always slightly behind or ahead of what
-     * this command has read, which is tolerated.
-     */
-    private boolean isCurrent(long storeSequence, JournalReader journal, long journalSequence) {
-        return storeSequence == journalSequence
-                || (isInUse()
-                        && (journalSequence - storeSequence < StoreProjector.MAX_BATCH_RECORDS
-                                || isRecent(journal, storeSequence + 1)));
-    }
-
-    private static boolean isRecent(JournalReader journal, long sequence) {
-        if (sequence < journal.firstSequence()) {
-            return false;
-        }
-        try (JournalCursor records = journal.readFrom(sequence)) {
-            return records.next()
-                    && Timeline.current().epochMillis() - records.record().epochMillis() < MAX_STORE_LAG_MS;
-        }
-    }
-
-    private void print(StatementView statement) {
-        if (isJson()) {
-            output().json(statement);
-        } else if (csv) {
-            output().out().print(StatementCsv.of(statement));
-            output().out().flush();
-        } else {
-            printTable(statement);
-        }
-    }
-
     private void printTable(StatementView statement) {
         CoinUnit unit = CoinUnit.ofTicker(statement.ticker());
-        TextTable lines = new TextTable("time", ">amount", ">balance", "description", "reference");
+        TextTable lines = new TextTable("time", ">amount", ">balance", "description", "reference", ">gross", ">fee");
         for (StatementView.Item item : statement.items()) {
             lines.row(
                     Instant.ofEpochSecond(item.at() / 1_000),
                     unit.format(item.amount()),
                     unit.format(item.balance()),
                     item.description() + (item.reason() == null ? "" : ": " + item.reason()),
-                    item.reference());
+                    item.reference(), statement.format(item, item.gross()), statement.format(item, item.fee()));
         }
         output().table(lines);
         output().printResult("");
@@ -178,8 +107,11 @@ public final class LedgerStatementCommand extends LedgerDataCommand {
         totals.row("corrections", unit.format(statement.corrections()));
         totals.row("payments", unit.format(statement.payments()));
         totals.row("closing balance", unit.format(statement.closing()));
+        if (!AccountTable.isOwn(statement.account())) {
+            totals.row("gross earnings", ReportView.format(statement.gross(), statement.ticker()));
+            totals.row("pool fee", ReportView.format(statement.fee(), statement.ticker()));
+        }
         output().table(totals);
-        output().printResult("period: from=" + Instant.ofEpochMilli(statement.from()) + " to="
-                + Instant.ofEpochMilli(statement.to()));
+        printPeriod(statement.from(), statement.to());
     }
 }
