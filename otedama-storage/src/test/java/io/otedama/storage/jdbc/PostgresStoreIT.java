@@ -345,6 +345,11 @@ class PostgresStoreIT extends QueryStoreContract {
     }
 
     @Test
+    void reportsAddUp() {
+        PeriodReportsTest.check(store, query(), "pplns:fee=100");
+    }
+
+    @Test
     void migratesSchemaFromBeforeCustomerAccounts() throws Exception {
         try (Connection connection = server.getPostgresDatabase().getConnection()) {
             Sql older = new Sql(connection);
