@@ -5,6 +5,7 @@ import { historyTable } from "./activity.js";
 import { amount, isPositive, sum, toBaseUnits } from "./amounts.js";
 import { get, hasScope, post, remove } from "./api.js";
 import { actionButton } from "./ask.js";
+import { accountContacts } from "./contacts.js";
 import { shownOnce } from "./credentials.js";
 import { h, redraw } from "./dom.js";
 import { factList, withDryRun } from "./dry-run.js";
@@ -20,6 +21,7 @@ export function accountPanels(context, name) {
   const body = h("div", { class: "column" }, loading());
   const tiles = figures("Balances and workers", "boxed");
   const history = h("div", { class: "column" });
+  let contacts;
   // Returns nothing, so that a dialog does not wait for it.
   const refresh = () => {
     load(context, body, accountPath(name), async ({ stats, ...account }, isLatest) => {
@@ -31,6 +33,7 @@ export function accountPanels(context, name) {
         settlementPanel(account, coins, refresh),
         watcherPanel(account, refresh),
         !account.address && ownerLinkPanel(account, refresh),
+        !account.address && hasScope("admin:read") && (contacts ??= accountContacts(context, accountPath(name))),
         history]);
       redraw(history, account.version, () => hasScope("admin:read") && historyPanel(context, account.name));
       if (stats) {

@@ -4,6 +4,7 @@ import { SCHEDULES, settingsAlerts } from "./account-settings.js";
 import { amount } from "./amounts.js";
 import { put } from "./api.js";
 import { actionButton } from "./ask.js";
+import { ownerContacts } from "./contacts.js";
 import { h, redraw } from "./dom.js";
 import { amountField, fieldGroup, readFields, selectField, textField } from "./fields.js";
 import { sanitize } from "./format.js";
@@ -27,7 +28,7 @@ export function ownerPanels(context, alerts) {
   };
   refresh();
   context.every(REFRESH_MS, refresh);
-  return [settings];
+  return [settings, ownerContacts(context)];
 }
 
 function explainStale(problem) {

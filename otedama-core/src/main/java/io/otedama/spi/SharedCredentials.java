@@ -10,6 +10,9 @@ import java.util.Map;
  */
 @Internal
 public interface SharedCredentials {
+    /** Precedes an account's name in the ID of an entry that is no credential, but has the IDs of that account's contacts. */
+    String CONTACTS_PREFIX = "contacts:";
+
     /**
      * @param content empty if the credential is revoked, which is final
      * @param untilMillis when the credential expires, after which the entry may be dropped
@@ -18,6 +21,10 @@ public interface SharedCredentials {
     record Entry(String id, String content, long untilMillis) {
         public static Entry revoked(String id, long untilMillis) {
             return new Entry(id, "", untilMillis);
+        }
+
+        public boolean listsContacts() {
+            return id.startsWith(CONTACTS_PREFIX);
         }
 
         public boolean isRevoked() {

@@ -1,5 +1,6 @@
 package io.otedama.gateway;
 
+import io.otedama.gateway.route.ContactRoutes;
 import io.otedama.Pool;
 import io.otedama.activity.ActivityLog;
 import io.otedama.error.PoolException;
@@ -193,6 +194,7 @@ final class GatewayAssembly implements AutoCloseable {
                         new ReportRoute(pool, parts.clock()).routes(),
                         new AccountRoutes(pool, parts.clock()).routes(),
                         new OwnerRoutes(pool, parts.clock()).routes(),
+                        new ContactRoutes(pool, parts.subscriptions()).routes(),
                         new KeyRoutes(pool, authenticator, parts.clock()).routes(),
                         new MetaRoutes(events, new HealthProbe(pool, parts.clock()), metrics, config.access())
                                 .routes(this::openApiDocument))

@@ -1,5 +1,6 @@
 package io.otedama.gateway;
 
+import io.otedama.gateway.alert.Subscriptions;
 import io.otedama.Pool;
 import io.otedama.annotation.Internal;
 import io.otedama.error.ConfigurationException;
@@ -36,6 +37,7 @@ public final class GatewayBuilder {
     private @Nullable RequestLimit requestLimit;
 
     private @Nullable Logo logo;
+    private @Nullable Subscriptions subscriptions;
 
     GatewayBuilder() {}
 
@@ -137,6 +139,13 @@ public final class GatewayBuilder {
         return this;
     }
 
+    /** Lets customers subscribe to a notifier's alerts. */
+    @Internal
+    public GatewayBuilder subscriptions(Subscriptions contacts) {
+        subscriptions = contacts;
+        return this;
+    }
+
     /**
      * @throws ConfigurationException listing every invalid setting
      */
@@ -146,7 +155,7 @@ public final class GatewayBuilder {
         if (source == null) {
             throw new ConfigurationException("http.pool", "is missing", "Call pool(...) on the builder");
         }
-        return new Gateway(config, new GatewayParts(source, card, clock, metrics, oneTimeKey, requestLimit, logo));
+        return new Gateway(config, new GatewayParts(source, card, clock, metrics, oneTimeKey, requestLimit, logo, subscriptions));
     }
 
     /** The collaborators that a gateway was built with. */
@@ -157,5 +166,5 @@ public final class GatewayBuilder {
             Supplier<String> metrics,
             @Nullable Consumer<String> oneTimeKey,
             @Nullable RequestLimit requestLimit,
-            @Nullable Logo logo) {}
+            @Nullable Logo logo, @Nullable Subscriptions subscriptions) {}
 }

@@ -48,6 +48,7 @@ class ModuleArchitectureTest {
             "io.otedama.gateway.http",
             "io.otedama.gateway.metrics",
             "io.otedama.gateway.notify",
+            "io.otedama.gateway.alert",
             "io.otedama.gateway.remote",
             "io.otedama.gateway.route",
             "io.otedama.gateway.view",

@@ -81,7 +81,7 @@ final class ClusterCredentials {
             Entry own = before.get(id);
             if (stored.isRevoked()) {
                 revoked.add(id);
-            } else if (stored.untilMillis() > nowMillis
+            } else if (isValid(stored, nowMillis)
                     && (own == null || merged == null || !stored.equals(merged.get(id)))) {
                 Entry entry = decode(stored);
                 next.put(
@@ -113,9 +113,13 @@ final class ClusterCredentials {
                 .forEach(entry -> changes.add(encode(entry)));
         merged.values().stream()
                 .filter(stored ->
-                        !stored.isRevoked() && stored.untilMillis() > nowMillis && !local.containsKey(stored.id()))
+                        isValid(stored, nowMillis) && !local.containsKey(stored.id()))
                 .forEach(stored -> changes.add(SharedCredentials.Entry.revoked(stored.id(), stored.untilMillis())));
         write(changes);
+    }
+
+    private static boolean isValid(SharedCredentials.Entry stored, long nowMillis) {
+        return !stored.listsContacts() && !stored.isRevoked() && stored.untilMillis() > nowMillis;
     }
 
     /** @throws PoolException if this host shares its credentials, but cannot write to the journal */

@@ -84,23 +84,31 @@ final class HttpDelivery implements Delivery {
 
     @Override
     public void send(Digest digest) throws IOException, InterruptedException {
-        Optional<HttpRejection> rejection = post(digest);
+        Optional<HttpRejection> rejection = post(request(digest));
         Optional<String> migratedChat = rejection.flatMap(HttpRejection::migratedChatId);
         if (migratedChat.isPresent()) {
             chat = migratedChat.get();
             LOG.warn("Telegram has migrated {} to chat ID {}; update notify.to", target.name(), chat);
-            rejection = post(digest);
+            rejection = post(request(digest));
         }
         if (rejection.isPresent()) {
             throw rejection.get().toException(clock.epochMillis());
         }
     }
 
-    /** Posts a digest. Returns the rejection, or empty if the message was accepted. */
-    private Optional<HttpRejection> post(Digest digest) throws IOException, InterruptedException {
+    /** Sends to another chat of the target's Telegram bot. */
+    void sendToChat(String chatId, String title, String text) throws IOException, InterruptedException {
+        Optional<HttpRejection> rejection = post(telegram(chatId, title + "\n" + text));
+        if (rejection.isPresent()) {
+            throw rejection.get().toException(clock.epochMillis());
+        }
+    }
+
+    /** Returns the rejection, or empty if the message was accepted. */
+    private Optional<HttpRejection> post(HttpRequest request) throws IOException, InterruptedException {
         // The status line decides, because the body may be cut off or never end.
         AtomicBoolean accepted = new AtomicBoolean();
-        CompletableFuture<HttpResponse<String>> future = client.sendAsync(request(digest), info -> {
+        CompletableFuture<HttpResponse<String>> future = client.sendAsync(request, info -> {
             accepted.set(isSuccess(info.statusCode()));
             return accepted.get() ? discardBody() : bodyPrefix(MAX_RESPONSE_BYTES);
         });
@@ -163,20 +171,15 @@ final class HttpDelivery implements Delivery {
                                 SUPPRESS_EMBEDS,
                                 "allowed_mentions",
                                 Map.of("parse", List.of())));
-            case TELEGRAM ->
-                json(
-                        (target.server().isEmpty() ? TELEGRAM : target.server()) + "/bot" + target.secret()
-                                + "/sendMessage",
-                        Map.of(
-                                "chat_id",
-                                chat,
-                                "text",
-                                fitted(digest, text -> digest.title() + "\n" + text, MAX_TELEGRAM_CHARS),
-                                "link_preview_options",
-                                Map.of("is_disabled", true)));
+case TELEGRAM -> telegram(chat, fitted(digest, text -> digest.title() + "\n" + text, MAX_TELEGRAM_CHARS));
             case EVENTS -> json(target.to(), eventPayload(digest));
             default -> json(target.to(), webhookPayload(digest));
         };
+    }
+
+    private HttpRequest telegram(String chatId, String text) throws IOException {
+        return json((target.server().isEmpty() ? TELEGRAM : target.server()) + "/bot" + target.secret() + "/sendMessage",
+                Map.of("chat_id", chatId, "text", text, "link_preview_options", Map.of("is_disabled", true)));
     }
 
     /** Adds {@code wait=true}. Without it, Discord responds before it has saved the message and hides any error. */

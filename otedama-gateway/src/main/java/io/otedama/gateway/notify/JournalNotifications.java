@@ -1,5 +1,6 @@
 package io.otedama.gateway.notify;
 
+import java.util.function.BiConsumer;
 import io.otedama.Pool;
 import io.otedama.PoolCoin;
 import io.otedama.WorkerSnapshot;
@@ -70,6 +71,11 @@ final class JournalNotifications implements AutoCloseable {
     }
 
     List<Notification> read() {
+        return read((record, coin) -> {});
+    }
+
+    /** @param customerRecords receives each change of an account and each transfer, with the coin of its ledger */
+    List<Notification> read(BiConsumer<RecordView, Network> customerRecords) {
         List<Notification> notifications = new ArrayList<>();
         for (int i = 0; i < MAX_RECORDS && records.next(); i++) {
             RecordView record = records.record();
@@ -77,9 +83,13 @@ final class JournalNotifications implements AutoCloseable {
             if (record.type() == RecordType.ACCOUNT) {
                 notifications.addAll(AccountNotifications.addressChanges((AccountRecord) account.wrap(record)));
             }
-            Notification notification = record.type() == RecordType.MERGED
-                    ? toNotification(((MergedRecord) merged.wrap(record)).record(), merged.chain())
-                    : toNotification(record, "");
+            boolean isMerged = record.type() == RecordType.MERGED;
+            RecordView ofCoin = isMerged ? ((MergedRecord) merged.wrap(record)).record() : record;
+            String chain = isMerged ? merged.chain() : "";
+            if (record.type() == RecordType.ACCOUNT || ofCoin.type() == RecordType.TRANSFER) {
+                customerRecords.accept(ofCoin, coin(chain));
+            }
+            Notification notification = toNotification(ofCoin, chain);
             if (notification != null) {
                 notifications.add(notification);
             }

@@ -72,13 +72,17 @@ final class MailDelivery implements Delivery {
 
     @Override
     public void send(Digest digest) throws IOException {
+        sendTo(target.to(), "Otedama: " + digest.title(), digest.text());
+    }
+
+    void sendTo(String to, String subject, String text) throws IOException {
         try (Socket socket = new Socket()) {
             Session session = session(socket);
             MimeMessage mail = new MimeMessage(session);
             mail.setFrom(new InternetAddress(target.from()));
-            mail.setRecipient(RecipientType.TO, new InternetAddress(target.to()));
-            mail.setSubject("Otedama: " + digest.title(), StandardCharsets.UTF_8.name());
-            mail.setText(digest.text(), StandardCharsets.UTF_8.name());
+            mail.setRecipient(RecipientType.TO, new InternetAddress(to));
+            mail.setSubject(subject, StandardCharsets.UTF_8.name());
+            mail.setText(text, StandardCharsets.UTF_8.name());
             mail.saveChanges();
             Transport transport = session.getTransport(server.getScheme());
             try {

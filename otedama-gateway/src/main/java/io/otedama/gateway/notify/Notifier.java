@@ -1,5 +1,10 @@
 package io.otedama.gateway.notify;
 
+import java.util.Optional;
+import java.util.EnumMap;
+import io.otedama.gateway.alert.CustomerAlerts;
+import io.otedama.gateway.alert.Subscriptions;
+import io.otedama.gateway.alert.Channel;
 import io.otedama.Pool;
 import io.otedama.PoolState;
 import io.otedama.annotation.Internal;
@@ -40,6 +45,7 @@ public final class Notifier implements AutoCloseable {
     private final ShareJournal journal;
     private final List<NotifyTarget> targets;
     private final Path file;
+    private final @Nullable CustomerAlerts customerAlerts;
     private final RepeatLog repeatLog = new RepeatLog(LOG);
     private final ScheduledExecutorService journalThread = Threads.scheduler("otedama-news");
 
@@ -59,6 +65,28 @@ public final class Notifier implements AutoCloseable {
         this.journal = journal;
         this.targets = List.copyOf(targets);
         this.file = file;
+        Map<Channel, Channel.Server> servers = serversForCustomers(targets);
+        this.customerAlerts = servers.isEmpty() ? null : new CustomerAlerts(file.resolveSibling(""), servers,
+                name -> pool.accounts().registered(name).filter(account -> !account.isAddress()).isPresent(),
+                () -> pool.accounts().credentials(), PoolClock.system());
+    }
+
+    private static Map<Channel, Channel.Server> serversForCustomers(List<NotifyTarget> targets) {
+        Map<Channel, Channel.Server> servers = new EnumMap<>(Channel.class);
+        targets.stream().filter(NotifyTarget::customers).forEach(target -> {
+            if (target.form() == NotifyTarget.Form.EMAIL) {
+                servers.putIfAbsent(Channel.EMAIL, new MailDelivery(target)::sendTo);
+            } else {
+                servers.putIfAbsent(Channel.TELEGRAM, new HttpDelivery(target, PoolClock.system())::sendToChat);
+            }
+        });
+        return servers;
+    }
+
+    /** Returns the customers' contacts; empty if no target sends to customers. */
+    @Internal
+    public Optional<Subscriptions> subscriptions() {
+        return Optional.ofNullable(customerAlerts).map(CustomerAlerts::subscriptions);
     }
 
     /**
@@ -76,6 +104,12 @@ public final class Notifier implements AutoCloseable {
                 new PoolNotifications(pool, activeOutbox, targets, System.currentTimeMillis());
         poolNotifications = notifications;
         activeOutbox.start();
+        CustomerAlerts alerts = customerAlerts;
+        if (alerts != null) {
+            alerts.start();
+            pool.addListener(alerts);
+            pool.addHealth(() -> healthThread.isShutdown() ? null : alerts.health());
+        }
         schedulePeriodically(healthThread, () -> activeOutbox.add(notifications.check(System.currentTimeMillis())));
         schedulePeriodically(journalThread, () -> {
             activeOutbox.saveChanges(); // Save even while the journal cannot be read.
@@ -140,12 +174,22 @@ public final class Notifier implements AutoCloseable {
         }
         journalNotifications = reader;
         try {
-            activeOutbox.add(reader.read(), reader.sequence(), reader.sentPayments());
+            activeOutbox.add(read(reader), reader.sequence(), reader.sentPayments());
         } catch (RuntimeException | Error e) {
             journalNotifications = null; // The next poll restarts from the outbox's position.
             reader.close();
             throw e;
         }
+    }
+
+    private List<Notification> read(JournalNotifications reader) {
+        if (customerAlerts == null) {
+            return reader.read();
+        }
+        customerAlerts.load();
+        List<Notification> notifications = reader.read(customerAlerts::onRecord);
+        customerAlerts.saveChanges();
+        return notifications;
     }
 
     /** Stops the notifier. A message that was being sent is sent again after the next start. */
@@ -155,7 +199,8 @@ public final class Notifier implements AutoCloseable {
         if (!Threads.shutdownOrInterrupt(journalThread, CLOSE_TIMEOUT_MS)) {
             LOG.warn("The notification thread did not stop in time");
         }
-        Stream.of(poolNotifications, journalNotifications, outbox).forEach(SafeClose::close);
+        Optional.ofNullable(customerAlerts).ifPresent(pool::removeListener);
+        Stream.of(poolNotifications, journalNotifications, customerAlerts, outbox).forEach(SafeClose::close);
     }
 
     /**

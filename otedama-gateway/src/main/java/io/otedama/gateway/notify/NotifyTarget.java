@@ -20,6 +20,7 @@ import java.util.regex.Pattern;
  * @param only the {@link #TOPICS} to send; empty for all
  * @param workerSilence a worker is reported offline after this long without a share; 0 for never
  * @param user the SMTP user name; empty to use {@code from}
+ * @param customers whether customers can subscribe to their own alerts through this mail server or Telegram bot
  */
 public record NotifyTarget(
         Form form,
@@ -29,7 +30,8 @@ public record NotifyTarget(
         String from,
         List<String> only,
         Duration workerSilence,
-        String user) {
+        String user,
+ boolean customers) {
     /** The values that {@code only} accepts. */
     public static final List<String> TOPICS =
             List.of("blocks", "payments", "alarms", "components", "workers", "accounts");
@@ -91,12 +93,18 @@ public record NotifyTarget(
                 "workerSilence",
                 "does not apply to the form events",
                 "Set accounts.workerSilence instead");
+        checks.require(!customers || form == Form.EMAIL || form == Form.TELEGRAM, "customers", "applies only to the forms email and telegram", "Move it to such a recipient");
         for (String topic : only) {
             String topics = String.join(", ", TOPICS);
             checks.require(
                     TOPICS.contains(topic), "only", "'" + topic + "' is not a notification topic", "Use " + topics);
         }
         checks.throwIfAny();
+    }
+
+    /** Creates a target that sends nothing to customers. */
+    public NotifyTarget(Form form, String to, String secret, String server, String from, List<String> only, Duration workerSilence, String user) {
+        this(form, to, secret, server, from, only, workerSilence, user, false);
     }
 
     /** Creates a target that uses {@code from} as the SMTP user name. */

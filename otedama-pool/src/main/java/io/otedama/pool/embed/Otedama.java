@@ -1,5 +1,6 @@
 package io.otedama.pool.embed;
 
+import io.otedama.account.Contacts;
 import io.otedama.Accounts;
 import io.otedama.LedgerFeed;
 import io.otedama.OfflineLedger;
@@ -296,6 +297,15 @@ public final class Otedama implements AutoCloseable, PoolLauncher.Instance {
      */
     public Accounts accounts() {
         return pool().accounts();
+    }
+
+    /**
+     * Returns the contacts at which customers get alerts. Like {@link #accounts}, call this for each use.
+     *
+     * @throws IllegalStateException unless a recipient under {@code notify} has {@code customers: true}, and on a cluster node that is not the leader
+     */
+    public Contacts contacts() {
+        return currentRun().subscriptions().orElseThrow(() -> new IllegalStateException("This pool sends no alerts to customers. Set notify[].customers"));
     }
 
     /**

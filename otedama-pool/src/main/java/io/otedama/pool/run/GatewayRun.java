@@ -1,5 +1,6 @@
 package io.otedama.pool.run;
 
+import io.otedama.gateway.alert.Subscriptions;
 import io.otedama.error.ConfigurationException;
 import io.otedama.error.PoolException;
 import io.otedama.gateway.Gateway;
@@ -70,6 +71,7 @@ public final class GatewayRun implements AutoCloseable {
     private volatile BooleanSupplier accepting = () -> false;
 
     private volatile @Nullable Gateway gateway;
+    private volatile @Nullable Subscriptions subscriptions;
     private boolean closed;
 
     GatewayRun(PoolSettings settings) {
@@ -99,6 +101,11 @@ public final class GatewayRun implements AutoCloseable {
         this.payout = payout;
         this.exposition =
                 port == null ? null : new PrometheusExposition(PoolCard.of("").version());
+    }
+
+    /** Call before {@link #open}. */
+    void serve(Subscriptions contacts) {
+        subscriptions = contacts;
     }
 
     /** Returns the sink for the pool's metrics, or null if HTTP is off and nothing could scrape them. */
@@ -160,6 +167,7 @@ public final class GatewayRun implements AutoCloseable {
             builder.tls(httpPort.tls());
         }
         Optional.ofNullable(httpPort.dashboard().logo()).ifPresent(builder::logo);
+        Optional.ofNullable(subscriptions).ifPresent(builder::subscriptions);
         Gateway created = builder.build();
         created.start();
         return created;

@@ -1,5 +1,6 @@
 package io.otedama.pool.run;
 
+import io.otedama.gateway.alert.Subscriptions;
 import io.otedama.Pool;
 import io.otedama.PoolState;
 import io.otedama.chain.Network;
@@ -64,6 +65,12 @@ public final class PoolRun implements AutoCloseable {
         this.notifier = assembly.newNotifier();
         Path data = assembly.settings().data();
         this.inbox = data == null ? null : new RequestInbox(data, assembly.pool());
+        subscriptions().ifPresent(assembly.http()::serve);
+    }
+
+    /** Returns the customers' contacts; empty if the pool sends them no alerts. */
+    public Optional<Subscriptions> subscriptions() {
+        return notifier == null ? Optional.empty() : notifier.subscriptions();
     }
 
     /** Returns the federation with peer pools, or null if there is none. */

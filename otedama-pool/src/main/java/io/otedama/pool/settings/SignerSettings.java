@@ -67,6 +67,9 @@ public record SignerSettings(
         long dailyLimit = readDailyLimit(root);
         List<String> income = root.texts(INCOME);
         List<NotifyTarget> targets = SettingsReader.readNotify(root);
+        if (targets.stream().anyMatch(NotifyTarget::customers)) {
+            problems.add("notify", "has customers, to whom a signer sends nothing", "Set that key in pool.yaml only");
+        }
         root.end();
         problems.throwIfAny();
         FileWarnings.warnAboutEmptyKeys(file, document);

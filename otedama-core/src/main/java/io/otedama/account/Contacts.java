@@ -1,0 +1,48 @@
+package io.otedama.account;
+
+import java.util.List;
+
+/**
+ * The e-mail addresses and Telegram chats at which customers get alerts. They are stored outside the journal, so that they can
+ * be erased. Thread-safe; changes return once they are durable.
+ *
+ * <p>Customers may call every method except {@link #erase} for their own account. Their changes need a code that is sent to the
+ * contact itself, so a thief cannot turn off the warning about a changed payout address.
+ *
+ * <p>Methods throw a {@link io.otedama.error.ConfigurationException} for invalid input, and otherwise a {@link
+ * io.otedama.error.PoolException} that gives the reason and the remedy.
+ */
+public interface Contacts {
+    /**
+     * A confirmed contact. It is always warned about changes of the payout addresses.
+     *
+     * @param address empty if it is stored on another node of the cluster
+     * @param workers whether it is alerted to offline workers
+     * @param payouts whether it is alerted to payouts
+     */
+    record Contact(String id, String address, boolean workers, boolean payouts) {
+        /** Omits the address, so that it stays out of logs. */
+        @Override
+        public String toString() {
+            return "contact " + id;
+        }
+    }
+
+    List<Contact> list(String account);
+
+    /**
+     * Sends a code that adds a contact, or changes the alerts of an existing one.
+     *
+     * @param address an e-mail address or a Telegram chat ID
+     */
+    void subscribe(String account, String address, boolean workers, boolean payouts);
+
+    /** Sends a code that erases the contact. */
+    void unsubscribe(String account, String contactId);
+
+    /** Carries out the account's latest {@link #subscribe} or {@link #unsubscribe}. */
+    void confirm(String account, String code);
+
+    /** Erases a contact without a code. This is for the operator. */
+    void erase(String account, String contactId);
+}

@@ -1,0 +1,81 @@
+package io.otedama.gateway.alert;
+
+import io.otedama.account.Payout;
+import io.otedama.account.RegisteredAccount;
+import io.otedama.chain.CoinUnit;
+import io.otedama.chain.Network;
+import io.otedama.event.PoolEvent;
+import io.otedama.spi.TransferRecord;
+import java.math.BigDecimal;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.Collectors;
+
+/** The plain text of the messages to customers. */
+final class AlertTexts {
+    /** Telegram accepts 4,096 characters, including the title and the advice. */
+    private static final int MAX_LINES_CHARS = 3_500;
+
+    private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm 'UTC'", Locale.ROOT).withZone(ZoneOffset.UTC);
+    private static final String IF_STOLEN = "If you did not ask for this, contact the pool's operator at once: somebody else may have your link.";
+
+    private AlertTexts() {}
+
+    static String subscription(String account, String code) {
+        return "Your code is " + code + ". Enter it within an hour to get alerts for the mining account " + account
+                + ".\n\nIf you did not ask for this, ignore this message.";
+    }
+
+    static String erasure(String account, String code) {
+        return "Your code is " + code + ". Enter it within an hour to stop all alerts for the mining account " + account
+                + " and erase this contact. Never pass it on.\n\n" + IF_STOLEN;
+    }
+
+    static String addressChange(RegisteredAccount account, String ticker, long atMillis) {
+        List<Payout.Part> parts = account.settings().payout(ticker).payTo();
+        String addresses = parts.isEmpty() ? "no address" : parts.stream()
+                .map(part -> parts.size() == 1 ? part.address() : part.address() + " (" + BigDecimal.valueOf(part.basisPoints(), 2) + "%)")
+                .collect(Collectors.joining(", "));
+        return time(atMillis) + ": " + ticker + " payouts " + account.pendingChange(ticker, atMillis)
+                .map(change -> "will go to " + addresses + " from " + time(change.effectiveMillis()) + ", or once the operator approves.")
+                .orElse("now go to " + addresses + ".");
+    }
+
+    static String payout(TransferRecord transfer, Network coin) {
+        return time(transfer.epochMillis()) + ": " + CoinUnit.of(coin).format(transfer.total()) + " " + coin.rules().ticker()
+                + " to " + String.join(", ", transfer.amounts().keySet());
+    }
+
+    /** Anybody can log in under an account, so the name is reduced to characters that form no link and no sentence. */
+    static String offline(PoolEvent.WorkerSilent event) {
+        String prefix = event.account() + ".";
+        String name = event.worker().startsWith(prefix) ? event.worker().substring(prefix.length()) : event.worker();
+        return name.replaceAll("[^\\p{L}\\p{N}-]", "_") + ": last share at " + time(event.lastShareMillis());
+    }
+
+    /** Returns the latest of these lines that fit into a message. */
+    static List<String> latest(List<String> lines) {
+        int first = lines.size();
+        int chars = 0;
+        while (first > 0 && chars + lines.get(first - 1).length() < MAX_LINES_CHARS) {
+            chars += lines.get(--first).length() + 1;
+        }
+        return List.copyOf(lines.subList(first, lines.size()));
+    }
+
+    static String message(Topic topic, long count, List<String> lines) {
+        String advice = switch (topic) {
+            case ADDRESS -> IF_STOLEN + " You can cancel a pending request on your account's page.";
+            case WORKERS -> "Your account's page shows which workers are still offline.";
+            case PAYOUTS -> "Your account's page shows the transaction and its network fee once it is sent.";
+        };
+        return (count > lines.size() ? "The latest " + lines.size() + " of " + count + ":\n" : "") + String.join("\n", lines) + "\n\n" + advice;
+    }
+
+    private static String time(long epochMillis) {
+        return TIME.format(Instant.ofEpochMilli(epochMillis));
+    }
+}

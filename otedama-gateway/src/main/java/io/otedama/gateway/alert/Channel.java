@@ -1,0 +1,40 @@
+package io.otedama.gateway.alert;
+
+import java.io.IOException;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** A way to reach a customer. */
+public enum Channel {
+    /** Excludes the characters with which an address can name a route through another host. */
+    EMAIL("an e-mail address", "[\\w+'-]+(\\.[\\w+'-]+)*@([a-z0-9][a-z0-9-]*\\.)+[a-z][a-z0-9-]+"),
+    TELEGRAM("a numeric Telegram chat ID", "-?[1-9][0-9]{4,18}");
+
+    /** The limit of RFC 5321. */
+    public static final int MAX_ADDRESS_CHARS = 254;
+
+    private final String description;
+    private final Pattern addresses;
+
+    /** The operator's server for a channel. One thread calls it. */
+    public interface Server {
+        /** Sends plain text, and returns once the server has accepted it. */
+        void send(String address, String title, String text) throws IOException, InterruptedException;
+    }
+
+    Channel(String description, String addresses) {
+        this.description = description;
+        this.addresses = Pattern.compile(addresses, Pattern.CASE_INSENSITIVE);
+    }
+
+    static Optional<Channel> of(String address) {
+        return Stream.of(values())
+                .filter(channel -> address.length() <= MAX_ADDRESS_CHARS && channel.addresses.matcher(address).matches())
+                .findAny();
+    }
+
+    String description() {
+        return description;
+    }
+}

@@ -1,0 +1,197 @@
+package io.otedama.gateway.alert;
+
+import io.otedama.account.Contacts;
+import io.otedama.account.RegisteredAccount;
+import io.otedama.chain.Network;
+import io.otedama.error.PoolException;
+import io.otedama.event.PoolEvent;
+import io.otedama.event.PoolListener;
+import io.otedama.internal.Threads;
+import io.otedama.spi.AccountRecord;
+import io.otedama.spi.ComponentHealth;
+import io.otedama.spi.PoolClock;
+import io.otedama.spi.RecordType;
+import io.otedama.spi.RecordView;
+import io.otedama.spi.SharedCredentials;
+import io.otedama.spi.TransferRecord;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Turns what happens to an account into alerts for its contacts, and runs their delivery. Thread-safe. */
+public final class CustomerAlerts implements PoolListener, AutoCloseable {
+    static final String CONTACTS_FILE = "contacts.json";
+    static final String QUEUE_FILE = "alerts.json";
+
+    private static final String NAME = "customer alerts";
+
+    /** Five messages a second are well below the 30 that Telegram allows a bot. */
+    private static final long SEND_INTERVAL_MS = 200;
+
+    /** Bounds the rewrites while a long queue drains, and what a crash sends twice. */
+    private static final long SAVE_INTERVAL_NS = Duration.ofSeconds(10).toNanos();
+
+    private static final long CLOSE_TIMEOUT_MS = 2_000;
+    private static final int MAX_NAMED_ACCOUNTS = 10;
+    private static final Logger LOG = LoggerFactory.getLogger(CustomerAlerts.class);
+
+    private final ContactBook book;
+    private final AlertQueue queue;
+    private final ListFile<AlertQueue.Message> queueFile;
+    private final Map<Channel, AlertSender> senders = new EnumMap<>(Channel.class);
+    private final List<ScheduledExecutorService> threads = new CopyOnWriteArrayList<>();
+    private final Subscriptions subscriptions;
+    private final PoolClock clock;
+    private final AtomicBoolean hasNewAlerts = new AtomicBoolean();
+    private volatile @Nullable String loadFailure;
+    private volatile @Nullable String saveFailure;
+
+    /** What the queue's file holds; null until it is read. Guarded by this. */
+    private @Nullable List<AlertQueue.Message> saved;
+    private long savedNs;
+
+    public CustomerAlerts(Path data, Map<Channel, Channel.Server> servers, Predicate<String> isNamedAccount, Supplier<SharedCredentials> cluster, PoolClock clock) {
+        this.book = new ContactBook(data.resolve(CONTACTS_FILE), cluster);
+        this.queue = new AlertQueue(clock);
+        this.queueFile = new ListFile<>(data.resolve(QUEUE_FILE), AlertQueue.Message.class);
+        this.clock = clock;
+        servers.forEach((channel, server) -> senders.put(channel, new AlertSender(channel, server, book, queue)));
+        this.subscriptions = new Subscriptions(book, senders, isNamedAccount, clock);
+    }
+
+    public Subscriptions subscriptions() {
+        return subscriptions;
+    }
+
+    public void start() {
+        for (Channel channel : senders.keySet()) {
+            ScheduledExecutorService thread = Threads.scheduler("otedama-alerts");
+            threads.add(thread);
+            var unused = thread.scheduleWithFixedDelay(() -> sendNext(channel), SEND_INTERVAL_MS, SEND_INTERVAL_MS, TimeUnit.MILLISECONDS);
+        }
+    }
+
+    void sendNext(Channel channel) {
+        Objects.requireNonNull(senders.get(channel)).sendNext();
+    }
+
+    /** Reads what is not known yet from the files. Call on a running pool, before each batch of records. */
+    public synchronized void load() {
+        if (saved == null) {
+            saved = readQueue();
+            saved.forEach(queue::add);
+        }
+        try {
+            book.load();
+            queue.retain(to -> book.find(to.account(), to.contactId()).filter(to.topic()::isWantedBy).isPresent());
+            loadFailure = null;
+        } catch (PoolException e) {
+            loadFailure = e.getMessage();
+        }
+    }
+
+    private List<AlertQueue.Message> readQueue() {
+        try {
+            return queueFile.read();
+        } catch (PoolException e) {
+            LOG.warn("{}; the undelivered alerts in it are dropped", e.getMessage());
+            return List.of();
+        }
+    }
+
+    /** @param coin the coin of the record's ledger */
+    public void onRecord(RecordView record, Network coin) {
+        if (record.type() == RecordType.ACCOUNT) {
+            AccountRecord change = AccountRecord.of(record);
+            RegisteredAccount account = change.account();
+            for (String ticker : change.changedPayTo()) {
+                alert(account.name(), Topic.ADDRESS, () -> AlertTexts.addressChange(account, ticker, record.epochMillis()));
+            }
+        } else if (record.type() == RecordType.TRANSFER) {
+            TransferRecord transfer = TransferRecord.of(record);
+            if (!transfer.isCharge() && transfer.total() > 0) {
+                alert(transfer.account(), Topic.PAYOUTS, () -> AlertTexts.payout(transfer, coin));
+            }
+        }
+    }
+
+    @Override
+    public void onEvent(PoolEvent event) {
+        if (event instanceof PoolEvent.WorkerSilent silent) {
+            alert(silent.account(), Topic.WORKERS, () -> AlertTexts.offline(silent));
+        }
+    }
+
+    void alert(String account, Topic topic, Supplier<String> line) {
+        for (Contacts.Contact contact : book.of(account)) {
+            if (topic.isWantedBy(contact)) {
+                queue.add(new AlertQueue.Message(new AlertQueue.Recipient(account, contact.id(), topic), 1, List.of(line.get())));
+                hasNewAlerts.set(true);
+            }
+        }
+    }
+
+    /** Stores new alerts. Call before the position of their records is saved, so that a crash loses none. */
+    public synchronized void saveChanges() {
+        if (hasNewAlerts.getAndSet(false) || clock.nanoTime() - savedNs >= SAVE_INTERVAL_NS) {
+            save();
+        }
+    }
+
+    private synchronized void save() {
+        savedNs = clock.nanoTime();
+        List<AlertQueue.Message> content = queue.content();
+        try {
+            if (saved != null && !saved.equals(content)) {
+                queueFile.write(content);
+                saved = content;
+            }
+            saveFailure = null;
+        } catch (PoolException e) {
+            saveFailure = e.getMessage();
+        }
+    }
+
+    public ComponentHealth health() {
+        String failure = loadFailure != null ? loadFailure : saveFailure;
+        List<String> incomplete = book.incompleteAccounts();
+        if (failure != null || !incomplete.isEmpty()) {
+            return ComponentHealth.degraded(NAME, failure != null ? failure : "This node lacks contacts of " + names(incomplete))
+                    .because("CONTACTS_UNAVAILABLE", "customers' contacts or alerts cannot be read or saved, so they may miss a warning",
+                            "Check that the data directory is writable, and copy contacts.json into it from the previous leader or a backup."
+                            + " If there is no copy, delete a damaged file, and erase missing contacts on their accounts' pages.");
+        }
+        List<String> unreached = queue.unreachedAccounts(to -> book.find(to.account(), to.contactId()).isPresent()
+                && senders.values().stream().allMatch(sender -> sender.addressOf(to).isEmpty()));
+        return unreached.isEmpty()
+                ? ComponentHealth.up(NAME, "no alert is overdue")
+                : ComponentHealth.degraded(NAME, "Alerts cannot be delivered for " + names(unreached))
+                        .because("ALERTS_UNDELIVERED", "a customer's alerts cannot be delivered",
+                                "Run 'notify test', and check that the server may send to other domains. If a contact no longer"
+                                + " exists, erase it on its account's page.");
+    }
+
+    private static String names(List<String> accounts) {
+        int more = accounts.size() - MAX_NAMED_ACCOUNTS;
+        return accounts.stream().limit(MAX_NAMED_ACCOUNTS).collect(Collectors.joining(", ")) + (more > 0 ? " and " + more + " more" : "");
+    }
+
+    @Override
+    public void close() {
+        threads.forEach(thread -> Threads.shutdownOrInterrupt(thread, CLOSE_TIMEOUT_MS));
+        save();
+    }
+}
