@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletionException;
+import java.util.function.Consumer;
 
 /**
  * The application that embeds the pool. It copies its customers' settings to the pool, repeats a request whose outcome a
@@ -108,7 +109,7 @@ final class Application {
     private void storeUntil(int dueStep) {
         for (Customer customer : List.copyOf(outdated.keySet())) {
             if (world.host().isUp() && outdated.get(customer) <= dueStep) {
-                store(customer);
+                store(customer, accounts -> accounts().putAll(accounts).join());
             }
         }
     }
@@ -117,12 +118,38 @@ final class Application {
         return world.host().pool().accounts();
     }
 
-    private void store(Customer customer) {
+    /** Returns whether the pool is up and has the customer's settings. */
+    boolean isCurrent(Customer customer) {
+        return world.host().isUp() && !outdated.containsKey(customer);
+    }
+
+    /** Runs a request that may revert addresses, and then stores these customers again. */
+    void storeAfter(Set<Customer> affected, Runnable request) {
+        affected.forEach(customer -> markOutdated(customer, world.step()));
+        request.run();
+        storeUntil(world.step());
+    }
+
+    /** Ends the delay of the address that a customer has requested. */
+    void approve(Customer customer) {
+        store(customer, accounts -> {
+            for (Coin coin : world.coins()) {
+                world.oracle().destinations(coin).request(customer.miner, payTo(customer, coin), world.time().trueMillis());
+                for (Payout.Part part : payout(customer, coin).payTo()) {
+                    accounts().approveAddress(customer.miner, ticker(coin), part.address()).join();
+                }
+            }
+            delayedUntilSteps.remove(customer);
+        });
+    }
+
+    /** Brings a customer's settings into the pool by the given request. After a kill, the application stores them itself. */
+    void store(Customer customer, Consumer<List<Account>> request) {
         world.note("the application stores " + customer);
         outdated.put(customer, world.step());
         announce(customer);
         try {
-            accounts().putAll(accountsOf(customer)).join();
+            request.accept(accountsOf(customer));
         } catch (CompletionException e) {
             if (world.host().isUp()) {
                 throw e;

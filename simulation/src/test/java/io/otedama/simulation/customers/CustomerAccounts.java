@@ -35,7 +35,8 @@ public final class CustomerAccounts implements Feature {
         boolean hasAddressLogins =
                 choices.isChosen("family") || !customers.stream().allMatch(Customer::isNamed);
         String logins = !choices.isChosen("names") ? "addresses" : hasAddressLogins ? "both" : "names";
-        world.settings().set("accounts", Map.of("logins", logins, "addressDelay", delayHours * 3_600));
+        boolean hasSelfService = choices.isChosen("names") && choices.chance("selfService", 50);
+        world.settings().set("accounts", Map.of("logins", logins, "addressDelay", delayHours * 3_600, "selfService", hasSelfService));
         signUp(application, customers);
 
         Map<Coin, LedgerMirror> mirrors = new LinkedHashMap<>();
@@ -46,7 +47,9 @@ public final class CustomerAccounts implements Feature {
         new Settlements(application, mirrors).install(world);
         if (choices.isChosen("names")) {
             new Rebates(application).install(world);
-            new RestoreRemedies(application).install(world);
+            SelfService selfService = new SelfService(application, delayHours * World.STEPS_PER_HOUR);
+            selfService.install(world);
+            new RestoreRemedies(application, selfService).install(world);
         }
     }
 

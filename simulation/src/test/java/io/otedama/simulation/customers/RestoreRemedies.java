@@ -29,11 +29,13 @@ final class RestoreRemedies implements Feature {
     private static final String REPEAT_CHANGES = "First repeat the changes of payout addresses";
 
     private final Application application;
+    private final SelfService selfService;
     private final Map<Coin, PaymentRecords> records = new HashMap<>();
     private World world;
     private boolean isSuspended;
 
-    RestoreRemedies(Application application) {
+    RestoreRemedies(Application application, SelfService selfService) {
+        this.selfService = selfService;
         this.application = application;
     }
 
@@ -73,7 +75,7 @@ final class RestoreRemedies implements Feature {
         world.operator().on("^Repeat the account changes that the backup lacks", issue -> {
             if (application.catchUp()) {
                 world.note("the operator resumes the payouts to named accounts");
-                world.host().pool().accounts().resumeTransfers().join();
+                selfService.resumeTransfers();
                 isSuspended = !world.host().isUp();
             }
         });
