@@ -2,7 +2,7 @@
 import { ACCOUNT_ACTION, accountAddressAlert, accountFacts, accountPath, editAccountButton, forCoin, putAccount, withAccountPreview } from "./account-form.js";
 import { ownerLinkPanel } from "./account-links.js";
 import { historyTable } from "./activity.js";
-import { amount, isPositive, sum, toBaseUnits } from "./amounts.js";
+import { about, amount, isPositive, sum, toBaseUnits } from "./amounts.js";
 import { get, hasScope, post, remove } from "./api.js";
 import { actionButton } from "./ask.js";
 import { accountContacts } from "./contacts.js";
@@ -55,6 +55,7 @@ function statsTiles(byCoin, coins) {
   return [
     ...coins.map((coin, index) => ["payable-" + index, "Unpaid balance", amount(byCoin[index]?.payable, coin),
       isPositive(byCoin[index]?.immature) ? "+ " + amount(byCoin[index].immature, coin) + " immature" : ""]),
+    isPositive(byCoin[0]?.unsettled) && ["unsettled", "Unsettled value", about(byCoin[0].unsettled, coins[0]), "before the fee; credited once the upstream pool pays"],
     ["hashrate", "Hashrate", hashrate(workers?.hashrate), "5-minute average"],
     ["online", "Workers online", integer(workers?.onlineWorkers), ""],
     ["offline", "Workers offline", integer(workers?.offlineWorkers), "disconnected, idle or rejected"]];

@@ -164,7 +164,8 @@ final class AccountChanges {
         List<AccountOutcome> changed =
                 results.stream().filter(AccountOutcome::isChanged).toList();
         AccountHistory history = new AccountHistory(ledger);
-        String effect = changed.size() == 1 ? history.describe(changed.get(0).account()) : "";
+        // The request that creates an account already shows its settings.
+        String effect = changed.size() == 1 && changed.get(0).account().version() > 1 ? history.describe(changed.get(0).account()) : "";
         try {
             batches(changed).forEach(batch -> writeBatch(ledger, history, batch));
             ActivityLog.current().ifPresent(recording -> recording.noteEffect(effect));

@@ -3,6 +3,8 @@ package io.otedama.gateway;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.otedama.account.Account;
+import io.otedama.account.Payout;
 import io.otedama.chain.Hash256;
 import io.otedama.event.PoolEvent;
 import io.otedama.gateway.http.ApiRoute;
@@ -315,6 +317,24 @@ class OpenApiTest {
         }
     }
 
+    private static void checkSelfService(Map<String, Set<String>> seen) {
+        Account carol = Account.named("carol").withPayout("BTC", Payout.to(RigPool.BOB));
+        try (CustomersRig customers = new CustomersRig(accounts -> accounts.put(carol).join(), Map.of(), builder -> builder)) {
+            String owner = "oto_" + customers.accounts.newOwnerSecrets(List.of("carol")).join().get("carol");
+            for (Case c : List.of(
+                    carols("GET /api/v1/owner", null, 200),
+                    carols("PUT /api/v1/owner", "{\"version\":2,\"schedule\":\"DAILY\"}", 200),
+                    carols("POST /api/v1/admin/accounts/links", "{\"kind\":\"WATCHER\"}", 200),
+                    carols("POST /api/v1/admin/accounts/{name}/approve", "{\"address\":\"" + RigPool.BOB + "\"}", 200),
+                    carols("GET /api/v1/admin/accounts/{name}/history", null, 200))) {
+                String credential = c.path.contains("/admin/") ? customers.http.adminKey : owner;
+                HttpResponse<String> response = customers.http.send(c.operation.split(" ", -1)[0], c.path, credential, c.body);
+                assertThat(DOCUMENT.errors(c.operation, response)).isEmpty();
+                seen.put(c.operation, Set.of(String.valueOf(response.statusCode())));
+            }
+        }
+    }
+
     private static void checkRegions(Map<String, Set<String>> seen) {
         try (RegionsRig regions = new RegionsRig()) {
             for (String path : List.of("/api/v1/regions", "/api/v1/pool", "/api/v1/workers", "/api/v1/blocks")) {
@@ -354,6 +374,7 @@ class OpenApiTest {
         checkLedgerActions(seen);
         checkRecoveredRewards(seen);
         checkAccountActions(seen);
+        checkSelfService(seen);
         checkRegions(seen);
         Set<String> operations = DOCUMENT.operations();
         operations.remove(LIVE);

@@ -66,7 +66,7 @@ class OwnerPageIT extends BrowserSession {
         page.awaitText("main", text -> !text.contains("take effect on"));
         DashboardDialog.open(page, "revoke-owner").finish();
         page.awaitText(".activity", "active → revoked");
-        assertThat(rig.accounts.find("acme").orElseThrow().payout("BTC")).isEqualTo(Payout.to(RigPool.BOB).withThreshold(5_000_000));
+        assertThat(rig.accounts.find("acme").orElseThrow().payout("BTC")).isEqualTo(Payout.to(RigPool.BOB).withThreshold(500_000));
         assertThat(DashboardDialog.open(page, "create-owner").submit().summary()).contains(rig.http.uri("/") + "#/owner/");
 
         page.open(link);
@@ -87,9 +87,9 @@ class OwnerPageIT extends BrowserSession {
 
     private void changeThreshold() {
         DashboardDialog dialog = DashboardDialog.open(page, "edit-payouts").click("[name=schedule] option:nth-child(3)");
-        assertThat(dialog.type(Map.of("threshold", "500000")).submitForError()).contains("Use 0.01");
+        assertThat(dialog.type(Map.of("threshold", "500000")).submitForError()).contains("Use 0.0001 BTC to 0.01 BTC");
         checkBothWidths("owner-threshold");
-        dialog.type(Map.of("threshold", "0.05")).finish();
+        dialog.type(Map.of("threshold", "0.005")).finish();
         page.awaitText("main .wide-facts", "At most once a week");
     }
 

@@ -116,7 +116,7 @@ class OwnerRoutesTest {
             assertThat(change(invalid).statusCode()).as(invalid).isEqualTo(400);
         }
         for (int i = 0; i < 2 * OwnerChangeAction.MAX_CHANGES_PER_DAY; i++) { // Every second one changes nothing.
-            ok(change("'payouts':{'BTC':{'threshold':" + (2_000_000 + i / 2) + "}}"));
+            ok(change("'payouts':{'BTC':{'threshold':" + (20_000 + i / 2) + "}}"));
         }
         HttpResponse<String> limited = change("'schedule':'DAILY'");
 

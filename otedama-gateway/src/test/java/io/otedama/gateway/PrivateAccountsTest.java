@@ -69,7 +69,7 @@ class PrivateAccountsTest {
     @BeforeAll
     static void open() {
         pool = RigPool.withWallet(
-                builder -> builder.accounts(AccountPolicy.defaults().withLogins(Logins.BOTH))
+                builder -> builder.accounts(AccountPolicy.defaults().withLogins(Logins.BOTH).withSelfService(true))
                         .metrics(METRICS.metrics()));
         METRICS.watch(pool.pool::health);
         local = gateway(PublicAccess.MINERS);
@@ -385,6 +385,19 @@ class PrivateAccountsTest {
                 assertThat(received).contains("block-found").doesNotContain(CUSTOMER, WORKER, "\"error\"");
             }
         }
+    }
+
+    @Test
+    void anOwnersLinkOnlyReadsOnASeparateGatewayUntilItIsRevoked() {
+        Accounts accounts = pool.pool.accounts();
+        String owner = Watchers.OWNER_PREFIX + accounts.newOwnerSecrets(List.of(CUSTOMER)).join().get(CUSTOMER);
+        String hash = WatcherAction.hash(owner.substring(Watchers.OWNER_PREFIX.length()));
+        await().atMost(TIMEOUT).until(() -> reported.knownAccounts().directory().findByOwner(hash) != null);
+
+        assertThat(remote.getAs(owner, "/api/v1/miners/" + CUSTOMER).statusCode()).isEqualTo(200);
+        assertThat(remote.send("PUT", "/api/v1/owner", owner, "{}").statusCode()).isEqualTo(405);
+        accounts.revokeOwner(CUSTOMER).join();
+        await().atMost(TIMEOUT).until(() -> remote.getAs(owner, "/api/v1/watcher").statusCode() == 401);
     }
 
     @Test

@@ -23,7 +23,7 @@ class HealthyPoolIT {
             strings = {
                 "scheme=pplns,merged=true,upstreams=true,sources=split_with_own,accounts=false",
                 "scheme=tides,direct=true,merged=false,upstreams=false,accounts=false",
-                "scheme=fpps,feeMarket=true,merged=true,upstreams=false,accounts=true,names=true,ownFees=true,ownThresholds=true,schedules=true,routineAccountChanges=true"
+                "scheme=fpps,feeMarket=true,merged=true,upstreams=false,accounts=true,names=true,selfService=false,ownFees=true,ownThresholds=true,schedules=true,routineAccountChanges=true"
             })
     void noOutcomeCheckFails(String choices) {
         Result result = Shrinker.runOrFail(Scenario.of(SeededRandom.seedFor(HealthyPoolIT.class), HEALTHY + choices));

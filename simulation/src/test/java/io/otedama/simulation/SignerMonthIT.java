@@ -22,7 +22,7 @@ class SignerMonthIT {
             + ",signer=true,signerFromHour=0,family=false,mainnet=false,merged=false,regions=false,http=false,approvals=false,"
             + "smallCapacity=false,feeMarket=false,backups=false,continuousBackup=true,payer=wallet,payoutHours=3,threshold=1000000,"
             + "feeRateLimit=false,fee=100,operatorSteps=2,miners=3,dustMiner=false,hardwareFloor=false,declaredMinimum=false,"
-            + "accounts=true,names=true,miner-1=split,miner-2=shared,miner-3=address,routineAccountChanges=false,"
+            + "accounts=true,names=true,selfService=false,miner-1=split,miner-2=shared,miner-3=address,routineAccountChanges=false,"
             + "scheme=pplns,direct=true,cluster=true,witness=true,upstreams=true,sources=split_with_own,firstFollowsSuggestions=true";
 
     /** A payment can be cancelled only once it has lost an input. */

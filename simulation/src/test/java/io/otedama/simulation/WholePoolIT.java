@@ -3,6 +3,7 @@ package io.otedama.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.otedama.testkit.Tags;
+import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
@@ -21,7 +22,7 @@ class WholePoolIT {
     /** Every optional feature is off, unless a scenario names it again. */
     private static final String PLAIN =
             "days=1,signer=false,family=false,mainnet=false,cluster=false,merged=false,upstreams=false,http=false,approvals=false,ownStorage=false,standbyNode=false,"
-                    + "perfectRecords=false,regions=false,accounts=false,feeMarket=false,smallCapacity=false,backups=false,continuousBackup=false,payer=wallet,payoutHours=1,threshold=1000000,operatorSteps=2,fee=100,";
+                    + "perfectRecords=false,regions=false,accounts=false,selfService=false,feeMarket=false,smallCapacity=false,backups=false,continuousBackup=false,payer=wallet,payoutHours=1,threshold=1000000,operatorSteps=2,fee=100,";
 
     /** The operator finishes a restore with {@code payout book} and {@code ledger close-restore}. */
     private static final String RELEASED = "releasedRestore=true,";
@@ -435,6 +436,18 @@ class WholePoolIT {
 
         assertThat(result.notes()).anyMatch(note -> note.contains("flush_txpool"));
         assertThat(result.notes()).noneMatch(note -> note.contains("FUNDS_SHORTFALL"));
+    }
+
+    @Test
+    void ownersRedirectTheirPayoutsButThievesDoNotDespiteARestore() {
+        Result result = simulate(
+                1,
+                "scheme=pplns,direct=false,merged=true,backups=true,backupHours=12,accounts=true,names=true,selfService=true,"
+                        + "miners=2,miner-1=name,miner-2=name,lastSignUpHour=0,addressDelayHours=2,stepsBehindRestore=0,routineAccountChanges=false",
+                "6:stolen-link,14:stolen-link,20:approved-request,28:stolen-link,30:kill,36:owner-request,47:stolen-link,62:restore,84:approved-request");
+        for (String event : List.of("approves the address", "revokes the link", "cancels a thief's", "the operator resumes")) {
+            assertThat(result.notes()).anyMatch(note -> note.contains(event));
+        }
     }
 
     @Test

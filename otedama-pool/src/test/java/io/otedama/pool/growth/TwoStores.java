@@ -53,7 +53,7 @@ final class TwoStores implements AutoCloseable {
 
     /** Routes that read no query store, and need a socket, a watcher link or data that this pool lacks. */
     private static final Pattern SKIPPED_ROUTES =
-            Pattern.compile("/live$|\\{subject}|/watcher$|/admin/accounts/|/ledger/feed|/payout/preview/");
+            Pattern.compile("/live$|\\{subject}|/watcher$|/owner|/admin/accounts/|/ledger/feed|/payout/preview/");
 
     private static final Pattern VOLATILE_FIELDS = Pattern.compile(
             "\"((?i:hashrate)\\w*|totalHashRate|uptime|startedAt|jobId|jobAt|blockSeconds|windowDays|dayEarnings|workAgeSeconds|runtime|lastupdate|SPS\\w+|difficultyExplanation|next)\":(\\{[^}]*}|\"[^\"]*\"|[^,}]*)");

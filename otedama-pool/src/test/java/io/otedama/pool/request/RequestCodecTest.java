@@ -22,6 +22,7 @@ import io.otedama.Withdrawal;
 import io.otedama.WriteOff;
 import io.otedama.account.Account;
 import io.otedama.account.AddressChange;
+import io.otedama.account.Ownership;
 import io.otedama.account.Payout;
 import io.otedama.account.RegisteredAccount;
 import io.otedama.account.Schedule;
@@ -31,6 +32,7 @@ import io.otedama.operator.AcceptRegionLossAction;
 import io.otedama.operator.AccountEdit;
 import io.otedama.operator.AccountOutcome;
 import io.otedama.operator.AccountPayoutQuery;
+import io.otedama.operator.ApproveAddressAction;
 import io.otedama.operator.AssignmentAction;
 import io.otedama.operator.BackUpAction;
 import io.otedama.operator.BookSendsAction;
@@ -44,7 +46,12 @@ import io.otedama.operator.FeeBumpAction;
 import io.otedama.operator.HandPaymentAction;
 import io.otedama.operator.IgnoreSendsAction;
 import io.otedama.operator.ImportAccountsAction;
+import io.otedama.operator.LinkKind;
+import io.otedama.operator.LinksAction;
 import io.otedama.operator.OperatorAction;
+import io.otedama.operator.OwnerChangeAction;
+import io.otedama.operator.OwnerLimits;
+import io.otedama.operator.OwnerLimitsQuery;
 import io.otedama.operator.PayoutHoldAction;
 import io.otedama.operator.PutAccountsAction;
 import io.otedama.operator.ReconcileAction;
@@ -158,6 +165,16 @@ class RequestCodecTest {
             new ResumeTransfersAction(),
             true);
 
+    private static final Map<OperatorAction<?>, Object> OWNER_SAMPLES = Map.of(
+            new LinksAction(LinkKind.OWNER, Map.of("alice", "hash"), true),
+            new LinksAction.Report(List.of("alice"), 1, 2),
+            new OwnerChangeAction("hash", ALICE),
+            new AccountOutcome(STORED.withOwner(new Ownership("hash", STORED.addressChanges(), 1, 2)), true, List.of()),
+            new ApproveAddressAction("alice", "BTC", "a"),
+            PUT_REPORT.accounts().get(0),
+            new OwnerLimitsQuery(),
+            new OwnerLimitsQuery.Report(List.of(Schedule.DAILY), Map.of("BTC", new OwnerLimits.Range(1, 2))));
+
     private static final Reconciliation.Edits EDITS = new Reconciliation.Edits(
             "R2-1",
             List.of(new Reconciliation.AccountEdit("alice", -1, null), new Reconciliation.AccountEdit("bob", 0, 5L)),
@@ -210,7 +227,7 @@ class RequestCodecTest {
             Map.of(new AcceptRegionLossAction("eu1"), new AcceptRegionLossAction.Report("eu1", 1, 2));
 
     private static final Map<OperatorAction<?>, Object> REPORT_BY_ACTION = Stream.of(
-                    LEDGER_SAMPLES, ACCOUNT_SAMPLES, FUNDS_SAMPLES, PAYOUT_SAMPLES, REGION_SAMPLES)
+                    LEDGER_SAMPLES, ACCOUNT_SAMPLES, OWNER_SAMPLES, FUNDS_SAMPLES, PAYOUT_SAMPLES, REGION_SAMPLES)
             .flatMap(samples -> samples.entrySet().stream())
             .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
 

@@ -14,19 +14,25 @@ import io.otedama.pool.settings.DataDirectory;
 import io.otedama.pool.testkit.CommandRun;
 import io.otedama.pool.testkit.CommandThread;
 import io.otedama.pool.testkit.DataCommands;
+import io.otedama.spi.AccountRecord;
 import io.otedama.spi.BootRecord;
 import io.otedama.spi.CorrectionRecord;
+import io.otedama.spi.JournalCursor;
 import io.otedama.spi.MergedRecord;
 import io.otedama.spi.PaymentNoteRecord;
+import io.otedama.spi.RecordType;
 import io.otedama.spi.RecordView;
 import io.otedama.storage.journal.FileJournal;
 import io.otedama.storage.journal.JournalConfig;
+import io.otedama.storage.journal.JournalReader;
 import io.otedama.testkit.FakeAddresses;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -63,7 +69,7 @@ class AccountCommandsIT {
                 address: %s
                 data: %s
                 payout: prop
-                accounts: { logins: names, addressDelay: 7d }
+                accounts: { logins: names, addressDelay: 7d, selfService: true }
                 listen: 127.0.0.1:0
                 http: off
                 """.formatted(node.url(), POOL_ADDRESS, data));
@@ -84,6 +90,7 @@ class AccountCommandsIT {
     void aStoppedPoolChecksChangesAgainstItsSettingsFile() throws IOException {
         manageAccounts();
         exportAndImport();
+        issueLinks();
 
         location = "--data=" + data;
         assertFails(ExitCode.CONFIGURATION, "name its file with --config", "set alice --pay-to " + HOSTS);
@@ -97,10 +104,35 @@ class AccountCommandsIT {
             location = "--data=" + data;
             manageAccounts();
             exportAndImport();
+            issueLinks();
         } finally {
             SafeClose.close(pool);
         }
         assertThat(new DataCommands(data).run("ledger", "verify").exitCode()).isZero();
+    }
+
+    private void issueLinks() throws IOException {
+        assertThat(json("links owner bob").at("/links/bob").asText()).matches("/#/owner/[\\w-]{32}");
+        assertThat(lines("links owner")).startsWith("name,link").anyMatch(line -> line.startsWith("'007,/#/owner/")).noneMatch(line -> line.startsWith("bob"));
+        assertThat(lines("links owner bob --replace --dry-run")).containsExactly("links: changed=1 revoked=1 cancelledRequests=0");
+        assertThat(lines("links owner bob --revoke")).containsExactly("links: changed=1 revoked=1 cancelledRequests=0");
+        assertFails(ExitCode.CONFIGURATION, "Use owner or watcher", "links bob");
+        assertFails(ExitCode.CONFIGURATION, "--url", "links owner --url nonsense");
+        assertFails(ExitCode.FAILURE, "only a request by the account's owner", "approve bob " + HERS);
+        lines("create dora --pay-to " + HERS);
+        assertThat(lines("approve dora " + HERS)).containsExactly("approved: account=dora version=1 changed=false");
+
+        Set<String> authors = new HashSet<>();
+        try (JournalReader journal = JournalReader.open(DataDirectory.existingJournal(data));
+                JournalCursor cursor = journal.readWithoutShares(1)) {
+            while (cursor.next()) {
+                if (cursor.record().type() == RecordType.ACCOUNT) {
+                    AccountRecord.Origin origin = AccountRecord.of(cursor.record()).origin().orElseThrow();
+                    authors.add(origin.source() + " " + origin.actor());
+                }
+            }
+        }
+        assertThat(authors).containsExactly("COMMAND " + System.getProperty("user.name"));
     }
 
     private void exportAndImport() throws IOException {
