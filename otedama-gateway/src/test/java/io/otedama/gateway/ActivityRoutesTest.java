@@ -121,7 +121,7 @@ class ActivityRoutesTest {
         assertThat(lines("", "outcome")).containsExactly("DONE", "FAILED");
         assertThat(lines("?search=dave", "details", "note"))
                 .containsExactly("POST /api/v1/admin/accounts/import|"
-                        + "2 accounts created, 0 changed, 0 with other payout addresses: carol, dave");
+                        + "dave: account none → open, fee pool → 2%. 2 accounts created, 0 changed, 0 with other payout addresses: carol, dave");
     }
 
     @Test

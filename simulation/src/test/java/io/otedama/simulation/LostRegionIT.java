@@ -20,7 +20,7 @@ class LostRegionIT {
     @ParameterizedTest
     @ValueSource(
             strings = {
-                "witness=true,family=false,merged=true,accounts=true,scheme=pplns",
+                "witness=true,family=false,merged=true,accounts=true,selfService=false,scheme=pplns",
                 "witness=false,family=true,accounts=false,scheme=pps"
             })
     void aFollowerTakesOverAndEveryShareIsPaidOnce(String choices) {
