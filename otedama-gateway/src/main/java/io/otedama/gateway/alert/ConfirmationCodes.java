@@ -20,7 +20,7 @@ final class ConfirmationCodes {
     /** For one account, and for one address. */
     static final int MAX_PER_DAY = 10;
 
-    static final int MAX_PER_DAY_IN_ALL = 10_000;
+    static final int MAX_PER_DAY_IN_ALL = 5_000;
 
     private static final long DAY_NS = Duration.ofDays(1).toNanos();
 
