@@ -278,6 +278,17 @@ final class DashboardPage {
         screenshot(name);
     }
 
+    /** Checks the layout and accessibility on a desktop and on a phone, and saves a screenshot of each. */
+    void checkBothWidths(String name) {
+        assertThat(accessibilityViolations()).isEmpty();
+        screenshot(name + "-desktop");
+        phone(false);
+        assertFitsThePhone();
+        assertThat(accessibilityViolations()).isEmpty();
+        screenshot(name + "-phone");
+        desktop(false);
+    }
+
     /** Saves a full-page screenshot as build output. */
     void screenshot(String name) {
         Number height = (Number) script("return document.documentElement.scrollHeight");

@@ -98,6 +98,15 @@ class ClusterCredentialsTest {
     }
 
     @Test
+    void aListOfContactsIsNeitherImportedNorRevoked() throws IOException {
+        var contacts = new SharedCredentials.Entry(SharedCredentials.CONTACTS_PREFIX + "alice", "1 id", Long.MAX_VALUE);
+        book.apply(CredentialRecord.of(0, contacts));
+
+        assertThat(open("a", Role.LEADER).keys().list()).isEmpty();
+        assertThat(book.entries().values()).containsExactly(contacts);
+    }
+
+    @Test
     void anOldFileRevivesNothingAndKeepsARotatedKey() throws IOException {
         CreatedKey first = key(open("a"), null);
         CreatedKey successor = key(open("a"), first.id());
