@@ -19,7 +19,7 @@ final class AlertQueue {
     static final int LASTING_FAILURES = 3;
 
     private static final Duration FIRST_RETRY = Duration.ofMinutes(1);
-    private static final int MAX_DOUBLINGS = 6;
+    private static final int MAX_DOUBLINGS = 5;
 
     private final Map<Recipient, Slot> slots = new LinkedHashMap<>();
     private final PoolClock clock;
