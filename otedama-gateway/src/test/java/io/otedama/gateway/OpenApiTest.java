@@ -1,5 +1,9 @@
 package io.otedama.gateway;
 
+import java.util.function.BiConsumer;
+import org.junit.jupiter.api.io.TempDir;
+import java.nio.file.Path;
+import java.io.IOException;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -317,22 +321,33 @@ class OpenApiTest {
         }
     }
 
-    private static void checkSelfService(Map<String, Set<String>> seen) {
-        Account carol = Account.named("carol").withPayout("BTC", Payout.to(RigPool.BOB));
-        try (CustomersRig customers = new CustomersRig(accounts -> accounts.put(carol).join(), Map.of(), builder -> builder)) {
-            String owner = "oto_" + customers.accounts.newOwnerSecrets(List.of("carol")).join().get("carol");
-            for (Case c : List.of(
-                    carols("GET /api/v1/owner", null, 200),
-                    carols("PUT /api/v1/owner", "{\"version\":2,\"schedule\":\"DAILY\"}", 200),
-                    carols("POST /api/v1/admin/accounts/links", "{\"kind\":\"WATCHER\"}", 200),
-                    carols("POST /api/v1/admin/accounts/{name}/approve", "{\"address\":\"" + RigPool.BOB + "\"}", 200),
-                    carols("GET /api/v1/admin/accounts/{name}/history", null, 200))) {
-                String credential = c.path.contains("/admin/") ? customers.http.adminKey : owner;
-                HttpResponse<String> response = customers.http.send(c.operation.split(" ", -1)[0], c.path, credential, c.body);
-                assertThat(DOCUMENT.errors(c.operation, response)).isEmpty();
-                seen.put(c.operation, Set.of(String.valueOf(response.statusCode())));
-            }
+    private static void checkSelfService(Path data, Map<String, Set<String>> seen) throws IOException {
+        try (AlertsRig customers = new AlertsRig(data)) {
+            String owner = customers.newLink("alice");
+            BiConsumer<String, String> check = (operation, body) -> {
+                String id = GatewayRig.json(customers.http.getAs(owner, AlertsRig.CONTACTS)).at("/items/0/id").asText();
+                String[] request = operation.replace("{name}", "alice").replace("{id}", id).split(" ", 2);
+                String credential = isOwners(operation) ? owner : customers.http.adminKey;
+                HttpResponse<String> response = customers.http.send(request[0], request[1], credential, body);
+                assertThat(DOCUMENT.errors(operation, response)).isEmpty();
+                seen.put(operation, Set.of(String.valueOf(response.statusCode())));
+            };
+            check.accept("GET /api/v1/owner", null);
+            check.accept("PUT /api/v1/owner", "{\"version\":2,\"schedule\":\"DAILY\"}");
+            check.accept("POST /api/v1/owner/contacts", "{\"address\":\"a@home.example\"}");
+            check.accept("POST /api/v1/owner/contacts/confirm", "{\"code\":\"" + customers.awaitCode("a@home.example") + "\"}");
+            check.accept("GET /api/v1/owner/contacts", null);
+            check.accept("POST /api/v1/owner/contacts/{id}/unsubscribe", null);
+            check.accept("GET /api/v1/admin/accounts/{name}/contacts", null);
+            check.accept("DELETE /api/v1/admin/accounts/{name}/contacts/{id}", null);
+            check.accept("POST /api/v1/admin/accounts/links", "{\"kind\":\"WATCHER\"}");
+            check.accept("POST /api/v1/admin/accounts/{name}/approve", "{\"address\":\"" + RigPool.ALICE + "\"}");
+            check.accept("GET /api/v1/admin/accounts/{name}/history", null);
         }
+    }
+
+    private static boolean isOwners(String operation) {
+        return operation.contains(" /api/v1/owner");
     }
 
     private static void checkRegions(Map<String, Set<String>> seen) {
@@ -357,7 +372,7 @@ class OpenApiTest {
 
     @Test
     @Tag(Tags.SLOW)
-    void everyResponseMatchesTheOpenApiDocument() {
+    void everyResponseMatchesTheOpenApiDocument(@TempDir Path data) throws IOException {
         Map<String, Set<String>> seen = new TreeMap<>();
         for (Case c : CASES) {
             check(c.operation, c.path, c.body, c.status);
@@ -374,7 +389,7 @@ class OpenApiTest {
         checkLedgerActions(seen);
         checkRecoveredRewards(seen);
         checkAccountActions(seen);
-        checkSelfService(seen);
+        checkSelfService(data, seen);
         checkRegions(seen);
         Set<String> operations = DOCUMENT.operations();
         operations.remove(LIVE);
@@ -514,24 +529,19 @@ class OpenApiTest {
 
     /** Ignoring a misspelled key such as {@code --dry-run}, the command-line spelling, would really move the funds. */
     @Test
-    void rejectsBodyWithUnknownKey() {
-        Set<String> rejected = new TreeSet<>();
-        for (Case c : CASES) {
-            if (c.body != null && c.status != 400) {
-                String more = c.body.equals("{}") ? "" : ",";
-                String body = c.body.substring(0, c.body.length() - 1) + more + "\"dry-run\":true}";
-                HttpResponse<String> response = rig.admin(c.operation.split(" ", 2)[0], c.path, body);
-                assertThat(response.statusCode()).as(c.operation).isEqualTo(400);
+    void rejectsBodyWithUnknownKey(@TempDir Path data) throws IOException {
+        try (AlertsRig customers = new AlertsRig(data)) {
+            String owner = customers.newLink("alice");
+            assertThat(DOCUMENT.operations()).filteredOn(operation -> !DOCUMENT.bodyKeys(operation).isEmpty()).isNotEmpty().allSatisfy(operation -> {
+                String[] request = operation.replaceAll("\\{\\w+}", "alice").split(" ", 2);
+                String credential = isOwners(operation) ? owner : customers.http.adminKey;
+                HttpResponse<String> response = customers.http.send(request[0], request[1], credential, "{\"dry-run\":true}");
+                assertThat(response.statusCode()).isEqualTo(400);
                 assertThat(GatewayRig.json(response).get("detail").textValue())
                         .startsWith("The body has 'dry-run', which this route does not know. It takes ")
-                        .contains(DOCUMENT.bodyKeys(c.operation));
-                rejected.add(c.operation);
-            }
+                        .contains(DOCUMENT.bodyKeys(operation));
+            });
         }
-        assertThat(rejected)
-                .isEqualTo(DOCUMENT.operations().stream()
-                        .filter(operation -> !DOCUMENT.bodyKeys(operation).isEmpty())
-                        .collect(Collectors.toSet()));
     }
 
     @Test
