@@ -49,7 +49,7 @@ final class Substitutions {
 
             // Default ports, spelled out so that they can be moved.
             new Rule(POOL + "demo(?= --pools)", "$0 --listen 127.0.0.1:0 --http 127.0.0.1:0"),
-            new Rule(POOL + "(init|demo(?!.* --pools)|run(?= --node))", "$0" + DEFAULT_OPTIONS),
+            new Rule(POOL + "(init(?!.* --listen)|demo(?!.* --pools)|run(?= --node))", "$0" + DEFAULT_OPTIONS),
             new Rule(POOL + "mine(?!.* --pool)", "$0 --pool 127.0.0.1:3333"),
             new Rule(
                     "java -jar \\S+/hosting\\.jar",

@@ -31,19 +31,31 @@ final class BackupQuestion {
             description = "An existing directory on another disk for the continuous backup, or none.")
     private @Nullable String target;
 
-    /** Returns the lines of the settings file. Only a pool that keeps balances is asked, and only on a terminal. */
+    /** Rejects the option before a wallet is created for nothing. */
+    void checkOption(boolean isRequired) {
+        if (target != null) {
+            var unused = settingsFor(target.strip());
+        } else if (isRequired) {
+            throw new ConfigurationException(
+                    OPTION,
+                    "is missing, and a failed disk would lose the customers' balances",
+                    "Give a directory on another disk, or " + LATER + " to follow docs/guides/backup.md afterwards");
+        }
+    }
+
+    /** Returns the lines of the settings file. Only a pool that keeps balances is asked: a shared one only on a terminal, and a hosting pool must answer. */
     List<String> ask(Dialogue dialogue, Mode mode) {
-        if (target == null && mode != Mode.SHARED) {
+        if (target == null && !mode.keepsBalances()) {
             return List.of();
         }
-        if (target == null && !dialogue.hasTerminal()) {
+        if (target == null && mode == Mode.SHARED && !dialogue.hasTerminal()) {
             return UNDECIDED;
         }
         Question question = new Question(
                 OPTION,
                 "Without a continuous backup, a failed disk loses the miners' balances.\n"
                         + "A directory on another disk for it, none, or " + LATER,
-                LATER);
+                mode == Mode.HOSTING ? null : LATER);
         return dialogue.ask(question, target, BackupQuestion::settingsFor);
     }
 

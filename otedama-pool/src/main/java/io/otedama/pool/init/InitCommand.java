@@ -52,6 +52,7 @@ import picocli.CommandLine.Option;
             "  init",
             "  init --yes --mode solo",
             "  init --yes --mode shared --fee 1 --wallet otedama",
+            "  init --mode hosting",
             "  init --node http://user:password@192.168.1.20:8332",
             "  init --upstream stratum+tcp://pool.example:3333 --user farm.otedama",
             "",
@@ -72,8 +73,8 @@ public final class InitCommand extends PoolCommand implements ReadingCommand {
     @Option(
             names = "--mode",
             paramLabel = "MODE",
-            description = "Who gets a block's reward: solo (its finder; default), own (always --address) or shared"
-                    + " (all miners, by recent work).")
+            description = "Who gets a block's reward: solo (its finder; default), own (always --address), shared"
+                    + " (all miners, by recent work) or hosting (named customers, from what --upstream pays).")
     private @Nullable String mode;
 
     @Option(
@@ -176,9 +177,10 @@ public final class InitCommand extends PoolCommand implements ReadingCommand {
         InetSocketAddress dashboard = "off".equalsIgnoreCase(http) ? null : listenAddress("--http", http, HTTP_PORT);
         Dialogue dialogue = new Dialogue(output(), yes ? null : input, output().isTerminal() ? System.console() : null);
 
+        backupQuestion.checkOption(yes && isHostingByOption());
         PoolPlan plan;
         try {
-            plan = upstreams.replacesNode()
+            plan = isWithoutNode()
                     ? planWithoutNode(dialogue, stratum, dashboard)
                     : planWithNode(dialogue, stratum, dashboard);
         } catch (NodeException e) {
@@ -204,15 +206,23 @@ public final class InitCommand extends PoolCommand implements ReadingCommand {
         return ExitCode.OK;
     }
 
+    private boolean isHostingByOption() {
+        return mode != null && Mode.parse(mode.strip()) == Mode.HOSTING;
+    }
+
+    private boolean isWithoutNode() {
+        return upstreams.hasUpstream() && !isHostingByOption();
+    }
+
     private void rejectContradictions() {
-        upstreams.rejectContradictions();
-        if (upstreams.replacesNode()
+        upstreams.rejectContradictions(isHostingByOption());
+        if (isWithoutNode()
                 && Stream.of(node, cookie, nodeDirectory, nodeConfig, mode, fee, address)
                         .anyMatch(Objects::nonNull)) {
             throw new ConfigurationException(
                     "--upstream",
                     "sets up a pool without a node, so it takes no --mode, --fee, --address or node option",
-                    "Remove those, or use --mode own --backup URL to fail over from your node to that pool");
+                    "Remove those, use --mode hosting to share what that pool pays, or use --mode own --backup URL to fail over from your node to that pool");
         }
         if (cookie != null && node == null) {
             throw new ConfigurationException(
@@ -244,8 +254,10 @@ public final class InitCommand extends PoolCommand implements ReadingCommand {
         throw new NodeException(
                 "no usable node was found",
                 "Start one and run init again. For another data directory add --node-dir DIR, and for a node on"
-                        + " another host --node http://user:password@HOST:PORT. To mine at another pool without a node, add"
-                        + " --upstream URL",
+                        + " another host --node http://user:password@HOST:PORT. "
+                        + (isHostingByOption()
+                                ? "A hosting pool needs one for its wallet, and to value its customers' work"
+                                : "To mine at another pool without a node, add --upstream URL"),
                 null);
     }
 
@@ -313,6 +325,9 @@ public final class InitCommand extends PoolCommand implements ReadingCommand {
                 mode,
                 Mode::parse);
         wallet.rejectContradictions(chosen);
+        if (chosen == Mode.HOSTING) {
+            return planHosting(dialogue, found, stratum, dashboard);
+        }
         if (chosen != Mode.OWN && upstreams.hasBackup()) {
             throw new ConfigurationException(
                     "--backup",
@@ -334,6 +349,34 @@ public final class InitCommand extends PoolCommand implements ReadingCommand {
                 chosen == Mode.OWN ? upstreams.ask(dialogue, found.chain(), payments.address()) : UpstreamPlan.NONE;
         return new PoolPlan(
                 found.chain(), found, backup, chosen, percent, payments, stratum, dashboard, dataDirectory());
+    }
+
+    private PoolPlan planHosting(
+            Dialogue dialogue, FoundNode found, InetSocketAddress stratum, @Nullable InetSocketAddress dashboard) {
+        if (address != null) {
+            throw new ConfigurationException(
+                    "--address", "has no effect, because the upstream pays a new address of the wallet", "Remove it");
+        }
+        BigDecimal percent =
+                dialogue.ask(new Question("--fee", "Your commission in percent", "0"), fee, PoolPlan::parseFee);
+        List<UpstreamPlan.Entry> logins = upstreams.askForHosting(dialogue, found.chain());
+        NodeWallets wallets = new NodeWallets(found.endpoint());
+        String name = wallet.askForName(dialogue, wallets);
+        wallets.open(name);
+        // Each pool gets an address of its own, or their payments could not be told apart.
+        List<UpstreamPlan.Entry> pools = logins.stream()
+                .map(pool -> UpstreamQuestions.payingTo(pool, wallets.newAddress(name)))
+                .toList();
+        return new PoolPlan(
+                found.chain(),
+                found,
+                UpstreamPlan.probe(found.chain(), pools.get(0), pools.size() > 1 ? pools.get(1) : null),
+                Mode.HOSTING,
+                percent,
+                new PaymentPlan(null, wallets.url(name), false, wallets.advice()),
+                stratum,
+                dashboard,
+                dataDirectory());
     }
 
     private Path dataDirectory() {

@@ -21,7 +21,11 @@ final class MinerInstructions {
     List<String> lines() {
         String host = host(plan.listen());
         int port = plan.listen().getPort();
-        List<String> lines = new ArrayList<>(List.of(
+        List<String> lines = new ArrayList<>(plan.upstreams().instructions());
+        if (plan.mode() == Mode.HOSTING) {
+            lines.add("Add your customers on the Operator page, or with account import; see docs/start/host-customers.md");
+        }
+        lines.addAll(List.of(
                 "Enter this in your miner:",
                 "  Stratum host  " + host,
                 "  Stratum port  " + port,
@@ -52,6 +56,9 @@ final class MinerInstructions {
     private String user() {
         if (plan.mode() == Mode.OWN) {
             return "any name, such as rig1";
+        }
+        if (plan.mode() == Mode.HOSTING) {
+            return "CUSTOMER.rig1, with the name of the customer's account";
         }
         boolean addressIsTheMiners = plan.mode() == Mode.SOLO && plan.fee().signum() == 0 && plan.address() != null;
         return addressIsTheMiners

@@ -1,6 +1,7 @@
 package io.otedama.pool.init;
 
 import io.otedama.error.ConfigurationException;
+import java.math.BigDecimal;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
@@ -8,21 +9,32 @@ import java.util.stream.Stream;
 
 /** Who receives the block rewards of a new pool. */
 enum Mode {
-    SOLO("solo", "Each block pays the miner that found it. Miners log in with their address."),
-    OWN("", "Every block pays your own address. Miners log in with any name."),
-    SHARED("tides", "Each block is split by recent work. Miners log in with their address.");
+    SOLO("solo", "Each block pays the miner that found it. Miners log in with their address.", ""),
+    OWN("", "Every block pays your own address. Miners log in with any name.", ""),
+    SHARED("tides", "Each block is split by recent work. Miners log in with their address.", ""),
+    HOSTING("pplns", "What another pool pays you is split among your customers. Miners log in with a customer's name.", "underfull=scale");
 
     private final String scheme;
     private final String description;
+    private final String parameters;
 
-    Mode(String scheme, String description) {
+    Mode(String scheme, String description, String parameters) {
         this.scheme = scheme;
         this.description = description;
+        this.parameters = parameters;
     }
 
-    /** Returns the payout scheme; empty for none. */
-    String scheme() {
-        return scheme;
+    /** Returns the value of {@code payout}, with a fee in percent. */
+    String payout(BigDecimal fee) {
+        String all = Stream.of(fee.signum() == 0 ? "" : "fee=" + fee.toPlainString() + "%", parameters)
+                .filter(parameter -> !parameter.isEmpty())
+                .collect(Collectors.joining(","));
+        return scheme + (all.isEmpty() ? "" : ":" + all);
+    }
+
+    /** Returns whether the pool can owe its miners money. */
+    boolean keepsBalances() {
+        return this == SHARED || this == HOSTING;
     }
 
     String description() {
@@ -32,7 +44,7 @@ enum Mode {
     /** Returns the numbered choices, one per line. */
     static String menu() {
         return Stream.of(values())
-                .map(mode -> String.format(Locale.ROOT, "  %s) %-6s  %s\n", mode.number(), mode, mode.description))
+                .map(mode -> String.format(Locale.ROOT, "  %s) %-7s  %s\n", mode.number(), mode, mode.description))
                 .collect(Collectors.joining());
     }
 
@@ -43,7 +55,7 @@ enum Mode {
                         mode.name().equalsIgnoreCase(text) || mode.number().equals(text))
                 .findFirst()
                 .orElseThrow(() -> new ConfigurationException(
-                        "--mode", "'" + text + "' is not a mode", "Use solo, own or shared"));
+                        "--mode", "'" + text + "' is not a mode", "Use solo, own, shared or hosting"));
     }
 
     private String number() {

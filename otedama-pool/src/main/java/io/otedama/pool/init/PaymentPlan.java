@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The address of a new pool, and who pays the balances that its coinbases do not. Immutable.
  *
- * @param address null for a solo pool without a fee, and without a node
+ * @param address null for a solo pool without a fee, and for a pool that mines only at upstreams
  * @param wallet the URL of the wallet that pays them; null for none
  * @param isManual whether the operator has declared to pay them
  * @param advice what the operator should know about the wallet
@@ -31,7 +31,9 @@ record PaymentPlan(@Nullable String address, @Nullable String wallet, boolean is
     List<String> yaml(boolean hasFee) {
         List<String> lines = new ArrayList<>();
         if (wallet != null) {
-            lines.add("# The node's wallet, which owns that address and pays those miners. It uses the node's login.");
+            lines.add("# The node's wallet, which "
+                    + (address == null ? "pays the customers" : "owns that address and pays those miners")
+                    + ". It uses the node's login.");
             lines.add(entry("wallet", wallet));
             if (!hasFee) {
                 lines.add("# The pool takes no fee, so the miners who are paid share the transaction fee.");

@@ -79,6 +79,13 @@ record PoolPlan(
             lines.addAll(upstreams.yaml(chain));
             lines.add("");
         }
+        if (mode == Mode.HOSTING) {
+            lines.add("# Miners log in as CUSTOMER.WORKER. With an owner's link, customers manage their payouts and alerts.");
+            lines.add("accounts:");
+            lines.add("  " + entry("logins", "names"));
+            lines.add("  " + entry("selfService", "true"));
+            lines.add("");
+        }
         lines.add("# Stratum port and dashboard. 0.0.0.0 accepts other hosts; 127.0.0.1 accepts only this one.");
         lines.add(entry("listen", ListenAddress.format(listen)));
         lines.add(entry("http", http == null ? "off" : ListenAddress.format(http)));
@@ -88,6 +95,12 @@ record PoolPlan(
         lines.add("");
         lines.add("# The share journal, ledger, found blocks and keys.");
         lines.add(entry("data", data.toString()));
+        lines.add("");
+        lines.add("# Notifications of blocks, problems and offline workers; see docs/reference/health.md#notifications.");
+        lines.add("# notify:");
+        lines.add("#   - form: ntfy");
+        lines.add("#     to: https://ntfy.example/my-pool");
+        lines.add("#     workerSilence: 600");
         return String.join("\n", lines) + "\n";
     }
 
@@ -112,7 +125,7 @@ record PoolPlan(
     private void addRewards(List<String> lines) {
         lines.add("# " + mode.description());
         if (mode != Mode.OWN) {
-            lines.add(entry("payout", mode.scheme() + (fee.signum() == 0 ? "" : ":fee=" + fee.toPlainString() + "%")));
+            lines.add(entry("payout", mode.payout(fee)));
         }
         String address = address();
         if (address != null) {

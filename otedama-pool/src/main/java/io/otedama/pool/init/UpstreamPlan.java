@@ -3,11 +3,15 @@ package io.otedama.pool.init;
 import static io.otedama.pool.init.PoolPlan.entry;
 
 import io.otedama.chain.Network;
+import io.otedama.payout.EarningsRule;
+import io.otedama.pool.check.UpstreamCheck;
 import io.otedama.stratum.upstream.StratumUpstream;
 import io.otedama.upstream.WorkSource;
 import io.otedama.upstream.WorkSources;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,11 +22,38 @@ import org.jspecify.annotations.Nullable;
  * @param extranonceBytes the smallest extranonce2 that they grant, at most the default
  */
 record UpstreamPlan(
-        @Nullable StratumUpstream primary, @Nullable StratumUpstream backup, int extranonceBytes) {
+        @Nullable Entry primary, @Nullable Entry backup, int extranonceBytes) {
     static final UpstreamPlan NONE = new UpstreamPlan(null, null, WorkSources.DEFAULT_EXTRANONCE_BYTES);
 
     /** The conventional password for a pool that needs none. */
     private static final String NO_PASSWORD = "x";
+
+    /** @param paysTo the wallet's address for this pool's payments; empty if they are not shared */
+    record Entry(StratumUpstream login, String paysTo, EarningsRule pays) {
+        static Entry unshared(StratumUpstream login) {
+            return new Entry(login, "", EarningsRule.DEFAULT);
+        }
+    }
+
+    /** Logs in to each pool to learn its extranonce size. */
+    static UpstreamPlan probe(Network chain, @Nullable Entry primary, @Nullable Entry backup) {
+        int extranonceBytes = Stream.of(primary, backup)
+                .filter(Objects::nonNull)
+                .mapToInt(pool -> UpstreamCheck.extranonceBytes(pool.login(), chain))
+                .min()
+                .orElse(WorkSources.DEFAULT_EXTRANONCE_BYTES);
+        return new UpstreamPlan(primary, backup, extranonceBytes);
+    }
+
+    /** Returns what the operator must enter at these pools, without which they pay somebody else or nobody. */
+    List<String> instructions() {
+        return Stream.of(primary, backup)
+                .filter(Objects::nonNull)
+                .filter(pool -> !pool.paysTo().isEmpty() && !pool.login().user().startsWith(pool.paysTo()))
+                .map(pool -> "At " + pool.login().url() + ", set the payout address of " + pool.login().user() + " to "
+                        + pool.paysTo())
+                .toList();
+    }
 
     boolean isEmpty() {
         return primary == null && backup == null;
@@ -49,12 +80,19 @@ record UpstreamPlan(
         return lines;
     }
 
-    private static void addPool(List<String> lines, String name, StratumUpstream pool) {
+    private static void addPool(List<String> lines, String name, Entry upstream) {
+        StratumUpstream pool = upstream.login();
         lines.add("  - " + entry("name", name));
         lines.add("    " + entry("url", pool.url()));
         lines.add("    " + entry("user", pool.user()));
         if (!pool.password().equals(NO_PASSWORD)) {
             lines.add("    " + entry("password", pool.password()));
+        }
+        if (!upstream.paysTo().isEmpty()) {
+            lines.add("    # Whatever arrives at this address of the wallet is shared as earnings. Use it for nothing else.");
+            lines.add("    " + entry("paysTo", upstream.paysTo()));
+            lines.add("    # Which work a payment is for; see docs/guides/upstream-earnings.md.");
+            lines.add("    " + entry("pays", upstream.pays().toString()));
         }
     }
 }

@@ -1,20 +1,23 @@
 package io.otedama.pool.init;
 
+import io.otedama.chain.Address;
 import io.otedama.chain.Network;
 import io.otedama.error.ConfigurationException;
-import io.otedama.pool.check.UpstreamCheck;
+import io.otedama.payout.EarningsRule;
 import io.otedama.pool.init.Dialogue.Question;
+import io.otedama.pool.init.UpstreamPlan.Entry;
 import io.otedama.stratum.upstream.StratumUpstream;
-import io.otedama.upstream.WorkSources;
-import java.util.Objects;
+import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
 /** The options and questions of {@code init} that concern upstream pools; a picocli mixin. */
 final class UpstreamQuestions {
     private static final String NONE = "none";
+
+    /** The user name for a pool that pays the address with which one logs in, which does not exist yet. */
+    private static final String WALLET_ADDRESS = "address";
 
     /** A placeholder that lets a URL be validated before the user name is known. */
     private static final String PLACEHOLDER_USER = "nobody";
@@ -26,8 +29,14 @@ final class UpstreamQuestions {
                     + " HOST:PORT/KEY for Stratum V2.")
     private @Nullable String upstream;
 
-    @Option(names = "--user", paramLabel = "NAME", description = "Your account or address at the --upstream pool.")
+    @Option(names = "--user", paramLabel = "NAME", description = "Your account or address at the --upstream pool. With --mode hosting, the word " + WALLET_ADDRESS + " stands for a new address of the wallet.")
     private @Nullable String user;
+
+    @Option(
+            names = "--pays",
+            paramLabel = "RULE",
+            description = "With --mode hosting, how the upstream pools pay: daily (default), or blocks if in the coinbase.")
+    private @Nullable String pays;
 
     @Option(
             names = "--backup",
@@ -41,8 +50,7 @@ final class UpstreamQuestions {
             description = "Your account or address at the --backup pool. Default: --user, or else --address.")
     private @Nullable String backupUser;
 
-    /** Returns whether the new pool mines at another pool instead of a node. */
-    boolean replacesNode() {
+    boolean hasUpstream() {
         return upstream != null;
     }
 
@@ -50,8 +58,11 @@ final class UpstreamQuestions {
         return backup != null && !NONE.equalsIgnoreCase(backup.strip());
     }
 
-    void rejectContradictions() {
-        if (user != null && upstream == null) {
+    void rejectContradictions(boolean isHosting) {
+        if (pays != null && !isHosting) {
+            throw new ConfigurationException("--pays", "has no effect without --mode hosting", "Add that, or remove it");
+        }
+        if (user != null && upstream == null && !isHosting) {
             throw new ConfigurationException(
                     "--user", "has no effect without --upstream", "Add --upstream, or use --backup-user for --backup");
         }
@@ -73,21 +84,59 @@ final class UpstreamQuestions {
                         parseUrl("--upstream", upstream),
                         new Question("--user", "Your account or address at that pool", null),
                         user);
+        return UpstreamPlan.probe(
+                chain,
+                primary == null ? null : Entry.unshared(primary),
+                askForBackup(dialogue, primary, address).map(Entry::unshared).orElse(null));
+    }
+
+    /** Asks for the pools whose payments a hosting pool shares, the primary one first. They have no address yet. */
+    List<Entry> askForHosting(Dialogue dialogue, Network chain) {
+        String url = dialogue.ask(
+                new Question("--upstream", "URL of the pool to mine at, such as stratum+tcp://HOST:PORT", null),
+                upstream,
+                text -> parseUrl("--upstream", text));
+        Question login = new Question(
+                "--user", "Your account at that pool, or the word " + WALLET_ADDRESS + " if its logins are addresses", null);
+        Entry primary = askHowItPays(dialogue, requireNoAddress("--user", askForLogin(dialogue, url, login, user), chain));
+        return askForBackup(dialogue, primary.login(), null)
+                .map(pool -> List.of(primary, askHowItPays(dialogue, requireNoAddress("--backup-user", pool, chain))))
+                .orElse(List.of(primary));
+    }
+
+    private static StratumUpstream requireNoAddress(String option, StratumUpstream pool, Network chain) {
+        if (Address.tryParse(pool.user().replaceFirst("\\..*", ""), chain).isPresent()) {
+            throw new ConfigurationException(
+                    option,
+                    "is an address, so that pool would pay it, and the customers would earn nothing",
+                    "Write the word " + WALLET_ADDRESS + " instead, which stands for a new address of the wallet");
+        }
+        return pool;
+    }
+
+    private Entry askHowItPays(Dialogue dialogue, StratumUpstream pool) {
+        Question question = new Question("--pays", "How it pays: daily, or blocks if in the coinbase", "daily");
+        return new Entry(
+                pool, "", dialogue.ask(question, pays, text -> InitCommand.asOption("--pays", () -> EarningsRule.parse(text))));
+    }
+
+    /** Gives a pool of {@link #askForHosting} its address. */
+    static Entry payingTo(Entry pool, String address) {
+        StratumUpstream login = pool.login();
+        String name = login.user().replaceFirst("(?i)^" + WALLET_ADDRESS + "(?=\\.|$)", address);
+        return new Entry(StratumUpstream.of(login.url(), name).withPassword(login.password()), address, pool.pays());
+    }
+
+    private Optional<StratumUpstream> askForBackup(
+            Dialogue dialogue, @Nullable StratumUpstream primary, @Nullable String address) {
         String source = primary == null ? "the node" : "that pool";
         Question backupUrl = new Question("--backup", "URL of a backup pool, used while " + source + " is down", NONE);
         Question backupLogin = new Question(
                 "--backup-user",
                 "Your account or address at the backup pool",
                 primary == null ? address : primary.user());
-        StratumUpstream backupPool = dialogue.ask(backupUrl, backup, UpstreamQuestions::parseBackup)
-                .map(url -> askForLogin(dialogue, url, backupLogin, backupUser))
-                .orElse(null);
-        int extranonceBytes = Stream.of(primary, backupPool)
-                .filter(Objects::nonNull)
-                .mapToInt(pool -> UpstreamCheck.extranonceBytes(pool, chain))
-                .min()
-                .orElse(WorkSources.DEFAULT_EXTRANONCE_BYTES);
-        return new UpstreamPlan(primary, backupPool, extranonceBytes);
+        return dialogue.ask(backupUrl, backup, UpstreamQuestions::parseBackup)
+                .map(url -> askForLogin(dialogue, url, backupLogin, backupUser));
     }
 
     private static Optional<String> parseBackup(String text) {

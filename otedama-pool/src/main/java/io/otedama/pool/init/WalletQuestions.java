@@ -12,7 +12,7 @@ import picocli.CommandLine.Option;
 
 /**
  * The options and questions of {@code init} that decide how a shared pool pays the miners for whom a coinbase has no
- * room; a picocli mixin. A wallet is created only on request, never by {@code --yes} alone.
+ * room, and a hosting pool its customers; a picocli mixin. A wallet is created only on request, never by {@code --yes} alone.
  */
 final class WalletQuestions {
     private static final String WALLET = "--wallet";
@@ -28,12 +28,12 @@ final class WalletQuestions {
             """;
 
     private static final String ENABLE_WALLET =
-            "Start the daemon without disablewallet=1 and allow its wallet calls, or use " + MANUAL;
+            "Start the daemon without disablewallet=1 and allow its wallet calls";
 
     @Option(
             names = WALLET,
             paramLabel = "NAME",
-            description = "With --mode shared: pay miners from this wallet of the node, which is created if it does not"
+            description = "With --mode shared or hosting: pay miners from this wallet of the node, which is created if it does not"
                     + " exist. The pool's address is then taken from it.")
     private @Nullable String wallet;
 
@@ -48,19 +48,44 @@ final class WalletQuestions {
      * @throws ConfigurationException if they conflict with each other or with the mode
      */
     void rejectContradictions(Mode mode) {
-        if (mode != Mode.SHARED && (wallet != null || manual)) {
+        if (mode == Mode.HOSTING && manual) {
+            throw new ConfigurationException(
+                    MANUAL, "does not apply, because a hosting pool finds its earnings in a wallet", "Use " + WALLET + " NAME");
+        }
+        if (!mode.keepsBalances() && (wallet != null || manual)) {
             throw new ConfigurationException(
                     manual ? MANUAL : WALLET,
-                    "has no effect, because only a shared pool owes miners money",
-                    "Remove it, or use --mode shared");
+                    "has no effect, because only a shared or hosting pool owes miners money",
+                    "Remove it, or use --mode shared or hosting");
         }
         if (wallet != null && manual) {
             throw new ConfigurationException(MANUAL, "cannot be combined with " + WALLET, "Give one or the other");
         }
-        if (wallet != null && !NAME.matcher(wallet.strip()).matches()) {
+        if (wallet != null) {
+            var unused = parseName(wallet.strip());
+        }
+    }
+
+    /** Asks for the name of the wallet that a hosting pool cannot do without, and does not open it yet. */
+    String askForName(Dialogue dialogue, NodeWallets wallets) {
+        String proposed = wallets.proposeName()
+                .orElseThrow(() -> noWallet(ENABLE_WALLET));
+        if (proposed.equals(NodeWallets.ONLY_WALLET)) {
+            return proposed;
+        }
+        Question question = new Question(
+                WALLET,
+                "The node's wallet that pays your customers, which is created if it does not exist",
+                dialogue.isInteractive() ? proposed : null);
+        return dialogue.ask(question, wallet, WalletQuestions::parseName);
+    }
+
+    private static String parseName(String name) {
+        if (!NAME.matcher(name).matches()) {
             throw new ConfigurationException(
                     WALLET, "is not the name of a wallet", "Give a name such as otedama, not a URL or a path");
         }
+        return name;
     }
 
     /**
@@ -164,7 +189,11 @@ final class WalletQuestions {
     }
 
     private static ConfigurationException noWallet() {
-        return new ConfigurationException(WALLET, "is not available, because the node offers no wallet", ENABLE_WALLET);
+        return noWallet(ENABLE_WALLET + ", or use " + MANUAL);
+    }
+
+    private static ConfigurationException noWallet(String remedy) {
+        return new ConfigurationException(WALLET, "is not available, because the node offers no wallet", remedy);
     }
 
     private static String describeAction(String name) {
