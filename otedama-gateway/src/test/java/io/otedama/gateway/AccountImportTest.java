@@ -188,6 +188,10 @@ class AccountImportTest {
             {"fee", "1.2345%", "at most two decimals"},
             {"fee", "=A1*2", "does not begin with a number"},
             {"threshold", "500000", "Write it in coins with the ticker"},
+            {"threshold (BTC)", "500000", "could mean coins or base units"},
+            {"opening balance", "25", "could mean coins or base units"},
+            {"opening balance (BTC)", "-0.5", "is negative"},
+            {"opening balance (BTC)", "5 USD", "is not an amount in BTC"},
             {"threshold (BTC)", "0", "is not above zero"},
             {"threshold (BTC)", "0.000000001", "more than 8 decimals"},
             {"threshold (BTC)", "5 LTC", "is not an amount in BTC"},
@@ -289,6 +293,45 @@ class AccountImportTest {
         assertThat(rig.accounts.count()).isZero();
         assertThat(counts(ok(rig.upload(rig.http.adminKey, file, false)))).containsExactly(2, 0, 0);
         assertThat(counts(ok(rig.upload(key, file, false)))).containsExactly(0, 0, 2);
+    }
+
+    @Test
+    void unrelatedColumnsAreIgnoredButNoneThatMayBeAboutMoney() {
+        JsonNode summary = imported("Company,name,E-mail address,Notes,threshold\nAcme Ltd,acme,a@acme.example,,0.005");
+
+        assertThat(account("acme").payout("BTC").threshold()).isEqualTo(500_000);
+        assertThat(summary.at("/warnings/0").asText()).endsWith("ignored: Company, E-mail address, Notes");
+        for (String heading : List.of("Unpaid", "closing balance", "BTC address", "Commission", "treshold", "Due (BTC)")) {
+            assertThat(errors("name," + heading + "\nbob,1")).singleElement().asString().contains("unknown column");
+        }
+    }
+
+    @Test
+    void openingBalancesNeedTheOperatorAndAreNoEarningsInStatementsAndTheFeed() {
+        String file = "\ufeffName;Opening balance (BTC)\r\nacme;0,25\r\nberg;4E-02\r\nnil;\r\n";
+        for (boolean isDryRun : List.of(true, false)) {
+            assertThat(rig.upload(rig.key("accounts:write"), file.getBytes(UTF_8), isDryRun).statusCode())
+                    .isEqualTo(403);
+        }
+        assertThat(errors(file.replace("0,25", "301"))).singleElement().asString().contains("nobody else is owed");
+        assertThat(errors(file.replace("BTC", "sats"))).singleElement().asString().contains("a coin that this pool mines");
+        assertThat(errors("name,fee,opening balance (DOGE)\nbob,,1")).singleElement().asString().contains("a file of their own");
+
+        JsonNode summary = imported(file);
+
+        assertThat(summary.at("/openingBalances/total").asLong()).isEqualTo(29_000_000);
+        assertThat(summary.at("/changes/0/settings/0/after").asText()).isEqualTo("0.25000000 BTC");
+        assertThat(counts(imported(file))).containsExactly(0, 0, 3);
+        assertThat(errors(file.replace("0,25", "0,26")))
+                .singleElement()
+                .asString()
+                .contains("line 2, column Opening balance (BTC): is 0.26 BTC, but 'acme' already has");
+        assertThat(ok(rig.http.admin("GET", "/api/v1/admin/ledger/feed?after=start", null)).get("items"))
+                .filteredOn(entry -> entry.path("reason").asText().equals("imported opening balance"))
+                .extracting(entry -> entry.get("payable").asLong())
+                .containsExactly(-29_000_000L, 25_000_000L, 4_000_000L);
+        await().untilAsserted(() -> assertThat(rig.http.admin("GET", "/api/v1/miners/acme/statement", null).body())
+                .contains("IMPORTED_BALANCE", "\"credits\":0", "\"corrections\":25000000"));
     }
 
     @Test

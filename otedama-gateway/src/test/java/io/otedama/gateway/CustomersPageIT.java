@@ -88,6 +88,23 @@ class CustomersPageIT extends BrowserSession {
     }
 
     @Test
+    void openingBalancesArePreviewedWithTheirTotal(@TempDir Path directory) throws IOException {
+        Path file = Files.writeString(
+                directory.resolve("moving.csv"), "name,<i>Company</i>,opening balance\nberg,Berg AG,0.25\nacme,Acme,0.04\n");
+        signIn(rig.http.adminKey);
+        DashboardDialog dialog = DashboardDialog.open(page, "import-accounts");
+        page.find(".ask [name=file]").sendKeys(file.toString());
+        dialog.submit();
+
+        page.awaitText(".ask .summary", "Opening balances of 0.29 BTC for 2 accounts");
+        assertThat(dialog.summary()).contains("0.25000000 BTC", "ignored: <i>Company</i>");
+        checkBothWidths("customers-import-balances");
+        dialog.finish();
+
+        awaitAccounts("00123", "acme", "berg", "nordic-hydro", "sunfarm");
+    }
+
+    @Test
     void anEditedExportIsPreviewedAndImported(@TempDir Path directory) throws IOException {
         browser.executeCdpCommand(
                 "Browser.setDownloadBehavior", Map.of("behavior", "allow", "downloadPath", directory.toString()));

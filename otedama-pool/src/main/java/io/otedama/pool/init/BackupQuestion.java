@@ -60,6 +60,9 @@ final class BackupQuestion {
     }
 
     private static List<String> settingsFor(String answer) {
+        if (answer.isEmpty()) { // As a path, that is the working directory.
+            throw new ConfigurationException(OPTION, "is empty", "Give a directory, none, or " + LATER);
+        }
         if (answer.equalsIgnoreCase(LATER)) {
             return UNDECIDED;
         }

@@ -314,6 +314,52 @@ class InitCommandTest {
         }
     }
 
+    @Test
+    void aHostingPoolIsSetUpByQuestionsWithAnAddressForEachUpstream() throws IOException {
+        startWithCookie("bitcoin", Network.BITCOIN_REGTEST);
+        String backup = Files.createDirectory(home.resolve("backup")).toString();
+        try (Otedama hub = hub();
+                Otedama spare = hub()) {
+            String answers = String.join(
+                    "\n", "4", "2,5", "", url(hub), "farm", "", "weekly", "", url(spare), "address.x", "", "blocks", "", backup);
+
+            assertThat(init(answers + "\n")).isEqualTo(ExitCode.OK);
+
+            List<UpstreamSettings.Entry> pools = settings().upstreams().entries();
+            assertThat(pools).extracting(UpstreamSettings.Entry::paysTo).doesNotContain("").doesNotHaveDuplicates();
+            assertThat(pools.get(1).login().user()).isEqualTo(pools.get(1).paysTo() + ".x");
+            assertThat(settings().payout()).isEqualTo(PayoutTerms.parse("pplns:fee=2.5%,underfull=scale"));
+            assertThat(file()).content().contains("logins: names", "pays: 'daily:", "pays: blocks", "to: " + backup);
+            assertThat(output()).contains("check: ok", "payout address of farm to " + pools.get(0).paysTo());
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "--upstream, --backup-to none",
+        "--user, --backup-to none --upstream URL",
+        "--user, --backup-to none --upstream URL --user " + ADDRESS + ".farm",
+        "--backup-to, --upstream URL --user farm",
+        "--pays, --backup-to none --upstream URL --user farm --pays weekly",
+        "--address, --backup-to none --upstream URL --user farm --address " + ADDRESS,
+        "--manual-payments, --backup-to none --upstream URL --user farm --manual-payments"
+    })
+    void aHostingPoolNamesTheOptionThatIsMissingOrWrong(String key, String options) throws IOException {
+        startWithCookie("bitcoin", Network.BITCOIN_REGTEST);
+        String all = "--yes --mode hosting " + options.replace("URL", "stratum+tcp://127.0.0.1:" + nodes.get(0).port());
+
+        assertRejected(key, () -> init("", all.split(" ", -1)));
+    }
+
+    @Test
+    void theExampleRecipientReportsOfflineWorkers() throws IOException {
+        startWithCookie("bitcoin", Network.BITCOIN_REGTEST);
+
+        init("", "--yes");
+
+        assertThat(file()).content().containsSubsequence("# notify:", "workerSilence: 600");
+    }
+
     private Otedama hub() {
         return Otedama.builder()
                 .node(start(Network.BITCOIN_REGTEST, "hub", "hub").url())

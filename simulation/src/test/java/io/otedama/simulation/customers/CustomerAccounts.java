@@ -47,6 +47,7 @@ public final class CustomerAccounts implements Feature {
         new Settlements(application, mirrors).install(world);
         if (choices.isChosen("names")) {
             new Rebates(application).install(world);
+            new OpeningBalances(application).install(world);
             SelfService selfService = new SelfService(application, delayHours * World.STEPS_PER_HOUR);
             selfService.install(world);
             new RestoreRemedies(application, selfService).install(world);
