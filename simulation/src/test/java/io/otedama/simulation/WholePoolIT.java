@@ -456,7 +456,7 @@ class WholePoolIT {
                 1,
                 "scheme=pplns,backups=true,backupHours=12,accounts=true,names=true,miners=3,miner-1=split,miner-2=name,"
                         + "miner-3=settled,lastSignUpHour=0,routineAccountChanges=false",
-                "30:move-in,31:kill-while-paying,66:restore");
+                "40:move-in,41:kill-while-paying,66:restore");
         assertThat(result.notes()).anyMatch(note -> note.contains("a repeated import credits nothing"));
         assertThat(result.notes()).anyMatch(note -> note.contains("may have been credited before"));
     }
