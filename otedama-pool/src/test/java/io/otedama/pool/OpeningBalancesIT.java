@@ -177,7 +177,7 @@ class OpeningBalancesIT {
                 http: 127.0.0.1:%d
                 data: %s
                 %s
-                """.replaceFirst("%1\\$s", "%<s").formatted(node.url(), newAddress(node), api.port(), directory.resolve("data"), more));
+                """.formatted(node.url(), newAddress(node), api.port(), directory.resolve("data"), more));
     }
 
     private String save(String content) throws IOException {
