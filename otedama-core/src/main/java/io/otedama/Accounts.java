@@ -148,7 +148,8 @@ public final class Accounts {
 
     /**
      * Creates an owner's link, {@code /#/owner/SECRET}, for each of these accounts that has none. It needs {@link
-     * AccountPolicy#selfService()}. The pool stores only hashes of the secrets.
+     * AccountPolicy#selfService()}. The pool stores only hashes of the secrets, so if a repeated call omits an account whose
+     * secret you never received, call {@link #revokeOwner} first.
      *
      * @return the new secrets by account
      */

@@ -10,7 +10,7 @@ import { section } from "./parts.js";
 
 const PATH = "admin/accounts/links";
 const BULK_TIMEOUT_MS = 120_000;
-const REVOCATION = "The current link stops working immediately, and its pending address requests are cancelled.";
+const REVOCATION = "The current link stops working immediately, and its pending address requests are cancelled. Its other changes stay, so check the history.";
 
 /** A reverse proxy may serve the dashboard below a path. */
 function dashboardUrl() {

@@ -104,6 +104,7 @@ function addressButton(coin, save) {
       const account = await save({ ...request, dryRun: true }).catch(locate);
       return { request, summary: forCoin(account.addressChanges, coin) ? accountAddressAlert(account, coin) : h("p", null, "You have been paid at this address so far, so there is no delay.") };
     },
-    run: save,
+    // The pending request appears at the top of the page. The dialog closes first, because that scrolls to its button.
+    run: (request) => save(request).then(() => setTimeout(() => scrollTo(0, 0))),
   }), OWNER_ACTION);
 }

@@ -60,6 +60,12 @@ public record LinksAction(LinkKind kind, Map<String, String> hashes, boolean rep
         return report;
     }
 
+    /** A repetition cannot show the secrets of an attempt that failed late, so none are issued while the backup is behind. */
+    @Override
+    public boolean countsEachTime() {
+        return issues();
+    }
+
     private boolean issues() {
         return !hashes.values().stream().allMatch(String::isEmpty);
     }

@@ -34,23 +34,13 @@ class OwnerPageIT extends BrowserSession {
         rig.close();
     }
 
-    private void checkBothWidths(String name) {
-        assertThat(page.accessibilityViolations()).isEmpty();
-        page.screenshot(name + "-desktop");
-        page.phone(false);
-        page.assertFitsThePhone();
-        assertThat(page.accessibilityViolations()).isEmpty();
-        page.screenshot(name + "-phone");
-        page.desktop(false);
-    }
-
     @Test
     void fromTheLinkToAnApprovedAddress(@TempDir Path downloads) throws IOException {
         String link = issueLinks(downloads);
         page.open(link);
         changeThreshold();
         requestAddress();
-        checkBothWidths("owner-page");
+        page.checkBothWidths("owner-page");
         DashboardDialog.open(page, "cancel-request").finish();
         page.awaitText("main", text -> !text.contains(RigPool.BOB));
         assertThat(rig.accounts.addressChanges("acme")).isEmpty();
@@ -61,7 +51,7 @@ class OwnerPageIT extends BrowserSession {
         page.find("td[data-label=Account] a").click();
         page.awaitText(".activity", "every-run → weekly");
         assertThat(page.text(".activity")).contains("<img src=x>", "Owner's link", "first admin key");
-        checkBothWidths("owner-history");
+        page.checkBothWidths("owner-history");
         DashboardDialog.open(page, "approve-address").finish();
         page.awaitText("main", text -> !text.contains("take effect on"));
         DashboardDialog.open(page, "revoke-owner").finish();
@@ -77,7 +67,7 @@ class OwnerPageIT extends BrowserSession {
         browser.executeCdpCommand("Browser.setDownloadBehavior", Map.of("behavior", "allow", "downloadPath", downloads.toString()));
         page.signIn(rig.http.uri("/").toString(), rig.http.adminKey, "customers");
         DashboardDialog dialog = DashboardDialog.open(page, "issue-links").click("[name=kind] option:last-child");
-        checkBothWidths("owner-links");
+        page.checkBothWidths("owner-links");
         dialog.submit().submit().click("#save-links");
         Path file = downloads.resolve("links.csv");
         await().atMost(DashboardPage.TIMEOUT).untilAsserted(() -> assertThat(file).content().hasLineCount(2));
@@ -88,7 +78,7 @@ class OwnerPageIT extends BrowserSession {
     private void changeThreshold() {
         DashboardDialog dialog = DashboardDialog.open(page, "edit-payouts").click("[name=schedule] option:nth-child(3)");
         assertThat(dialog.type(Map.of("threshold", "500000")).submitForError()).contains("Use 0.0001 BTC to 0.01 BTC");
-        checkBothWidths("owner-threshold");
+        page.checkBothWidths("owner-threshold");
         dialog.type(Map.of("threshold", "0.005")).finish();
         page.awaitText("main .wide-facts", "At most once a week");
     }

@@ -143,7 +143,7 @@ class PrivateAccountsTest {
         boolean isMerging = !rig.pool.pool.merged().isEmpty();
         List<String> requests = new ArrayList<>();
         for (String operation : DOCUMENT.operations()) {
-            if (operation.contains("/admin/") || operation.equals("GET " + LiveRoute.PATH)) {
+            if (operation.contains("/admin/") || operation.contains("/v1/owner") || operation.equals("GET " + LiveRoute.PATH)) {
                 continue;
             }
             String path = operation

@@ -101,13 +101,16 @@ public final class OwnerRoutes {
                 Watchers.linkHash(request.caller()), AccountRoutes.patched(request, owned(request).settings()));
         OperatorLedger ledger = AccountRoutes.ledger(pool);
         try {
-            AccountOutcome outcome = AccountRoutes.translated(() ->
-                    request.bodyFlag("dryRun") ? ledger.preview(action) : ledger.applyAsOwner(action).join());
+            // Only a real change may occupy a thread until it is backed up, because only those are limited.
+            AccountOutcome planned = AccountRoutes.translated(() -> ledger.preview(action));
+            AccountOutcome outcome = request.bodyFlag("dryRun") || !planned.isChanged()
+                    ? planned
+                    : AccountRoutes.translated(() -> ledger.applyAsOwner(action).join());
             return Reply.ok(view(outcome.account(), outcome.isChanged()));
         } catch (OwnerLimitException e) {
             throw new ProblemException(ProblemType.TOO_MANY_REQUESTS, String.valueOf(e.getMessage()), e.waitSeconds());
         } catch (CompletionException backupPending) { // Its message names the backup's location.
-            throw new ProblemException(ProblemType.UNAVAILABLE, "The change is saved, but not yet backed up. Send it again later");
+            throw new ProblemException(ProblemType.UNAVAILABLE, "The change is saved, but not yet backed up. Check your settings later");
         }
     }
 
