@@ -12,6 +12,7 @@ import io.otedama.storage.journal.JournalConfig;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -48,5 +49,25 @@ class LedgerStatementCommandTest {
 
         assertThat(run.exitCode()).isNotZero();
         assertThat(run.err()).contains("--from", "20261201", "YYYY-MM-DD");
+    }
+
+    @Test
+    void reportIsTheSameWithAndWithoutAQueryStore() {
+        String[] report = {"ledger", "report", "--month", "2026-12", "--data", data.toString()};
+        List<String> replayed = CommandRun.of(report).out();
+        assertThat(CommandRun.of("store", "rebuild", "--data", data.toString()).exitCode()).isZero();
+
+        assertThat(CommandRun.of(report).out())
+                .isEqualTo(replayed)
+                .anyMatch(line -> line.matches("pool:reserve +1.50000000 .* 1.50000000 *"))
+                .endsWith("period: from=2026-12-01T00:00:00Z to=2027-01-01T00:00:00Z");
+    }
+
+    @Test
+    void reportRejectsAnInvalidMonth() {
+        CommandRun run = CommandRun.of("ledger", "report", "--month", "December", "--data", data.toString());
+
+        assertThat(run.exitCode()).isNotZero();
+        assertThat(run.err()).contains("--month", "December", "YYYY-MM");
     }
 }

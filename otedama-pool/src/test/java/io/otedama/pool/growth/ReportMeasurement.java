@@ -1,0 +1,192 @@
+package io.otedama.pool.growth;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.otedama.Pool;
+import io.otedama.StoreProjector;
+import io.otedama.account.Account;
+import io.otedama.account.RegisteredAccount;
+import io.otedama.chain.BlockTemplate;
+import io.otedama.chain.Difficulty;
+import io.otedama.chain.Hash256;
+import io.otedama.chain.Network;
+import io.otedama.chain.ShareTarget;
+import io.otedama.chain.Target;
+import io.otedama.chain.Work;
+import io.otedama.gateway.Gateway;
+import io.otedama.gateway.view.PoolSource;
+import io.otedama.internal.LittleEndian;
+import io.otedama.payout.PayoutTerms;
+import io.otedama.session.ShareSubmission;
+import io.otedama.share.ShareVerdict;
+import io.otedama.spi.AccountRecord;
+import io.otedama.spi.BootRecord;
+import io.otedama.spi.ConfigRecord;
+import io.otedama.spi.EarningsRecord;
+import io.otedama.spi.JobRecord;
+import io.otedama.spi.MiningJob;
+import io.otedama.spi.PeriodReport;
+import io.otedama.spi.ReceiptRecord;
+import io.otedama.spi.RecordView;
+import io.otedama.spi.ShareJournal;
+import io.otedama.spi.ShareRecord;
+import io.otedama.spi.TransferRecord;
+import io.otedama.spi.WalletReceipt;
+import io.otedama.spi.WorkerRecord;
+import io.otedama.storage.jdbc.SqliteStore;
+import io.otedama.storage.journal.Durability;
+import io.otedama.storage.journal.FileJournal;
+import io.otedama.storage.journal.JournalConfig;
+import io.otedama.storage.snapshot.FileLedgerStore;
+import io.otedama.testkit.FakeAddresses;
+import io.otedama.testkit.FakeFrontEnd;
+import io.otedama.testkit.FakeMiner;
+import io.otedama.testkit.FakeNode;
+import io.otedama.testkit.PlainJob;
+import io.otedama.testkit.PlainPool;
+import io.otedama.testkit.Tags;
+import java.net.InetSocketAddress;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicReference;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Measures the report over HTTP while a miner submits shares. For 38 days, each of 100,000 accounts has mined for an upstream
+ * pool that paid daily, and each has had one transfer to an address of its own. Not part of the build: run it with {@code
+ * -Dtest=ReportMeasurement}. {@code -Dreport.data=DIRECTORY} keeps the journal and the store for the next run.
+ */
+@Timeout(3_600)
+@Tag(Tags.MANUAL)
+class ReportMeasurement {
+    private static final int ACCOUNTS = 100_000;
+    private static final int DAYS = 38;
+    private static final int ROUNDS = 3;
+    private static final int FLUSH_EVERY = 512;
+    private static final long REWARD = 5_000_000_000L;
+    private static final long START = Instant.parse("2025-01-01T03:00:00Z").toEpochMilli();
+    private static final String UPSTREAM = FakeAddresses.of(ACCOUNTS + 1);
+    private static final PayoutTerms TERMS = PayoutTerms.parse("prop:fee=2%");
+
+    private final ByteBuffer bytes = LittleEndian.bytes(RecordView.MAX_BYTES);
+    private final FakeFrontEnd frontEnd = new FakeFrontEnd();
+    private final AtomicReference<String> key = new AtomicReference<>("");
+    private long records;
+    private long extranonce;
+
+    @Test
+    void responseTime(@TempDir Path temporary) throws Exception {
+        Path data = Path.of(System.getProperty("report.data", temporary.toString()));
+        FileJournal journal = FileJournal.open(data.resolve("journal"), JournalConfig.defaults().withDurability(Durability.OPERATING_SYSTEM));
+        SqliteStore store = SqliteStore.at(data.resolve("store.db"));
+        if (journal.durableSequence() == 0) {
+            write(journal);
+        }
+        try (StoreProjector projector = new StoreProjector(journal, store)) {
+            projector.catchUp();
+        }
+        try (Pool pool = PlainPool.builder(new FakeNode(FakeNode.EASY_BITS), frontEnd)
+                .payoutAddress(FakeAddresses.of(0))
+                .payout(TERMS)
+                .journal(journal)
+                .ledgerStore(FileLedgerStore.open(data.resolve("snapshots")))
+                .store(store)
+                .build()) {
+            pool.start();
+            await().atMost(Duration.ofMinutes(10)).until(() -> store.position().sequence() >= journal.durableSequence());
+            try (Gateway gateway = Gateway.builder().pool(PoolSource.of(pool)).listen(new InetSocketAddress("127.0.0.1", 0)).oneTimeKey(key::set).build()) {
+                gateway.start();
+                FakeMiner miner = new FakeMiner(frontEnd, FakeAddresses.of(1) + ".rig", "x");
+                for (String query : List.of("month=2025-01", "month=2025-01&format=csv", "from=2025-01-05&to=2025-02-04")) {
+                    for (int round = 0; round < ROUNDS; round++) {
+                        measure(URI.create("http://127.0.0.1:" + gateway.port() + "/api/v1/admin/report?" + query), miner);
+                    }
+                }
+            }
+            List<PeriodReport.Row> rows = store.periodReport(0, Long.MAX_VALUE).orElseThrow().rows();
+            assertThat(rows).filteredOn(row -> row.net() > 0).hasSize(ACCOUNTS + 1);
+            assertThat(rows.stream().mapToLong(PeriodReport.Row::commission).sum()).isEqualTo(store.account("pool:fee").orElseThrow().payable());
+        }
+    }
+
+    private void measure(URI report, FakeMiner miner) throws InterruptedException {
+        HttpRequest request = HttpRequest.newBuilder(report).header("Authorization", "Bearer " + key.get()).build();
+        HttpClient client = HttpClient.newHttpClient();
+        List<Long> shareNanos = new ArrayList<>();
+        long start = System.nanoTime();
+        CompletableFuture<HttpResponse<byte[]>> response = client.sendAsync(request, HttpResponse.BodyHandlers.ofByteArray());
+        do {
+            MiningJob job = frontEnd.ingress().currentJob();
+            miner.session.assign(job);
+            ShareSubmission share = miner.solve(job, ++extranonce, Target.MAX, job.networkTarget());
+            long submitted = System.nanoTime();
+            assertThat(miner.submit(share)).isEqualTo(ShareVerdict.ACCEPTED);
+            shareNanos.add(System.nanoTime() - submitted);
+            Thread.sleep(10); // The pace of the miner.
+        } while (!response.isDone());
+        assertThat(response.join().statusCode()).isEqualTo(200);
+        Collections.sort(shareNanos);
+        System.out.printf("%-32s %5.1f s, %,d bytes; %d shares, median %.1f ms, slowest %.0f ms%n", report.getQuery(),
+                (System.nanoTime() - start) / 1e9, response.join().body().length, shareNanos.size(),
+                shareNanos.get(shareNanos.size() / 2) / 1e6, Collections.max(shareNanos) / 1e6);
+    }
+
+    private void write(ShareJournal journal) {
+        append(journal, new BootRecord().encode(bytes, START, 1, Network.BITCOIN_REGTEST.genesis(), "otedama").withNewestRules());
+        append(journal, new ConfigRecord().encodeKeeping(bytes, START, TERMS.scheme(), TERMS.parameterText(), TERMS.feeBasisPoints(), 0, ""));
+        append(journal, EarningsRecord.of(START, 1, UPSTREAM, "daily", 100));
+        BlockTemplate template = BlockTemplate.builder().version(1).previousBlock(Hash256.ZERO).height(1).bits(LargeJournal.BITS)
+                .minTime(1).curTime(2).coinbaseValue(REWARD).build();
+        append(journal, JobRecord.ofUpstream(START, new PlainJob(1, Hash256.ZERO, LargeJournal.BITS), UPSTREAM, template, REWARD));
+        for (int id = 1; id <= ACCOUNTS; id++) {
+            Account account = Account.named(name(id)).withFee(id % 10 * 50).withVersion(1);
+            append(journal, AccountRecord.of(START, new RegisteredAccount(account, false, Map.of(), "")));
+            append(journal, WorkerRecord.of(START, id, name(id) + ".rig", name(id), true));
+        }
+        for (int day = 0; day < DAYS; day++) {
+            writeDay(journal, day);
+        }
+        journal.flush();
+    }
+
+    private void writeDay(ShareJournal journal, int day) {
+        long millis = START + Duration.ofDays(day).toMillis();
+        Hash256 txid = Hash256.ofDisplay("%064x".formatted(day));
+        if (day > 0) {
+            append(journal, ReceiptRecord.of(millis, new WalletReceipt(txid, UPSTREAM, REWARD, txid, day, millis, false, 100)));
+        }
+        for (int id = 1; id <= ACCOUNTS; id++) {
+            ShareTarget target = new ShareTarget(Difficulty.ONE, Target.MAX, new Work(0, 10_000 + id % 1_500));
+            append(journal, new ShareRecord().encode(bytes, millis, 1, id, ShareRecord.upstreamFlags(1, false), txid.toBytes(), target, LargeJournal.BITS));
+            if (day == DAYS / 2) {
+                append(journal, TransferRecord.of(millis, name(id), 1, Map.of(FakeAddresses.of(id), 500_000L)));
+            }
+        }
+    }
+
+    private static String name(int id) {
+        return "customer" + id;
+    }
+
+    private void append(ShareJournal journal, RecordView record) {
+        journal.append(record);
+        if (++records % FLUSH_EVERY == 0) {
+            journal.flush();
+        }
+    }
+}
