@@ -12,12 +12,12 @@ const PATH = "admin/report";
 const TIMEOUT_MS = 60_000;
 const SEARCH_DEBOUNCE_MS = 250;
 const MAX_NAME_CHARS = 25;
-/** `[field, label, spot]` */
-const AMOUNTS = [["opening", "Opening", "g"], ["gross", "Gross", "c"], ["commission", "Commission", "d"], ["net", "Net", "e"],
-  ["adjustments", "Adjustments", "f"], ["payments", "Payments", "h"], ["closing", "Closing", "i"]];
+/** `[field, label]` */
+const AMOUNTS = [["opening", "Opening"], ["gross", "Gross"], ["commission", "Commission"], ["net", "Net"],
+  ["adjustments", "Adjustments"], ["payments", "Payments"], ["closing", "Closing"]];
 
 function amountColumns(fields) {
-  return fields.map(([field, label, spot]) => ({ label, spot, hint: true, number: true,
+  return fields.map(([field, label]) => ({ label, spot: "line", hint: true, number: true,
     cell: (line) => (line[field] === null ? "unknown" : coins(line[field], line.coin).replace(/\s\S+$/, "")) }));
 }
 

@@ -8,10 +8,12 @@ import io.otedama.chain.Network;
 import io.otedama.coin.PayoutSchemeChange;
 import io.otedama.contract.NetworkBits;
 import io.otedama.ledger.Bucket;
+import io.otedama.offline.ReplayedReport;
 import io.otedama.payout.HybridScheme;
 import io.otedama.payout.PayoutSchemes;
 import io.otedama.payout.PayoutTerms;
 import io.otedama.spi.BlockRecord.Status;
+import io.otedama.spi.PeriodReport;
 import java.math.BigInteger;
 import java.util.List;
 import java.util.Map;
@@ -66,6 +68,12 @@ class HybridTest {
         assertThat(balances(Bucket.PAYABLE, "alice", "bob")).containsExactly(534_000L, 388_000L);
         assertThat(balances(Bucket.IMMATURE, "alice", "bob", "pool:fee", "charity", "pool:reserve"))
                 .containsExactly(53_400L, 38_800L, 6_800L, 11_000L, 990_000L);
+
+        rig.block(Status.MATURE, BLOCK, "bob", SUBSIDY + FEES);
+        assertThat(ReplayedReport.of(rig.journal, null, 0, Long.MAX_VALUE, sequence -> {}).rows())
+                .extracting(PeriodReport.Row::commission)
+                .as("the commissions of alice, bob and the charity")
+                .startsWith(66_000L, 8_800L, 0L);
     }
 
     @Test

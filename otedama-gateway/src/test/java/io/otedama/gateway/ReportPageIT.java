@@ -21,7 +21,7 @@ class ReportPageIT extends BrowserSession {
             showPeriod("2020-01-01", "2099-12-31");
             page.awaitText("[data-tile=commission]", "1.75");
             assertThat(page.text(".report .paged")).contains("50.00000000", "1.75000000", "48.25000000");
-            checkAtBothWidths("report");
+            page.checkBothWidths("report");
 
             page.find("#report-csv").click();
             await().atMost(DashboardPage.TIMEOUT).untilAsserted(() ->
@@ -30,19 +30,12 @@ class ReportPageIT extends BrowserSession {
             page.awaitText(".report .paged", text -> !text.contains("berg"));
             page.find(".report .paged a").click();
             page.awaitText("main", "earned 50 BTC gross, less a pool fee of 1.75 BTC");
-            checkAtBothWidths("statement-fee");
+            page.checkBothWidths("statement-fee");
         }
     }
 
     private void showPeriod(String from, String to) {
         page.script("const { from, to } = document.querySelector('[aria-label=Period]').elements; [from.value, to.value] = arguments", from, to);
         page.find("[aria-label=Period] [type=submit]").click();
-    }
-
-    private void checkAtBothWidths(String screenshot) {
-        assertThat(page.accessibilityViolations()).isEmpty();
-        page.phone(true);
-        assertThat(page.accessibilityViolations()).isEmpty();
-        page.screenshots(screenshot);
     }
 }

@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.otedama.account.Account;
+import io.otedama.gateway.auth.Watchers;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -104,6 +105,8 @@ class ReportRouteTest {
 
     /** Replaces an account's links, and returns their credentials. */
     private static List<String> links(String account) {
-        return List.of(); //LINKS
+        return List.of(
+                Watchers.PREFIX + rig.accounts.newWatcherSecret(account).join(),
+                Watchers.OWNER_PREFIX + rig.accounts.newOwnerSecrets(List.of(account)).join().get(account));
     }
 }

@@ -9,12 +9,14 @@ import io.otedama.gateway.http.ProblemException;
 import io.otedama.gateway.http.ProblemType;
 import io.otedama.gateway.http.Reply;
 import io.otedama.gateway.http.Response;
+import io.otedama.gateway.view.CoinViews;
 import io.otedama.gateway.view.Cursor;
 import io.otedama.gateway.view.Page;
 import io.otedama.gateway.view.PoolSource;
 import io.otedama.gateway.view.ReportCsv;
 import io.otedama.gateway.view.ReportPeriod;
 import io.otedama.gateway.view.ReportView;
+import io.otedama.spi.ComponentHealth;
 import io.otedama.spi.PeriodReport;
 import io.otedama.spi.PoolClock;
 import java.lang.ref.SoftReference;
@@ -106,15 +108,23 @@ public final class ReportRoute {
                 : null;
         if (view == null) {
             latest = null;
+            boolean wasBehind = isStoreBehind(request);
             PeriodReport report = request.store()
                     .periodReport(period.from(), period.to())
                     .orElseThrow(() -> ApiRequest.notFound("This query store keeps no statements. Use the command 'ledger report'"));
             view = ReportView.of(report, LedgerRoutes.findCoin(pool, request).map(PoolCoin::historyGaps).orElse(List.of()), ticker);
-            if (request.coin().isStoreUnhealthy()) {
+            if (wasBehind) {
                 view = view.withNote("Incomplete: the query store is behind the journal. Repeat the report once health shows no problem with it");
             }
             latest = new Latest(ticker, period, clock.nanoTime(), new SoftReference<>(view));
         }
         return view;
+    }
+
+    private boolean isStoreBehind(ApiRequest request) {
+        CoinViews coin = request.coin();
+        String store = coin.equals(request.coins().own()) ? "store" : "store " + coin.name().ticker();
+        return pool.health().components().stream()
+                .anyMatch(health -> health.component().equals(store) && health.status() != ComponentHealth.Status.UP);
     }
 }

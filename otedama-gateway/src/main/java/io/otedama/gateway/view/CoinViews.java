@@ -80,7 +80,7 @@ public final class CoinViews {
         return query().map(RecentRounds::read).orElse(RecentRounds.NONE);
     }
 
-    public boolean isStoreUnhealthy() {
+    private boolean isStoreUnhealthy() {
         return health().components().stream()
                 .anyMatch(component ->
                         component.component().equals("store") && component.status() != ComponentHealth.Status.UP);

@@ -74,7 +74,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(3_600)
 @Tag(Tags.MANUAL)
 class ReportMeasurement {
-    private static final int ACCOUNTS = 100_000;
+    private static final int ACCOUNTS = Integer.getInteger("report.accounts", 100_000);
     private static final int DAYS = 38;
     private static final int ROUNDS = 3;
     private static final int FLUSH_EVERY = 512;
@@ -171,7 +171,7 @@ class ReportMeasurement {
             append(journal, ReceiptRecord.of(millis, new WalletReceipt(txid, UPSTREAM, REWARD, txid, day, millis, false, 100)));
         }
         for (int id = 1; id <= ACCOUNTS; id++) {
-            ShareTarget target = new ShareTarget(Difficulty.ONE, Target.MAX, new Work(0, 10_000 + id % 1_500));
+            ShareTarget target = new ShareTarget(Difficulty.ONE, Target.MAX, new Work(0, 1_000_000_000L / ACCOUNTS + id % 1_500));
             append(journal, new ShareRecord().encode(bytes, millis, 1, id, ShareRecord.upstreamFlags(1, false), txid.toBytes(), target, LargeJournal.BITS));
             if (day == DAYS / 2) {
                 append(journal, TransferRecord.of(millis, name(id), 1, Map.of(FakeAddresses.of(id), 500_000L)));
