@@ -1,6 +1,6 @@
 // The console's report: each customer's earnings, commission, payments, balances and uptime in a period.
 import { amount, coins } from "./amounts.js";
-import { download, get, query } from "./api.js";
+import { download, get, hasScope, query } from "./api.js";
 import { debounce, fill, h } from "./dom.js";
 import { count, encode, NONE, percent, safeName, sanitize, shortHash, withFullStop } from "./format.js";
 import { coinPath } from "./lists.js";
@@ -21,8 +21,10 @@ function amountColumns(fields) {
     cell: (line) => (line[field] === null ? "unknown" : coins(line[field], line.coin).replace(/\s\S+$/, "")) }));
 }
 
+/** admin:read alone does not open a private account's statement. */
 function statementLink({ account, coin }) {
-  return safeName(account, "#/statement/" + encode(coin?.ticker) + "/" + encode(account), account.length > MAX_NAME_CHARS ? shortHash(account) : account);
+  const href = hasScope("read") ? "#/statement/" + encode(coin?.ticker) + "/" + encode(account) : null;
+  return safeName(account, href, account.length > MAX_NAME_CHARS ? shortHash(account) : account);
 }
 
 /** Rounded down, so that 100% means no outage. */

@@ -14,7 +14,7 @@ class ReportPageIT extends BrowserSession {
     void reportShowsTheCommissionAtBothWidths(@TempDir Path downloads) {
         try (CustomersRig rig = ReportRouteTest.poolWithACommission()) {
             browser.executeCdpCommand("Browser.setDownloadBehavior", Map.of("behavior", "allow", "downloadPath", downloads.toString()));
-            page.signIn(rig.http.uri("/").toString(), rig.key("admin:read"), "report");
+            page.signIn(rig.http.uri("/").toString(), rig.http.adminKey, "report");
             page.awaitText(".report", "=1+1<img src=x>");
             showPeriod("2020-01-01", "2020-01-31");
             page.awaitText("[data-tile=commission]", "0 BTC");

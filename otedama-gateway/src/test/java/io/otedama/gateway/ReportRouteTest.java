@@ -105,6 +105,7 @@ class ReportRouteTest {
 
     /** Replaces an account's links, and returns their credentials. */
     private static List<String> links(String account) {
+        rig.accounts.revokeOwner(account).join();
         return List.of(
                 Watchers.PREFIX + rig.accounts.newWatcherSecret(account).join(),
                 Watchers.OWNER_PREFIX + rig.accounts.newOwnerSecrets(List.of(account)).join().get(account));

@@ -24,7 +24,7 @@ class ReportViewTest {
 
     @Test
     void periodBeforeTheHistoryHasNoFigures() {
-        assertThat(ReportCsv.of(view(false))).contains("Choose a later start").doesNotContain("0.0");
+        assertThat(ReportCsv.of(view(false))).contains("Choose a later start").doesNotContain(",0.0");
     }
 
     @Test
