@@ -1,5 +1,6 @@
 package io.otedama.history;
 
+import io.otedama.account.RegisteredAccount;
 import io.otedama.accounting.Accounting;
 import io.otedama.ledger.StateReader;
 import io.otedama.ledger.StateWriter;
@@ -46,6 +47,8 @@ public final class UptimeRows {
     private final Map<Key, Count> counts = new HashMap<>();
     private long openSlot;
 
+    private record Identity(int account, String name) {}
+
     private record Key(long day, int account) {}
 
     private static final class Count {
@@ -87,21 +90,32 @@ public final class UptimeRows {
     }
 
     private void countUntil(long end, Accounting accounting) {
+        // A worker gets another id when it changes a merged-mining address.
+        Map<Identity, Long> newest = new HashMap<>();
         List<Long> gone = new ArrayList<>();
-        lastSlots.forEach((worker, last) -> {
-            int account = accounting.ledger().owner(accounting.workers().account(worker.intValue()));
-            boolean isDismissed = !dismissed.isEmpty()
-                    && dismissed.contains(MergedName.worker(accounting.workers().name(worker.intValue())));
-            long goneAt = last + 1 + (isDismissed ? 0 : OFFLINE_SLOTS);
-            if (accounting.accounts().isMiner(account)) {
-                count(account, last, Math.min(end, goneAt));
-            }
-            if (goneAt <= end) {
-                gone.add(worker);
+        lastSlots.forEach((id, last) -> {
+            Identity worker = new Identity(
+                    accounting.ledger().owner(accounting.workers().account(id.intValue())),
+                    MergedName.worker(accounting.workers().name(id.intValue())));
+            newest.merge(worker, last, Math::max);
+            if (goneAt(worker, last, accounting) <= end) {
+                gone.add(id);
             }
         });
-        gone.forEach(worker -> lastSlots.remove(worker.longValue()));
+        newest.forEach((worker, last) -> {
+            if (accounting.accounts().isMiner(worker.account)) {
+                count(worker.account, last, Math.min(end, goneAt(worker, last, accounting)));
+            }
+        });
+        gone.forEach(id -> lastSlots.remove(id.longValue()));
         dismissed.clear();
+    }
+
+    /** Returns the first slot that no longer counts for a worker. Closing an account dismisses its workers. */
+    private long goneAt(Identity worker, long lastShare, Accounting accounting) {
+        RegisteredAccount customer = accounting.customers().find(accounting.accounts().name(worker.account));
+        boolean isDismissed = dismissed.contains(worker.name) || (customer != null && customer.settings().closed());
+        return lastShare + 1 + (isDismissed ? 0 : OFFLINE_SLOTS);
     }
 
     private void count(int account, long lastShare, long end) {

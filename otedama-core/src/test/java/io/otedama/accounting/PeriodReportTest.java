@@ -4,24 +4,30 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
 import io.otedama.account.Account;
+import io.otedama.chain.Difficulty;
 import io.otedama.chain.Hash256;
+import io.otedama.chain.ShareTarget;
 import io.otedama.contract.NetworkBits;
 import io.otedama.contract.internal.Seeds;
 import io.otedama.history.StoreProjection;
+import io.otedama.internal.LittleEndian;
 import io.otedama.ledger.Bucket;
 import io.otedama.offline.ReplayedReport;
 import io.otedama.spi.BlockRecord.Status;
 import io.otedama.spi.JournalCursor;
+import io.otedama.spi.MergedName;
 import io.otedama.spi.PeriodReport;
 import io.otedama.spi.PeriodReport.Row;
 import io.otedama.spi.PoolQuery;
 import io.otedama.spi.ReceiptRecord;
 import io.otedama.spi.SettlementRecord;
+import io.otedama.spi.ShareRecord;
 import io.otedama.spi.StoredWork;
 import io.otedama.spi.TransferRecord;
 import io.otedama.spi.WalletReceipt;
 import io.otedama.spi.WorkerMark;
 import io.otedama.spi.WorkerMarkRecord;
+import io.otedama.spi.WorkerRecord;
 import io.otedama.testkit.InMemoryQueryStore;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -292,6 +298,22 @@ class PeriodReportTest {
         assertThat(replayed("steady").uptime()).isEqualTo(1);
         assertThat(replayed("dead").uptime()).isEqualTo(1.0 / 8);
         assertThat(replayed("dismissed").uptime()).isEqualTo(0.5);
+    }
+
+    @Test
+    void neitherAnotherMergedAddressNorClosingTheAccountIsAnOutage() {
+        rig.share("a", 1);
+        rig.share("closed", 1);
+        rig.register(Account.named("closed").withClosed(true), false);
+        rig.append(WorkerRecord.of(0, 99, MergedName.of("a.rig", Map.of("DOGE", "other")), "a", false));
+        ShareTarget target = ShareTarget.of(Difficulty.ONE, 1);
+        for (int quarter = 1; quarter < 5; quarter++) {
+            long millis = START + Duration.ofMinutes(15L * quarter).toMillis();
+            rig.append(new ShareRecord().encode(LittleEndian.bytes(ShareRecord.BYTES), millis, 1, 99, 0, new byte[Hash256.BYTES], target, BITS));
+        }
+
+        assertThat(replayed("a").uptime()).isEqualTo(1);
+        assertThat(replayed("closed").uptime()).isEqualTo(1);
     }
 
     @Test

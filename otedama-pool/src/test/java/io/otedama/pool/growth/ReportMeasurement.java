@@ -114,7 +114,7 @@ class ReportMeasurement {
                 FakeMiner miner = new FakeMiner(frontEnd, FakeAddresses.of(1) + ".rig", "x");
                 for (String query : List.of("month=2025-01", "month=2025-01&format=csv", "from=2025-01-05&to=2025-02-04")) {
                     for (int round = 0; round < ROUNDS; round++) {
-                        measure(URI.create("http://127.0.0.1:" + gateway.address().getPort() + "/api/v1/admin/report?" + query), miner);
+                        measure(URI.create("http://127.0.0.1:" + gateway.localAddress().getPort() + "/api/v1/admin/report?" + query), miner);
                     }
                 }
             }
