@@ -35,26 +35,39 @@ function statesOf(counts) {
 
 /** `show(fleet, refresh)` takes the result of `readFleet`. */
 export function fleetPanel() {
-  const body = h("div", { class: "fleet" }, loading());
+  const head = h("div", null, loading());
+  const list = h("div", { class: "fleet-accounts" });
+  const foot = h("div");
   const expanded = new Set();
   return {
-    node: section("Workers that need attention", body),
+    node: section("Workers that need attention", h("div", { class: "fleet" }, head, list, foot)),
     show(fleet, refresh) {
-      redraw(body, fleet, () => (fleet.unread ? h("p", { class: "empty" }, "Workers could not be checked. " + fleet.unread) : content(fleet, expanded, refresh)));
+      const { accounts = [], ...totals } = fleet;
+      redraw(head, totals, () => (fleet.unread ? h("p", { class: "empty" }, "Workers could not be checked. " + fleet.unread) : summary(fleet)));
+      redraw(list, accounts.map(withRoughHashrates), () => accounts.map((group) => accountGroup(group, expanded, refresh)));
+      redraw(foot, [fleet.affectedAccounts, fleet.offline + fleet.stopped], () => fleet.affectedAccounts > 1 && footer(fleet, refresh));
     },
   };
 }
 
-function content(fleet, expanded, refresh) {
-  const unlisted = fleet.affectedAccounts - fleet.accounts.length;
+/** A slow worker's hashrate differs in every response, and a redraw would take the keyboard's focus away. */
+function withRoughHashrates(group) {
+  return { ...group, workers: group.workers.map((worker) => [worker.name, worker.state, worker.connected, worker.sinceAt, Math.round(20 * worker.hashrate / worker.usualHashrate)]) };
+}
+
+function summary(fleet) {
   const total = fleet.mining + fleet.excused + fleet.offline + fleet.stopped + fleet.underperforming;
   return [
     h("p", null, total === 0 ? "No workers are mining." : h("strong", null, integer(fleet.mining) + " of " + count(total, "worker") + " mining normally."),
       fleet.lostHashrate > 0 && " About " + hashrate(fleet.lostHashrate) + " is missing."),
-    fleet.excused > 0 && h("p", { class: "quiet" }, "Waiting for " + count(fleet.excused, "worker") + " after a restart or an outage of the pool or a regional server. That time does not count against them."),
-    fleet.accounts.length > 0 && h("div", { class: "fleet-accounts" }, fleet.accounts.map((group) => accountGroup(group, expanded, refresh))),
-    unlisted > 0 && h("p", { class: "quiet" }, "And " + count(unlisted, "more account") + ". ", h("a", { href: "#/operator/customers" }, "See all customers")),
-    fleet.affectedAccounts > 1 && h("p", { class: "toolbar" }, dismissAllButton({ ...fleet, account: ALL_ACCOUNTS }, refresh))];
+    fleet.excused > 0 && h("p", { class: "quiet" }, "Waiting for " + count(fleet.excused, "worker") + " after a restart or an outage of the pool or a regional server. That time does not count against them.")];
+}
+
+function footer(fleet, refresh) {
+  const unlisted = fleet.affectedAccounts - fleet.accounts.length;
+  return h("p", { class: "toolbar" },
+    unlisted > 0 && h("span", null, "And " + count(unlisted, "more account") + ". ", h("a", { href: "#/operator/customers" }, "See all customers")),
+    dismissAllButton({ ...fleet, account: ALL_ACCOUNTS }, refresh));
 }
 
 function accountGroup(group, expanded, refresh) {
