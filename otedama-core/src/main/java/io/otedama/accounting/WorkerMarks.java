@@ -6,34 +6,42 @@ import io.otedama.ledger.StateWriter;
 import io.otedama.spi.WorkerMark;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /**
- * The workers that are offline, underperforming or dismissed. They are part of the ledger's state so that they outlast their
+ * The workers that are offline, underperforming or dismissed, and the usual hashrates of the others. They are part of the ledger's state so that they outlast their
  * journal records. Not thread-safe.
  */
 public final class WorkerMarks {
     /** Beyond this, a restart forgets the oldest marks. */
     static final int MAX_MARKS = 100_000;
 
+    /** Further workers learn their usual hashrate anew after a restart. */
+    static final int MAX_HEALTHY = 20_000;
+
     private final Map<String, WorkerMark> byWorker = RecentMap.byAge(MAX_MARKS);
+
+    /** Kept apart, so that they displace no dismissal. */
+    private final Map<String, WorkerMark> healthy = RecentMap.byAge(MAX_HEALTHY);
 
     WorkerMarks() {}
 
     void apply(WorkerMark mark) {
         byWorker.remove(mark.worker());
+        healthy.remove(mark.worker());
         if (!mark.isClear()) {
-            byWorker.put(mark.worker(), mark);
+            (mark.isHealthy() ? healthy : byWorker).put(mark.worker(), mark);
         }
     }
 
     /** Returns a copy. */
     public List<WorkerMark> all() {
-        return List.copyOf(byWorker.values());
+        return Stream.concat(byWorker.values().stream(), healthy.values().stream()).toList();
     }
 
     void write(StateWriter out) {
-        out.putInt(byWorker.size());
-        for (WorkerMark mark : byWorker.values()) {
+        out.putInt(byWorker.size() + healthy.size());
+        for (WorkerMark mark : all()) {
             out.putText(mark.worker()).putBoolean(mark.offline()).putBoolean(mark.dismissed());
             out.putLong(mark.silentSinceMillis()).putLong(mark.slowSinceMillis()).putLong(mark.usualHashrateBits());
         }

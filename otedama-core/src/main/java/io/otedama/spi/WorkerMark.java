@@ -14,6 +14,11 @@ import io.otedama.annotation.Internal;
 public record WorkerMark(String worker, boolean offline, boolean dismissed, long silentSinceMillis, long slowSinceMillis, long usualHashrateBits) {
     /** Returns whether this only removes an earlier mark. */
     public boolean isClear() {
+        return isHealthy() && usualHashrateBits == 0;
+    }
+
+    /** Returns whether this holds at most the usual hashrate. */
+    public boolean isHealthy() {
         return !offline && !dismissed && slowSinceMillis == 0;
     }
 }

@@ -32,6 +32,7 @@ final class HashrateBaseline {
     private static final double PRECISE_SHARES = 1_000;
     private static final double BASELINE_SHARES = 2_500;
     private static final long BASELINE_MS = TimeUnit.DAYS.toMillis(1);
+    private static final long SETTLED_MS = TimeUnit.HOURS.toMillis(1);
     private static final long MIN_SLOW_MS = TimeUnit.MINUTES.toMillis(10);
 
     private final ShareWindow usual = new ShareWindow();
@@ -47,8 +48,11 @@ final class HashrateBaseline {
     /** The usual hashrate of an earlier run. It waits for a share, whose size gives it a weight. */
     private double recalledHashrate;
 
+    private boolean isRecalled;
+
     void recall(double usualHashrate, long slowSince) {
         recalledHashrate = usualHashrate;
+        isRecalled = usualHashrate > 0;
         slowSinceMillis = slowSince;
     }
 
@@ -123,7 +127,8 @@ final class HashrateBaseline {
 
     /** Returns the usual hashrate if a later run can rely on it; otherwise 0. */
     double hashrateToRecall() {
-        return isSlow() || usual.shares() >= PRECISE_SHARES ? usualHashrate() : recalledHashrate;
+        boolean isSettled = usual.shares() >= PRECISE_SHARES && (usual.millis() >= SETTLED_MS || isRecalled);
+        return isSlow() || isSettled ? usualHashrate() : recalledHashrate;
     }
 
     double slowHashrate() {

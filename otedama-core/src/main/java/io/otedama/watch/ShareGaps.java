@@ -1,5 +1,7 @@
 package io.otedama.watch;
 
+import java.util.concurrent.TimeUnit;
+
 /**
  * How long bad luck can keep one worker without a share. Not thread-safe.
  *
@@ -16,6 +18,9 @@ final class ShareGaps {
     /** Without this, a worker that hangs after its first shares would be excused for years. */
     private static final double MAX_GAPS = 500;
 
+    /** The longest silence that is excused only because little is known about the worker. */
+    static final long MAX_DOUBT_MS = TimeUnit.DAYS.toMillis(1);
+
     private final ShareWindow recent = new ShareWindow();
     private double limitMs;
 
@@ -25,12 +30,8 @@ final class ShareGaps {
         recent.fadeTo(RECENT_SHARES, 0);
         double rate = recent.hashesPerMilli();
         double gaps = Math.min(recent.shares() * Math.expm1(SURPRISE / recent.shares()), MAX_GAPS);
-        limitMs = rate > 0 ? gaps * Math.max(nextHashes, recent.shareHashes()) / rate : 0;
-    }
-
-    /** Returns the limit for a worker of which only one gap is known. */
-    static double limitAfter(long gapMs) {
-        return MAX_GAPS * gapMs;
+        double gapMs = rate > 0 ? Math.max(nextHashes, recent.shareHashes()) / rate : 0;
+        limitMs = Math.min(gaps * gapMs, Math.max(MAX_DOUBT_MS, SURPRISE * gapMs));
     }
 
     double limitMs() {

@@ -18,6 +18,9 @@ final class WorkerTrack {
     /** A fast worker is overdue after seconds, which a retransmission explains. */
     private static final long MIN_STOPPED_MS = 120_000;
 
+    /** By how much the usual hashrate may change before it is journaled again. */
+    private static final double UNSAVED_DRIFT = 0.05;
+
     private final String name;
     private final long offlineAfterMs;
     private final ShareGaps gaps = new ShareGaps();
@@ -95,7 +98,7 @@ final class WorkerTrack {
             return gaps.limitMs() * worker.pinnedRise();
         }
         // A worker without a share among the replayed ones may be a slow one.
-        return hasMined ? ShareGaps.limitAfter(Worker.REMEMBER_MILLIS) : FleetWatch.DEFAULT_SILENCE_MS;
+        return hasMined ? ShareGaps.MAX_DOUBT_MS : FleetWatch.DEFAULT_SILENCE_MS;
     }
 
     private void countShares(WorkerLogins worker, long servedSinceMillis, long now) {
@@ -183,10 +186,15 @@ final class WorkerTrack {
     /** Returns what a later run must know, or null. An outage is marked once it is announced, so that a restart loses no event. */
     @Nullable WorkerMark mark() {
         boolean isAnnounced = announcedMillis > 0;
-        if (isGone || (!isAnnounced && !isDismissed && !baseline.isSlow())) {
+        boolean isHealthy = !isAnnounced && !isDismissed && !baseline.isSlow();
+        double usual = baseline.hashrateToRecall();
+        if (isGone || (isHealthy && usual == 0)) {
             return null;
         }
+        if (isHealthy && saved != null && saved.isHealthy() && Math.abs(Double.longBitsToDouble(saved.usualHashrateBits()) - usual) < UNSAVED_DRIFT * usual) {
+            return saved;
+        }
         long dismissedSince = isDismissed ? activeMillis : 0;
-        return new WorkerMark(name, isAnnounced, isDismissed, isAnnounced ? announcedMillis : dismissedSince, baseline.slowSinceMillis(), Double.doubleToLongBits(baseline.hashrateToRecall()));
+        return new WorkerMark(name, isAnnounced, isDismissed, isAnnounced ? announcedMillis : dismissedSince, baseline.slowSinceMillis(), Double.doubleToLongBits(usual));
     }
 }

@@ -83,6 +83,25 @@ class WorkerTrackTest {
     }
 
     @Test
+    void aHashboardThatDiesJustBeforeAFailoverIsNoticed() {
+        Miner miner = established(ASIC, 0);
+        miner.speed = 0.6;
+        fleet.run(Duration.ofMinutes(9));
+        fleet.failOver(Duration.ofMinutes(1));
+        fleet.run(Duration.ofHours(6));
+        assertThat(miner.state()).isEqualTo(State.UNDERPERFORMING);
+    }
+
+    @Test
+    void aTinyMinerThatHangsBeforeAFailoverIsNoticedInADay() {
+        Miner miner = established(TINY, 1);
+        miner.speed = 0;
+        fleet.failOver(Duration.ofMinutes(1));
+        fleet.run(Duration.ofHours(25));
+        assertThat(miner.state()).isEqualTo(State.OFFLINE);
+    }
+
+    @Test
     void dismissingASlowWorkerAcceptsItsHashrate() {
         Miner miner = established(ASIC, 0);
         miner.speed = 0.5;
@@ -96,8 +115,9 @@ class WorkerTrackTest {
     void aRebootAnOutageOfThePoolAndAHighPinAreNoFaults() {
         Miner miner = established(ASIC, 0);
         miner.hasPower = false;
-        fleet.run(Duration.ofMinutes(7));
+        fleet.run(Duration.ofMinutes(6));
         miner.hasPower = true;
+        fleet.run(Duration.ofMinutes(2));
         assertStays(miner, Duration.ofHours(1), State.MINING);
         fleet.isServing = false;
         assertStays(miner, Duration.ofHours(5), State.EXCUSED);
@@ -123,6 +143,7 @@ class WorkerTrackTest {
         assertThat(dead.condition()).isEqualTo(before).returns(State.OFFLINE, WorkerCondition::state);
         assertStays(sold, Duration.ofHours(1), State.DISMISSED);
         sold.hasPower = true;
+        fleet.run(Duration.ofMinutes(3));
         assertStays(sold, Duration.ofHours(1), State.MINING);
         assertThat(fleet.events()).hasExactlyElementsOfTypes(PoolEvent.WorkerSilent.class, PoolEvent.WorkerSilent.class, PoolEvent.WorkerResumed.class);
     }

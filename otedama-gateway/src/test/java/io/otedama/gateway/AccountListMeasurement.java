@@ -38,7 +38,7 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(900)
 @Tag(Tags.MANUAL)
 class AccountListMeasurement {
-    private static final int ACCOUNTS = 100_000;
+    static final int ACCOUNTS = 100_000;
     private static final int FEWER_WORKERS = 20_000;
     private static final int WARMUP_ROUNDS = 1;
     private static final int ROUNDS = 5;
@@ -108,11 +108,11 @@ class AccountListMeasurement {
         return values.stream().sorted().toList().get(values.size() / 2);
     }
 
-    private static String name(int number) {
+    static String name(int number) {
         return "customer" + number;
     }
 
-    private static void register(Accounts accounts) {
+    static void register(Accounts accounts) {
         for (int first = 0; first < ACCOUNTS; first += PutAccountsAction.MAX_ACCOUNTS) {
             accounts.putAll(IntStream.range(first, first + PutAccountsAction.MAX_ACCOUNTS)
                             .mapToObj(number -> Account.named(name(number)).withPayout("BTC", Payout.to(RigPool.BOB)))
@@ -154,7 +154,7 @@ class AccountListMeasurement {
         return (cpuNanos(PIPELINE) - before) / 1e6 / reads;
     }
 
-    private static long cpuNanos(String threadNames) {
+    static long cpuNanos(String threadNames) {
         ThreadMXBean threads = ManagementFactory.getThreadMXBean();
         return Thread.getAllStackTraces().keySet().stream()
                 .filter(thread -> thread.getName().matches(threadNames))

@@ -158,6 +158,8 @@ class DailyQuestionsIT extends BrowserSession {
         checkBothWidths("worker");
 
         page.phone(false);
+        DashboardDialog.open(page, "ban-worker").finish();
+        page.awaitText(".worker-admin", "Worker banned");
         DashboardDialog ban = DashboardDialog.open(page, "ban");
         assertThat(page.text(DashboardDialog.ROOT)).contains("Ban " + FARM, "also disconnects 1 other worker");
         page.screenshot("worker-ban-phone");

@@ -6,13 +6,19 @@ import static org.awaitility.Awaitility.await;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.otedama.gateway.view.PoolSource;
 import io.otedama.security.AddressRange;
+import io.otedama.security.Guard;
 import io.otedama.security.GuardConfig;
+import io.otedama.security.GuardedConnection;
 import io.otedama.session.MinerSession;
 import io.otedama.testkit.FakeMiner;
+import java.io.IOException;
+import java.net.InetAddress;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What the operator learns about one worker, and what everybody else does not. */
 class WorkerControlRoutesTest {
@@ -55,6 +61,27 @@ class WorkerControlRoutesTest {
         assertThat(worker.findValuesAsText("banned")).containsExactly("true", "false", "false");
         assertThat(worker.findValuesAsText("bannable")).containsExactly("true", "false", "true");
         assertThat(rig.admin("GET", WORKER + "x", null).statusCode()).isEqualTo(404);
+    }
+
+    /** The addresses are only texts for the guard; nothing connects to them. */
+    @ParameterizedTest
+    @ValueSource(strings = {FARM, "2001:db8:0:0:1:2:3:4"})
+    void banningAWorkerSparesTheOthersAtItsAddress(String address) throws IOException {
+        Guard guard = pool.pool.guard().orElseThrow();
+        GuardedConnection culprit = guard.open(InetAddress.getByName(address));
+        GuardedConnection neighbour = guard.open(InetAddress.getByName(address));
+        assertThat(culprit.worker(RigPool.ALICE_RIG)).isNotNull();
+        assertThat(neighbour.worker(RigPool.BOB)).isNotNull();
+        pool.connectFrom(address, RigPool.ALICE_RIG);
+        String subject = address + " " + RigPool.ALICE_RIG;
+
+        rig.admin("POST", "/api/v1/admin/bans", "{\"network\":\"" + subject + "\",\"seconds\":600}");
+
+        assertThat(culprit.tick(System.nanoTime())).as("closed").isTrue();
+        assertThat(neighbour.tick(System.nanoTime())).as("closed").isFalse();
+        assertThat(read(WORKER).findValuesAsText("workerBanned")).containsExactly("true");
+        rig.admin("DELETE", "/api/v1/admin/bans/" + GatewayRig.encode(subject), null);
+        assertThat(culprit.refusal(RigPool.ALICE_RIG)).isNull();
     }
 
     @Test
@@ -111,7 +138,7 @@ class WorkerControlRoutesTest {
     void errorsNameTheirField() {
         assertThat(fieldsOf("PUT", WORKER + "/difficulty", "{\"difficulty\":\"fast\"}"))
                 .containsExactly("difficulty");
-        for (String network : List.of("everybody", OFFICE, "1".repeat(65))) {
+        for (String network : List.of("everybody", OFFICE, OFFICE + " rig", "203.0.113.0/24 rig", "1".repeat(65))) {
             assertThat(fieldsOf("POST", "/api/v1/admin/bans", "{\"network\":\"" + network + "\",\"seconds\":60}"))
                     .containsExactly("network");
         }

@@ -25,7 +25,7 @@ final class OfflineNotifications {
     private static final long REPEAT_MS = TimeUnit.DAYS.toMillis(1);
 
     private final Duration threshold;
-    private final long oldestShareMillis;
+    private long oldestShareMillis;
     private Set<Outage> reported = new HashSet<>();
     private Set<Outage> gathered = Set.of();
     private long firstGatheredMillis;
@@ -34,15 +34,17 @@ final class OfflineNotifications {
 
     private record Outage(String worker, String account, long lastShareMillis) {}
 
-    OfflineNotifications(Duration threshold, long startMillis) {
+    OfflineNotifications(Duration threshold) {
         this.threshold = threshold;
-        this.oldestShareMillis = Math.max(0, startMillis - Math.max(REPEAT_MS, threshold.toMillis()));
     }
 
     List<Notification> check(Fleet.Scan scan) {
         long now = scan.epochMillis();
         if (now == scannedMillis) {
             return List.of();
+        }
+        if (scannedMillis == 0) {
+            oldestShareMillis = Math.max(0, now - Math.max(REPEAT_MS, threshold.toMillis()));
         }
         scannedMillis = now;
         gather(scan.findings(), now);

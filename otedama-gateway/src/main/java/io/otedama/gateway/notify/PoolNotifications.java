@@ -34,7 +34,7 @@ final class PoolNotifications implements PoolListener, AutoCloseable {
                 .map(NotifyTarget::workerSilence)
                 .filter(threshold -> !threshold.isZero())
                 .distinct()
-                .map(threshold -> new OfflineNotifications(threshold, nowMillis))
+                .map(OfflineNotifications::new)
                 .toList();
         pool.addListener(this);
     }

@@ -1,0 +1,65 @@
+package io.otedama.gateway;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.otedama.session.Worker;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/** The overview leads with the workers that need attention, on a desktop and on a phone. */
+class FleetPageIT extends BrowserSession {
+    private static final String HOSTILE = "<img src=x onerror=alert(1)>";
+
+    private final FleetRig rig = new FleetRig();
+
+    @AfterEach
+    void stop() {
+        rig.close();
+    }
+
+    /** Counts one share a second, and waits for the scan. */
+    private void hash(Worker worker, double hashrate, Duration time) {
+        long end = rig.clock.epochMillis() + time.toMillis();
+        for (long at = rig.clock.epochMillis() + 1_000; at <= end; at += 1_000) {
+            worker.statistics().accepted(at, 0, (long) hashrate);
+        }
+        rig.clock.advance(time);
+        await().until(() -> rig.pool.pool.fleet().orElseThrow().latest().epochMillis() == end);
+    }
+
+    @Test
+    void deadAndSlowWorkersAreShownByCustomerUntilTheyAreDismissed() throws InterruptedException {
+        List<String> dead = new ArrayList<>(List.of("berg.rack1-07", "berg." + HOSTILE, "zeller.s21"));
+        IntStream.range(0, 21).forEach(i -> dead.add("acme.s19-" + i));
+        rig.lose(dead);
+        Worker slow = rig.mine("berg.rack2-01").worker;
+        hash(slow, 200e12, Duration.ofHours(1));
+        for (int step = 0; step < 4; step++) {
+            hash(slow, 120e12, Duration.ofMinutes(10));
+        }
+        assertThat(rig.read("/api/v1/admin/workers/berg.rack2-01").get("problem").asText()).isEqualTo("UNDERPERFORMING");
+
+        page.signIn(rig.http.uri("/").toString(), rig.http.adminKey);
+        page.awaitText(".verdict[data-tone=bad]", "24 workers offline · 1 worker underperforming");
+        page.find(".fleet details:nth-child(2) summary").click();
+        assertThat(page.text(".fleet")).containsSubsequence("acme", "21 offline", "berg", "instead of", HOSTILE, "zeller");
+        assertThat(page.count(".fleet details:first-child li")).isEqualTo(20);
+        assertThat(page.accessibilityViolations()).isEmpty();
+        page.screenshots("fleet");
+        page.phone(false);
+        assertThat(page.accessibilityViolations()).isEmpty();
+
+        DashboardDialog.open(page, "dismiss-all").finish();
+        page.awaitText(".verdict", text -> text.startsWith("1 worker underperforming"));
+        page.open(rig.http.uri("/#/worker/berg.rack2-01").toString());
+        page.awaitText("main", "below its usual");
+        DashboardDialog.open(page, "dismiss").finish();
+        rig.awaitCount("mining", 1);
+        assertThat(page.consoleErrors()).isEmpty();
+    }
+}

@@ -1,0 +1,82 @@
+package io.otedama.gateway;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.otedama.account.Account;
+import io.otedama.account.AccountPolicy;
+import io.otedama.account.Logins;
+import io.otedama.chain.Target;
+import io.otedama.gateway.view.PoolSource;
+import io.otedama.share.ShareVerdict;
+import io.otedama.spi.MiningJob;
+import io.otedama.testkit.FakeMiner;
+import io.otedama.testkit.FaultyJournal;
+import io.otedama.testkit.VirtualClock;
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** A healthy pool in virtual time with three customers, and a gateway in front of it. */
+final class FleetRig implements AutoCloseable {
+    static final String FLEET = "/api/v1/admin/fleet";
+    static final Duration SILENCE = Duration.ofSeconds(1);
+
+    /** The fake node's time, because clock skew would be a health issue. */
+    final VirtualClock clock = new VirtualClock(1_700_000_100);
+
+    RigPool pool;
+    GatewayRig http;
+    FaultyJournal journal = new FaultyJournal();
+
+    FleetRig() {
+        start();
+        pool.pool.accounts().putAll(Stream.of("acme", "berg", "zeller").map(Account::named).toList()).join();
+    }
+
+    private void start() {
+        pool = RigPool.withWallet(builder -> builder.journal(journal).clock(clock).accounts(AccountPolicy.defaults().withLogins(Logins.BOTH).withWorkerSilence(SILENCE)));
+        http = new GatewayRig(pool, builder -> builder.pool(PoolSource.of(pool.pool)));
+    }
+
+    void crashAndRestart() {
+        journal = journal.durableCopy();
+        close();
+        start();
+    }
+
+    /** Logs in, and has one share accepted. */
+    FakeMiner mine(String worker) throws InterruptedException {
+        FakeMiner miner = pool.connect(worker);
+        MiningJob job = pool.frontEnd.ingress().currentJob();
+        long before = miner.worker.statistics().acceptedShares();
+        assertThat(miner.submit(miner.solve(job, 1, Target.MAX, job.networkTarget()))).isEqualTo(ShareVerdict.ACCEPTED);
+        await().pollInterval(Duration.ofMillis(1)).until(() -> miner.worker.statistics().acceptedShares() > before);
+        return miner;
+    }
+
+    /** Lets these workers mine, disconnect and go offline. */
+    void lose(List<String> workers) throws InterruptedException {
+        for (String worker : workers) {
+            mine(worker).session.close();
+        }
+        awaitCount("stopped", workers.size());
+        clock.advance(SILENCE);
+        awaitCount("offline", workers.size());
+    }
+
+    JsonNode read(String path) {
+        return CustomersRig.ok(http.admin("GET", path, null));
+    }
+
+    void awaitCount(String state, int workers) {
+        await().untilAsserted(() -> assertThat(read(FLEET).get(state).asInt()).isEqualTo(workers));
+    }
+
+    @Override
+    public void close() {
+        http.close();
+        pool.pool.close();
+    }
+}

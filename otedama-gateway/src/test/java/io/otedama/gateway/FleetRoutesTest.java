@@ -1,0 +1,103 @@
+package io.otedama.gateway;
+
+import static io.otedama.gateway.FleetRig.FLEET;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.otedama.Accounts;
+import io.otedama.gateway.notify.Notifier;
+import io.otedama.gateway.notify.NotifyTarget;
+import io.otedama.testkit.HttpReceiver;
+import io.otedama.testkit.Tags;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+@Tag(Tags.SLOW)
+class FleetRoutesTest {
+    private static final String DISMISS = FLEET + "/dismiss";
+
+    private final FleetRig rig = new FleetRig();
+
+    @AfterEach
+    void stop() {
+        rig.close();
+    }
+
+    private int dismiss(String field, String name) {
+        return CustomersRig.ok(rig.http.admin("POST", DISMISS, "{\"" + field + "\":\"" + name + "\"}")).get("dismissed").asInt();
+    }
+
+    @Test
+    void deadWorkersAndDismissalsSurviveACrashForWhichNobodyIsBlamed() throws InterruptedException {
+        rig.lose(List.of("acme.1", "berg.1", "berg.stray"));
+        assertThat(rig.read(FLEET).findValuesAsText("account")).containsExactly("berg", "acme");
+        assertThat(dismiss("worker", "berg.stray")).isOne();
+        assertThat(dismiss("worker", "berg.stray")).isZero();
+        rig.mine("zeller.1");
+
+        rig.crashAndRestart();
+
+        assertThat(rig.read(FLEET).findValuesAsText("name")).containsExactly("acme.1", "berg.1");
+        assertThat(rig.read(FLEET).get("excused").asInt()).isOne();
+        assertThat(rig.read("/api/v1/miners/berg").get("silent").findValuesAsText("name")).containsExactly("berg.1");
+
+        rig.mine("berg.stray").session.close();
+        rig.awaitCount("excused", 2);
+        rig.clock.advance(FleetRig.SILENCE);
+        rig.awaitCount("offline", 4);
+        assertThat(dismiss("account", "berg")).isEqualTo(2);
+        assertThat(dismiss("account", "*")).isEqualTo(2);
+    }
+
+    @Test
+    void aWebhookLearnsOfAnOutageByCustomer(@TempDir Path directory) throws Exception {
+        try (HttpReceiver receiver = new HttpReceiver();
+                Notifier notifier = new Notifier(rig.pool.pool, rig.journal,
+                        List.of(new NotifyTarget(NotifyTarget.Form.WEBHOOK, receiver.url(), "", "", "", List.of("workers"), FleetRig.SILENCE)), directory.resolve("notify.json"))) {
+            notifier.start();
+            rig.lose(List.of("acme.1", "berg.1", "berg.2"));
+            await().until(() -> {
+                rig.clock.advance(Duration.ofMillis(100));
+                return !receiver.posts().isEmpty();
+            });
+            assertThat(receiver.posts().get(0).body()).contains("\"accounts\":{\"acme\":1,\"berg\":2}");
+        }
+    }
+
+    @Test
+    void onlyTheOperatorReadsAndDismisses() {
+        Accounts accounts = rig.pool.pool.accounts();
+        assertAccess(null, 401, 401);
+        assertAccess(key("read"), 403, 403);
+        assertAccess(key("miner"), 403, 403);
+        assertAccess(key("accounts:write"), 403, 403);
+        assertAccess(key("admin:read"), 200, 403);
+        assertAccess(key("admin:write"), 403, 200);
+        for (String account : List.of("acme", "berg")) {
+            String watcher = "otw_" + accounts.newWatcherSecret(account).join();
+            String owner = "oto_" + accounts.newOwnerSecrets(List.of(account)).join().get(account);
+            assertAccess(watcher, 403, 403);
+            assertAccess(owner, 403, 403);
+            accounts.revokeWatcher(account).join();
+            accounts.revokeOwner(account).join();
+            assertAccess(watcher, 401, 401);
+            assertAccess(owner, 401, 401);
+        }
+    }
+
+    private String key(String scope) {
+        String subject = scope.equals("miner") ? ",\"subject\":\"acme\"" : "";
+        String body = "{\"name\":\"x\",\"scopes\":[\"" + scope + "\"]" + subject + "}";
+        return GatewayRig.json(rig.http.admin("POST", "/api/v1/admin/keys", body)).get("key").asText();
+    }
+
+    private void assertAccess(String credential, int read, int write) {
+        assertThat(rig.http.send("GET", FLEET, credential, null).statusCode()).isEqualTo(read);
+        assertThat(rig.http.send("POST", DISMISS, credential, "{\"account\":\"acme\"}").statusCode()).isEqualTo(write);
+    }
+}
