@@ -56,8 +56,11 @@ final class HashrateBaseline {
         slowSinceMillis = slowSince;
     }
 
-    /** @param recentShareHashes the work of the worker's recent shares */
-    void add(double millis, double hashes, double squaredHashes, double recentShareHashes, long nowMillis) {
+    /**
+     * @param pauseMs the part of {@code millis} in which scans saw no share
+     * @param recentShareHashes the work of the worker's recent shares
+     */
+    void add(double millis, double pauseMs, double hashes, double squaredHashes, double recentShareHashes, long nowMillis) {
         if (recalledHashrate > 0) {
             double weight = BASELINE_SHARES * recentShareHashes;
             usual.add(1_000 * weight / recalledHashrate, weight, weight * recentShareHashes);
@@ -69,7 +72,7 @@ final class HashrateBaseline {
             return;
         }
         double share = Math.max(usual.shareHashes(), recentShareHashes);
-        double countedMs = Math.min(millis, (hashes + MAX_PAUSE_SHARES * share) / rate + FleetWatch.MAX_SCAN_MS);
+        double countedMs = millis - Math.max(0, pauseMs - MAX_PAUSE_SHARES * share / rate);
         double expected = countedMs * rate * (1 - DEVIATIONS / Math.sqrt(usual.shares()));
         behind.add(countedMs, hashes, squaredHashes);
         if (isSlow()) {

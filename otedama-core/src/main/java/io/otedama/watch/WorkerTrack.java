@@ -123,16 +123,18 @@ final class WorkerTrack {
             double millis = firstSpanMs(worker.firstLoginMillis(), worker.acceptedShares() > tally.shares());
             gaps.add(millis, hashes, squares, tally.lastHashes());
             if (baseline.usualHashrate() == 0 || baseline.isSlow()) {
-                baseline.add(millis, hashes, squares, gaps.shareHashes(), now);
+                baseline.add(millis, 0, hashes, squares, gaps.shareHashes(), now);
             }
             return;
         }
         // A long outage must not pass for the worker's pace.
-        double millis = Math.min(Math.max(0, tally.lastMillis() - before.lastMillis()), Math.max(gaps.limitMs() * sizeRise(), FleetWatch.DEFAULT_SILENCE_MS));
-        gaps.add(millis, hashes, squares, tally.lastHashes());
+        double millis = Math.max(0, tally.lastMillis() - before.lastMillis());
+        double pauseMs = Math.min(millis, Math.max(0, scannedMillis - before.lastMillis()));
+        double outageMs = Math.max(0, pauseMs - Math.max(gaps.limitMs() * sizeRise(), FleetWatch.DEFAULT_SILENCE_MS));
+        gaps.add(millis - outageMs, hashes, squares, tally.lastHashes());
         // The ASICs that share one name return one by one after an outage of the pool.
         if (before.lastMillis() - servedSinceMillis >= Math.min(offlineAfterMs, FleetWatch.DEFAULT_SILENCE_MS)) {
-            baseline.add(millis, hashes, squares, gaps.shareHashes(), now);
+            baseline.add(millis - outageMs, pauseMs - outageMs, hashes, squares, gaps.shareHashes(), now);
         }
     }
 

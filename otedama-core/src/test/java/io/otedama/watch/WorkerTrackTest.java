@@ -12,6 +12,8 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class WorkerTrackTest {
     private static final double ASIC = 200e12;
@@ -99,6 +101,20 @@ class WorkerTrackTest {
         fleet.failOver(Duration.ofMinutes(1));
         fleet.run(Duration.ofHours(25));
         assertThat(miner.state()).isEqualTo(State.OFFLINE);
+    }
+
+    @ParameterizedTest
+    @ValueSource(doubles = {0.1, 1, 4, 12, 60})
+    void aSteadyWorkerIsNeverMarked(double sharesPerMinute) {
+        assertStays(established(0x1p32 * sharesPerMinute / 60, 1), Duration.ofDays(7), State.MINING);
+    }
+
+    @Test
+    void theLossOfTwoHashboardsShowsSoon() {
+        Miner miner = established(0x1p32 / 5, 1);
+        miner.speed = 1 / 3.0;
+        fleet.run(Duration.ofMinutes(20));
+        assertThat(miner.state()).isIn(State.UNDERPERFORMING, State.STOPPED);
     }
 
     @Test

@@ -49,10 +49,7 @@ class FleetPageIT extends BrowserSession {
         page.find(".fleet details:nth-child(2) summary").click();
         assertThat(page.text(".fleet")).containsSubsequence("acme", "21 offline", "berg", "instead of", HOSTILE, "zeller");
         assertThat(page.count(".fleet details:first-child li")).isEqualTo(20);
-        assertThat(page.accessibilityViolations()).isEmpty();
-        page.screenshots("fleet");
-        page.phone(false);
-        assertThat(page.accessibilityViolations()).isEmpty();
+        page.checkBothWidths("fleet");
 
         DashboardDialog.open(page, "dismiss-all").finish();
         page.awaitText(".verdict", text -> text.startsWith("1 worker underperforming"));

@@ -15,16 +15,17 @@ import io.otedama.testkit.FakeMiner;
 import io.otedama.testkit.FaultyJournal;
 import io.otedama.testkit.VirtualClock;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** A healthy pool in virtual time with three customers, and a gateway in front of it. */
+/** A pool in virtual time with three customers, and a gateway in front of it. */
 final class FleetRig implements AutoCloseable {
     static final String FLEET = "/api/v1/admin/fleet";
     static final Duration SILENCE = Duration.ofSeconds(1);
 
-    /** The fake node's time, because clock skew would be a health issue. */
-    final VirtualClock clock = new VirtualClock(1_700_000_100);
+    /** Starts early, so that it stays behind the clocks of the gateway and the browser. */
+    final VirtualClock clock = new VirtualClock(Instant.now().minus(Duration.ofMinutes(101)).getEpochSecond());
 
     RigPool pool;
     GatewayRig http;
@@ -32,11 +33,12 @@ final class FleetRig implements AutoCloseable {
 
     FleetRig() {
         start();
+        clock.advance(SILENCE); // The grace period of the start ends.
         pool.pool.accounts().putAll(Stream.of("acme", "berg", "zeller").map(Account::named).toList()).join();
     }
 
     private void start() {
-        pool = RigPool.withWallet(builder -> builder.journal(journal).clock(clock).accounts(AccountPolicy.defaults().withLogins(Logins.BOTH).withWorkerSilence(SILENCE)));
+        pool = RigPool.withWallet(builder -> builder.journal(journal).clock(clock).accounts(AccountPolicy.defaults().withLogins(Logins.BOTH).withSelfService(true).withWorkerSilence(SILENCE)));
         http = new GatewayRig(pool, builder -> builder.pool(PoolSource.of(pool.pool)));
     }
 

@@ -35,7 +35,7 @@ class OverviewMeasurement {
     private static final int WARMUP_ROUNDS = 5;
     private static final int ROUNDS = 21;
     private static final long SHARE_INTERVAL_NS = 1_000_000;
-    private static final List<String> PATHS = List.of("admin/fleet", "admin/alarms", "health", "hashrate?range=day", "pool");
+    private static final List<String> PATHS = List.of("admin/fleet", "admin/alarms", "/health/live", "hashrate?range=day", "pool");
 
     private final VirtualClock gatewayClock = new VirtualClock(Instant.now().getEpochSecond());
     private final AtomicBoolean isDone = new AtomicBoolean();
@@ -82,7 +82,7 @@ class OverviewMeasurement {
             gatewayClock.advance(Duration.ofSeconds(10));
             long cpuBefore = cpuNanos("otedama-gateway.*");
             long start = System.nanoTime();
-            assertThat(rig.http.admin("GET", "/api/v1/" + path, null).statusCode()).isEqualTo(200);
+            assertThat(rig.http.admin("GET", path.startsWith("/") ? path : "/api/v1/" + path, null).statusCode()).isEqualTo(200);
             if (round >= 0) {
                 times.add((System.nanoTime() - start) / 1e6);
                 cpuTimes.add((cpuNanos("otedama-gateway.*") - cpuBefore) / 1e6);
