@@ -8,16 +8,19 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.otedama.account.Payout;
+import io.otedama.chain.Hash256;
 import io.otedama.error.PoolException;
 import io.otedama.operator.AccountEdit;
 import io.otedama.operator.ImportAccountsAction;
 import io.otedama.operator.ImportAccountsAction.Balances;
 import io.otedama.operator.ImportAccountsAction.Report;
 import io.otedama.operator.ImportAccountsAction.Row;
+import io.otedama.spi.EarningsRecord;
 import io.otedama.spi.JournalCursor;
 import io.otedama.spi.OpeningBalancesRecord;
 import io.otedama.spi.OpeningBalancesRecord.Credit;
 import io.otedama.spi.RecordType;
+import io.otedama.spi.WalletReceipt;
 import io.otedama.testkit.FaultyJournal;
 import java.util.List;
 import java.util.Map;
@@ -89,6 +92,19 @@ class ImportedBalancesTest {
         assertThat(apply(row("ann", 3 * COIN)).openingBalances().fromFees()).isEqualTo(2 * COIN);
 
         assertThat(List.of(rig.payable(FEE), rig.surplus())).containsOnly(0L);
+    }
+
+    @Test
+    void anUpstreamsPaymentThatIsNotFinalYetCoversNothing() {
+        rig.start();
+        rig.gate().write(EarningsRecord.of(rig.now(), 1, RestoreRig.CAROL, "daily", 100));
+        Hash256 txid = RestoreRig.hash(1);
+        synchronized (rig.wallet) {
+            rig.wallet.incoming.put(txid, new WalletReceipt(txid, RestoreRig.CAROL, 5 * COIN, txid, rig.height, rig.now(), false, 1));
+        }
+        rig.wallet.fund(6 * COIN);
+
+        assertRejected("has only 1 BTC", row("ann", COIN + 1));
     }
 
     @Test
@@ -173,9 +189,9 @@ class ImportedBalancesTest {
                 .toList();
         Supplier<List<OpeningBalancesRecord>> parts = () -> OpeningBalancesRecord.partsOf(rig.now(), credits, 0);
 
-        assertThatThrownBy(() -> rig.gate().write(parts.get().get(1))).isInstanceOf(PoolException.class);
+        assertThatThrownBy(() -> rig.gate().publish(parts.get().get(1)).join()).hasCauseInstanceOf(PoolException.class);
         parts.get().forEach(rig.gate()::write);
-        assertThatThrownBy(() -> parts.get().forEach(rig.gate()::write)).isInstanceOf(PoolException.class);
+        assertThatThrownBy(() -> parts.get().forEach(part -> rig.gate().publish(part).join())).hasCauseInstanceOf(PoolException.class);
 
         assertThat(rig.payable("chain")).isEqualTo(-credits.size());
     }

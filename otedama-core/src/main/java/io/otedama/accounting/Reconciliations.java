@@ -329,6 +329,13 @@ public final class Reconciliations {
         return lastSequence != 0 && lastId.equals(sheetId) ? Optional.of(lastSequence) : Optional.empty();
     }
 
+    /** Returns whether a restore, by either procedure, has yet to settle what the balances are. */
+    public boolean isRestoreOpen() {
+        return state.restoreStatus.isUnreconciled()
+                || state.restores.openGap().isPresent()
+                || whyBalancesWait().isPresent();
+    }
+
     /** Returns why no balance may be paid now, as the end of the sentence "payouts are …". */
     public Optional<String> whyBalancesWait() {
         if (!bookings.isEmpty()) {

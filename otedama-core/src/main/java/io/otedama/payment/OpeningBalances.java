@@ -75,9 +75,7 @@ final class OpeningBalances {
     }
 
     private void requireCompleteLedger() {
-        if (ledger.query(accounting -> accounting.restoreStatus().isUnreconciled()
-                || accounting.restores().openGap().isPresent()
-                || accounting.reconciliations().whyBalancesWait().isPresent())) {
+        if (ledger.query(accounting -> accounting.reconciliations().isRestoreOpen())) {
             throw new PoolException("a restore is open; run `ledger reconcile`, and approve its sheet");
         }
         if (followsEarlierLedger()) {

@@ -307,6 +307,14 @@ class AccountImportTest {
     }
 
     @Test
+    void anUnknownColumnWithAmountsIsRejectedWhateverItsHeading() {
+        for (String file : List.of(
+                "name;Guthaben\nbob;0,25", "name,Gebühr\nbob,3%", "name,BTC\nbob,1", "name,opening balance (BTC),Notes\nbob,1,25")) {
+            assertThat(errors(file)).singleElement().asString().contains("looks like a setting or a balance");
+        }
+    }
+
+    @Test
     void openingBalancesNeedTheOperatorAndAreNoEarningsInStatementsAndTheFeed() {
         String file = "\ufeffName;Opening balance (BTC)\r\nacme;0,25\r\nberg;4E-02\r\nnil;\r\n";
         for (boolean isDryRun : List.of(true, false)) {

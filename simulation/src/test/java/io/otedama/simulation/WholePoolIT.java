@@ -451,6 +451,7 @@ class WholePoolIT {
     }
 
     @Test
+    @Tag(Tags.LONG)
     void openingBalancesArePaidOnceAlthoughTheirImportIsRepeatedAndARestoreLosesIt() {
         Result result = simulate(
                 1,

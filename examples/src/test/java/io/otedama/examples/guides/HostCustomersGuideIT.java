@@ -4,15 +4,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import java.math.BigDecimal;
+import java.math.RoundingMode;
 import java.time.Duration;
+import java.time.YearMonth;
+import java.time.ZoneOffset;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
 @NeedsBitcoind
 class HostCustomersGuideIT extends GuideRunner {
     private static final BigDecimal OPENING_BALANCE = new BigDecimal("0.25");
 
-    /** The customer's 98 % of a block on regtest. */
-    private static final BigDecimal PART_OF_A_BLOCK = new BigDecimal("49");
+    private static final BigDecimal COMMISSION = new BigDecimal("0.02");
 
     private final Excerpt bitcoinConf = block("regtest=1");
     private final Excerpt startNode = block("^bitcoind");
@@ -31,8 +34,8 @@ class HostCustomersGuideIT extends GuideRunner {
     private final Excerpt confirm = block("getbalance");
     private final Excerpt received = block("^[\\d.]+$");
     private final Excerpt issueLinks = block("account links");
-    private final Excerpt links = block("name,link");
     private final Excerpt showReport = block("ledger report");
+    private final Excerpt report = block("commission");
     private final Excerpt stopNode = block("node stop");
 
     HostCustomersGuideIT() {
@@ -42,6 +45,7 @@ class HostCustomersGuideIT extends GuideRunner {
     @Test
     void customersReceiveTheirOpeningBalancesAndWhatTheUpstreamPaysForTheirWork() throws Exception {
         Host.require("bitcoind", "bitcoin-cli");
+        YearMonth month = YearMonth.now(ZoneOffset.UTC);
         Host laptop = host("laptop");
         laptop.save("node/bitcoin.conf", Substitutions.ISOLATED_DAEMON + bitcoinConf.text());
         laptop.run(startNode.text());
@@ -57,13 +61,13 @@ class HostCustomersGuideIT extends GuideRunner {
         pool.command().awaitOutput("payment 1 sends");
 
         laptop.run(mine.text());
-        await().pollInterval(Duration.ofSeconds(1)).until(() -> blocksOfTheUpstream(laptop).signum() > 0);
+        await().pollInterval(Duration.ofSeconds(1)).until(() -> earnings(laptop).signum() > 0);
         laptop.run(mature.text());
         pool.command().awaitOutput("payment 2 sends.*\\n");
         pool.command().assertShows(payment.text());
 
         // A run that falls between two maturing blocks leaves the rest to the next one.
-        BigDecimal earned = PART_OF_A_BLOCK.multiply(blocksOfTheUpstream(laptop));
+        BigDecimal earned = earnings(laptop);
         await().pollInterval(Duration.ofSeconds(1)).untilAsserted(() -> {
             Command wallet = laptop.run(confirm.text());
             wallet.assertShows(received.text());
@@ -73,20 +77,28 @@ class HostCustomersGuideIT extends GuideRunner {
         assertThat(laptop.run("bitcoin-cli -datadir=node -rpcwallet=berg getbalance").output())
                 .contains("0.04000000");
 
-        laptop.run(issueLinks.text()).assertShows(links.text());
-        laptop.run(showReport.text());
+        assertThat(laptop.run(issueLinks.text()).output()).containsPattern("(?s)acme,http\\S+/#/owner/.*berg,http");
+        await().untilAsserted(() -> {
+            Command shown = laptop.run(showReport.text());
+            shown.assertShows(report.text());
+            if (month.equals(YearMonth.now(ZoneOffset.UTC))) { // Otherwise some of it is in last month's report.
+                assertThat(shown.output())
+                        .containsPattern("acme .* " + earned + " +0\\.25000000 +" + earned.add(OPENING_BALANCE));
+            }
+        });
 
         pool.command().stop();
         upstream.stop();
         laptop.run(stopNode.text());
     }
 
-    /** Counts them in the node's wallet, which is independent of both pools' ledgers. */
-    private static BigDecimal blocksOfTheUpstream(Host host) {
-        return BigDecimal.valueOf(host.run("bitcoin-cli -datadir=node -rpcwallet=pool listtransactions '*' 1000")
-                .output()
-                .lines()
-                .filter(line -> line.matches(".*\"category\": \"(generate|immature)\".*"))
-                .count());
+    /** Returns the customer's part of the upstream's blocks by the node's wallet, which is independent of both ledgers. */
+    private static BigDecimal earnings(Host host) {
+        return Pattern.compile("\"category\": \"(?:generate|immature)\",\\s+\"amount\": ([\\d.]+)")
+                .matcher(host.run("bitcoin-cli -datadir=node -rpcwallet=pool listtransactions '*' 1000").output())
+                .results()
+                .map(block -> new BigDecimal(block.group(1)))
+                .map(reward -> reward.subtract(reward.multiply(COMMISSION).setScale(8, RoundingMode.DOWN)))
+                .reduce(BigDecimal.ZERO, BigDecimal::add);
     }
 }

@@ -22,7 +22,8 @@ enum AccountField {
 
     /** Words of a heading whose column would cost somebody money if it were ignored. */
     private static final Pattern ABOUT_MONEY = Pattern.compile(
-            "(?i)balance|saldo|unpaid|\\bowed|amount|credit|\\bfees?\\b|commission|\\bpay|wallet|threshold|minimum|\\bhold\\b|add?r");
+            "(?i)balance|saldo|unpaid|outstanding|pending|amount|credit|\\b(owed|owing|due|fees?|rate|sats?|satoshis?|frozen)\\b"
+ + "|commission|\\bpay|wallet|threshold|minimum|\\bhold\\b|add?r");
 
     private static final Pattern CONTACT_ADDRESS =
             Pattern.compile("(?i)(e ?mail|mail|mailing|postal|street|billing|ip) ?address");

@@ -45,6 +45,9 @@ public final class AccountImport {
     /** The key of a row that the action has rejected, such as {@code 12:payouts.BTC.payTo[0].address}. */
     private static final Pattern REJECTED = Pattern.compile("(\\d+):(?:payouts\\.([^.]+)\\.?)?(\\w*).*");
 
+    /** A percentage, or a number with decimals and perhaps a ticker. */
+    private static final Pattern AMOUNT = Pattern.compile("\\d++\\h?%|\\d++[.,]\\d++\\h?(?:%|[A-Z]{3,5})?");
+
     private final CsvFile csv;
     private final String primaryTicker;
     private final Map<Key, Column> columns = new HashMap<>();
@@ -92,8 +95,7 @@ public final class AccountImport {
     private void addColumn(Column column) {
         AccountField field = AccountField.named(column.name()).orElse(null);
         if (field == null) {
-            if (AccountField.resemblesField(RepeatLog.clean(column.name()))
-                    || primaryTicker.equalsIgnoreCase(column.unit())) {
+            if (mayBeAboutMoney(column)) {
                 throw csv.headingProblem(
                         "has the unknown column '" + csv.heading(column) + "', which looks like a setting or a balance",
                         "Rename or remove it. " + HEADING_REMEDY);
@@ -111,6 +113,23 @@ public final class AccountImport {
         if (columns.put(new Key(field, ticker), column) != null) {
             throw csv.headingProblem("has more than one column " + csv.heading(column), "Remove or rename the others");
         }
+    }
+
+    /** The cells give away a heading in another language, and the decimals that an unquoted comma has split off. */
+    private boolean mayBeAboutMoney(Column column) {
+        Optional<Column> amountBefore = columns.entrySet().stream()
+                .filter(known -> known.getKey().field().hasDecimals() && known.getValue().index() == column.index() - 1)
+                .map(Map.Entry::getValue)
+                .findAny();
+        return AccountField.resemblesField(csv.heading(column))
+                || primaryTicker.equalsIgnoreCase(column.name())
+                || primaryTicker.equalsIgnoreCase(column.unit())
+                || csv.hasRow(row -> isAmount(row.cell(column))
+                        || amountBefore.filter(before -> isAmount(row.cell(before) + "," + row.cell(column))).isPresent());
+    }
+
+    private static boolean isAmount(String cell) {
+        return AMOUNT.matcher(cell).matches();
     }
 
     /** Each coin has a ledger of its own, and a file must take effect in one of them to be all or nothing. */

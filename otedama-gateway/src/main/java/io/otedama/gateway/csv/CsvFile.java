@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
@@ -187,6 +188,10 @@ public final class CsvFile {
                 || rows.stream()
                         .flatMap(row -> columns.stream().map(row::cell))
                         .anyMatch(WrittenValue::hasDecimalComma);
+    }
+
+    boolean hasRow(Predicate<Row> test) {
+        return rows.stream().anyMatch(test);
     }
 
     /** Converts every row, or reports those that the parser rejects. */

@@ -97,6 +97,9 @@ record PoolPlan(
         lines.add(entry("data", data.toString()));
         lines.add("");
         lines.add("# Notifications of blocks, problems and offline workers; see docs/reference/health.md#notifications.");
+        if (mode == Mode.HOSTING) {
+            lines.add("# On an e-mail or Telegram recipient, customers: true lets your customers subscribe to alerts too.");
+        }
         lines.add("# notify:");
         lines.add("#   - form: ntfy");
         lines.add("#     to: https://ntfy.example/my-pool");
