@@ -158,7 +158,7 @@ public final class ContinuousBackups implements Feature {
         }
         Runnable rollback = () -> {};
         if (!world.choices().isChosen("upstreams")) {
-            rollback = world.oracle().backup();
+            rollback = world.oracle().currentBackup();
             int blocks = world.oracle().blockCount();
             setDetached(true);
             world.fleet().mine();
@@ -205,7 +205,7 @@ public final class ContinuousBackups implements Feature {
         if (!mayLoseDisk() || !backUp()) {
             return;
         }
-        Runnable rollback = world.oracle().backup();
+        Runnable rollback = world.oracle().currentBackup();
         String parent = world.coin().tip();
         setDetached(true);
         world.fleet().submitOne(true);

@@ -40,7 +40,7 @@ public final class Oracle implements ShareLog {
     /** The bookings that a restore has lost, and whose credits the parts of an approved sheet have replaced. */
     private final Set<Share> replacedShares = new HashSet<>();
 
-    /** The newest share in the backup that was restored last; null if it had none. */
+    /** The newest share in the old copy that was restored last; null if it had none. */
     private Share newestRestored;
 
     /** The work per block of each job that may be the main pool's newest. There are two only around a retarget. */
@@ -205,6 +205,16 @@ public final class Oracle implements ShareLog {
             allowPoolBlockWork(blockWorkInBackup);
             allFees.add(new Fees(fees().pool(), ownFeesInBackup));
             rollbacks.forEach(Runnable::run);
+        };
+    }
+
+    /** Like {@link #backup}, for a restore that loses only seconds and has no sheet. An open sheet keeps its estimate. */
+    public Runnable currentBackup() {
+        Share ofOpenSheet = newestRestored;
+        Runnable rollback = backup();
+        return () -> {
+            rollback.run();
+            newestRestored = ofOpenSheet;
         };
     }
 
