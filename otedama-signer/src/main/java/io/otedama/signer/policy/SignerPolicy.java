@@ -106,7 +106,7 @@ public final class SignerPolicy {
         require(
                 anchors.contains(spend.anchor()) || anchors.size() < MAX_OPEN_ANCHORS,
                 MAX_OPEN_ANCHORS + " signed payments are not final, which is the limit; wait for their confirmations");
-        List<Spend> all = new ArrayList<>(open);
+        Set<Spend> all = new LinkedHashSet<>(open);
         all.add(spend);
         require(
                 all.stream()
