@@ -59,7 +59,7 @@ function panel(context, path, eraseButton, footer) {
 }
 
 function shownAddress({ address }) {
-  return address ? sanitize(address) : "A contact on another server";
+  return address ? sanitize(address) : "A contact whose address is missing";
 }
 
 function addButton(channels) {

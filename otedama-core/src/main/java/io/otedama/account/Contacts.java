@@ -16,7 +16,7 @@ public interface Contacts {
     /**
      * A confirmed contact. It is always warned about changes of the payout addresses.
      *
-     * @param address empty if it is stored on another node of the cluster
+     * @param address empty if this host lacks it after a failover or a restore
      * @param workers whether it is alerted to offline workers
      * @param payouts whether it is alerted to payouts
      */

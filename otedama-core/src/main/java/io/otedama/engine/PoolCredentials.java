@@ -1,5 +1,6 @@
 package io.otedama.engine;
 
+import io.otedama.error.PoolException;
 import io.otedama.accounting.Accounting;
 import io.otedama.accounting.CredentialBook;
 import io.otedama.internal.FutureResults;
@@ -24,7 +25,7 @@ final class PoolCredentials implements SharedCredentials {
         this.clock = clock;
         this.book = gate.ask(Accounting::credentials);
         // A pool that has left its cluster may found another, which must know of the revocations in between.
-        boolean isShared = !book.entries().isEmpty() || (journal.isReplicated() && gate.ask(Accounting::tracksAccess));
+        boolean isShared = !book.entries().values().stream().allMatch(Entry::listsContacts) || (journal.isReplicated() && gate.ask(Accounting::tracksAccess));
         this.role = isShared ? Role.LEADER : Role.ALONE;
     }
 
@@ -40,6 +41,9 @@ final class PoolCredentials implements SharedCredentials {
 
     @Override
     public void write(List<Entry> entries) {
+        if (entries.stream().anyMatch(Entry::listsContacts) && !gate.ask(Accounting::supportsHosting)) {
+            throw new PoolException("a node of the cluster is too old for customers' contacts. Upgrade all nodes");
+        }
         List<CompletableFuture<Long>> published = entries.stream()
                 .map(entry -> gate.publish(CredentialRecord.of(clock.epochMillis(), entry)))
                 .toList();

@@ -49,7 +49,7 @@ public interface SharedCredentials {
     Map<String, Entry> entries();
 
     /**
-     * Stores entries in order, and returns once they are durable. Only for a {@link Role#LEADER}.
+     * Stores entries in order, and returns once they are durable. Only a {@link Role#LEADER} stores credentials.
      *
      * @throws io.otedama.error.PoolException if the journal does not confirm them; the first ones may be stored
      */

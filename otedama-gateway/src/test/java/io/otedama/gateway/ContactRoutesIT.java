@@ -78,7 +78,7 @@ class ContactRoutesIT {
 
         rig.accounts.putAsOwner(link.substring("oto_".length()), rig.accounts.find("alice").orElseThrow().withPayout("BTC", Payout.to(RigPool.BOB))).join();
 
-        assertThat(rig.awaitMail(MAILBOX, "alice: payout address changed")).contains("will go to " + RigPool.BOB);
+        assertThat(rig.awaitMail(MAILBOX, "alice: check your payout address")).contains("will go to " + RigPool.BOB);
         assertThat(awaitChat("will go to")).contains("\"chat_id\":\"" + CHAT).doesNotContain("parse_mode");
         assertThat(rig.http.getAs(link, CONTACTS).body()).contains("o…@h….example", "…321");
     }

@@ -45,11 +45,24 @@ final class AlertQueue {
         long gatheredNs = clock.nanoTime() + message.to().topic().gathering.toNanos();
         boolean isNew = !slots.containsKey(message.to());
         Slot slot = slots.computeIfAbsent(message.to(), to -> new Slot());
+        if (message.to().topic() == Topic.ADDRESS && slot.lines.equals(message.lines())) {
+            return; // A start repeats the pending changes.
+        }
         if (isNew || (slot.count == 0 && gatheredNs - slot.dueNs > 0)) {
             slot.dueNs = gatheredNs;
         }
         slot.count += message.count();
         slot.lines = AlertTexts.latest(Stream.concat(slot.lines.stream(), message.lines().stream()).toList());
+    }
+
+    /** Takes an alert back, unless its message is due and so may be on its way. */
+    synchronized void withdraw(Recipient to, String line) {
+        Slot slot = slots.get(to);
+        if (slot != null && clock.nanoTime() - slot.dueNs < 0) {
+            List<String> others = slot.lines.stream().filter(other -> !other.equals(line)).toList();
+            slot.count -= slot.lines.size() - others.size();
+            slot.lines = others;
+        }
     }
 
     /** Returns the most urgent message that is due, and among those the one that has been due longest. */

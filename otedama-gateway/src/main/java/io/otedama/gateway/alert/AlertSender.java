@@ -1,5 +1,6 @@
 package io.otedama.gateway.alert;
 
+import io.otedama.spi.PoolClock;
 import io.otedama.account.Contacts;
 import io.otedama.security.RepeatLog;
 import java.io.IOException;
@@ -18,17 +19,23 @@ final class AlertSender {
     private final Channel.Server server;
     private final ContactBook book;
     private final AlertQueue alerts;
+private final PoolClock clock;
+private long resumeNs;
 
     /** The latest code of each account, oldest first. Guarded by this. */
     private final Map<String, CodeMessage> codes = new LinkedHashMap<>();
 
+    private enum Outcome { SENT, UNWANTED, FAILED }
+
     private record CodeMessage(String account, String address, String text) {}
 
-    AlertSender(Channel channel, Channel.Server server, ContactBook book, AlertQueue alerts) {
+    AlertSender(Channel channel, Channel.Server server, ContactBook book, AlertQueue alerts, PoolClock clock) {
         this.channel = channel;
         this.server = server;
         this.book = book;
         this.alerts = alerts;
+this.clock = clock;
+this.resumeNs = clock.nanoTime();
     }
 
     /** Queues a code. It is tried only once, because nobody has confirmed that its address wants messages. */
@@ -42,6 +49,9 @@ final class AlertSender {
 
     /** Tries one message. A customer is waiting for a code, so only a warning about a payout address goes before it. */
     void sendNext() {
+if (clock.nanoTime() - resumeNs < 0) {
+return;
+}
         Optional<AlertQueue.Message> alert = alerts.next(to -> addressOf(to).isPresent());
         boolean isWarning = alert.isPresent() && alert.get().to().topic() == Topic.ADDRESS;
         Optional<CodeMessage> code = isWarning ? Optional.empty() : takeCode();
@@ -54,7 +64,9 @@ final class AlertSender {
         Topic topic = alert.to().topic();
         String text = AlertTexts.message(topic, alert.count(), alert.lines());
         addressOf(alert.to()).ifPresent(address -> {
-            if (trySend(alert.to().account(), address, topic.title(alert.count()), text)) {
+            Outcome outcome = trySend(alert.to().account(), address, topic.title(alert.count()), text);
+            // A customer who has blocked the messages is no health issue, until there is a warning for them.
+            if (outcome == Outcome.SENT || (outcome == Outcome.UNWANTED && topic != Topic.ADDRESS)) {
                 alerts.delivered(alert);
             } else {
                 alerts.failed(alert);
@@ -68,16 +80,20 @@ final class AlertSender {
                 .filter(address -> Channel.of(address).equals(Optional.of(channel)));
     }
 
-    private boolean trySend(String account, String address, String title, String text) {
+    private Outcome trySend(String account, String address, String title, String text) {
+        String failure = "Failed to send '" + title + "' to " + channel.description() + " of account " + account;
         try {
             server.send(address, account + ": " + title, text);
-            return true;
+            return Outcome.SENT;
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
+        } catch (Channel.RejectedException e) {
+            resumeNs = clock.nanoTime() + e.retryAfter.toNanos();
+            log.warn("rejected", failure + ": " + e.getMessage());
+            return e.isPermanent ? Outcome.UNWANTED : Outcome.FAILED;
         } catch (IOException | RuntimeException e) { // Its message may quote the address.
-            log.warn("undelivered", "Failed to send '" + title + "' to " + channel.description() + " of account " + account
-                    + ". Run 'notify test' to try the server");
+            log.warn("undelivered", failure + ". Run 'notify test' to try the server");
         }
-        return false;
+        return Outcome.FAILED;
     }
 }

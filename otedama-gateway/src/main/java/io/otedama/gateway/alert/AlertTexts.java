@@ -39,9 +39,9 @@ final class AlertTexts {
         String addresses = parts.isEmpty() ? "no address" : parts.stream()
                 .map(part -> parts.size() == 1 ? part.address() : part.address() + " (" + BigDecimal.valueOf(part.basisPoints(), 2) + "%)")
                 .collect(Collectors.joining(", "));
-        return time(atMillis) + ": " + ticker + " payouts " + account.pendingChange(ticker, atMillis)
+        return ticker + " payouts " + account.pendingChange(ticker, atMillis)
                 .map(change -> "will go to " + addresses + " from " + time(change.effectiveMillis()) + ", or once the operator approves.")
-                .orElse("now go to " + addresses + ".");
+                .orElse("go to " + addresses + " as of " + time(atMillis) + ". No change is pending.");
     }
 
     static String payout(TransferRecord transfer, Network coin) {
@@ -50,10 +50,10 @@ final class AlertTexts {
     }
 
     /** Anybody can log in under an account, so the name is reduced to characters that form no link and no sentence. */
-    static String offline(PoolEvent.WorkerSilent event) {
+    static String offline(PoolEvent.WorkerEvent event, long lastShareMillis) {
         String prefix = event.account() + ".";
         String name = event.worker().startsWith(prefix) ? event.worker().substring(prefix.length()) : event.worker();
-        return name.replaceAll("[^\\p{L}\\p{N}-]", "_") + ": last share at " + time(event.lastShareMillis());
+        return name.replaceAll("[^\\p{L}\\p{N}-]", "_") + ": last share at " + time(lastShareMillis);
     }
 
     /** Returns the latest of these lines that fit into a message. */

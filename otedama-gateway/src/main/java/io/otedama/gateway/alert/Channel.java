@@ -1,5 +1,6 @@
 package io.otedama.gateway.alert;
 
+import java.time.Duration;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -21,6 +22,24 @@ public enum Channel {
     public interface Server {
         /** Sends plain text, and returns once the server has accepted it. */
         void send(String address, String title, String text) throws IOException, InterruptedException;
+    }
+
+    /** The server has rejected a message. Only its status code is kept, because its text may quote the address. */
+    public static final class RejectedException extends IOException {
+        private static final long serialVersionUID = 1L;
+
+        final boolean isPermanent;
+        final Duration retryAfter;
+
+        /**
+         * @param isPermanent whether the recipient does not exist or does not want messages
+         * @param retryAfter how long the server wants no messages at all
+         */
+        public RejectedException(int status, boolean isPermanent, Duration retryAfter) {
+            super("the server responded with " + status);
+            this.isPermanent = isPermanent;
+            this.retryAfter = retryAfter;
+        }
     }
 
     Channel(String description, String addresses) {

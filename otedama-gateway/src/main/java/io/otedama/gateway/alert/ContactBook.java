@@ -21,8 +21,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * The confirmed contacts of all accounts. Thread-safe; reads never wait for the disk.
  *
- * <p>A cluster journals the IDs of each account's contacts, but not their addresses. A new leader thereby erases what was erased
- * on another node, and knows which contacts it lacks. Those have an empty address until their file is copied here.
+ * <p>The journal has the IDs of each account's contacts, but not their addresses. After a failover or a restore, the pool thereby
+ * erases from its file what was erased since, and knows which contacts it lacks. Those have an empty address until their file is copied here.
  */
 final class ContactBook {
     /** Each change rewrites the whole file. */
@@ -31,7 +31,7 @@ final class ContactBook {
     static final int MAX_PER_ACCOUNT = 5;
 
     private final ListFile<Entry> file;
-    private final Supplier<SharedCredentials> cluster;
+    private final Supplier<SharedCredentials> journal;
     private final Map<String, Entry> byAccount = new ConcurrentHashMap<>();
     private volatile boolean isLoaded;
 
@@ -42,9 +42,9 @@ final class ContactBook {
         }
     }
 
-    ContactBook(Path path, Supplier<SharedCredentials> cluster) {
+    ContactBook(Path path, Supplier<SharedCredentials> journal) {
         this.file = new ListFile<>(path, Entry.class);
-        this.cluster = cluster;
+        this.journal = journal;
     }
 
     /** Reads the file, unless every contact is known already. */
@@ -66,7 +66,7 @@ final class ContactBook {
         if (!Set.copyOf(stored).equals(Set.copyOf(latest.values()))) {
             file.write(List.copyOf(latest.values()));
         }
-        journal(latest.values().stream().filter(entry -> isNewer(entry, journaled.get(entry.account()))).toList());
+        writeIds(latest.values().stream().filter(entry -> isNewer(entry, journaled.get(entry.account()))).toList());
         isLoaded = true;
     }
 
@@ -76,7 +76,7 @@ final class ContactBook {
 
     private Map<String, Entry> journaled() {
         Map<String, Entry> entries = new HashMap<>();
-        for (SharedCredentials.Entry shared : cluster.get().entries().values()) {
+        for (SharedCredentials.Entry shared : journal.get().entries().values()) {
             if (shared.listsContacts() && !shared.isRevoked()) {
                 String account = shared.id().substring(SharedCredentials.CONTACTS_PREFIX.length());
                 String[] words = shared.content().split(" ", -1);
@@ -87,10 +87,8 @@ final class ContactBook {
         return entries;
     }
 
-    private void journal(List<Entry> entries) {
-        if (!entries.isEmpty() && cluster.get().role() == SharedCredentials.Role.LEADER) {
-            cluster.get().write(entries.stream().map(ContactBook::withoutDetails).toList());
-        }
+    private void writeIds(List<Entry> entries) {
+journal.get().write(entries.stream().map(ContactBook::withoutDetails).toList());
     }
 
     private static SharedCredentials.Entry withoutDetails(Entry entry) {
@@ -102,6 +100,10 @@ final class ContactBook {
         return isLoaded;
     }
 
+    Set<String> accounts() {
+        return Set.copyOf(byAccount.keySet());
+    }
+
     List<Contact> of(String account) {
         Entry entry = byAccount.get(account);
         return entry == null ? List.of() : entry.contacts();
@@ -111,7 +113,7 @@ final class ContactBook {
         return of(account).stream().filter(contact -> contact.id().equals(id)).findAny();
     }
 
-    /** Returns the accounts with a contact whose address is on another node. */
+    /** Returns the accounts with a contact whose address is missing. */
     List<String> incompleteAccounts() {
         return byAccount.values().stream()
                 .filter(entry -> entry.contacts().stream().anyMatch(contact -> contact.address().isEmpty()))
@@ -146,8 +148,8 @@ final class ContactBook {
                 Stream.concat(old.contacts().stream().filter(contact -> !contact.id().equals(id)), replacement.stream()).toList());
         Map<String, Entry> all = new TreeMap<>(byAccount);
         all.put(account, changed);
+        writeIds(List.of(changed));
         file.write(List.copyOf(all.values()));
-        journal(List.of(changed));
         byAccount.put(account, changed);
     }
 }

@@ -1,5 +1,8 @@
 package io.otedama.gateway.alert;
 
+import java.util.function.Function;
+import java.util.Optional;
+import java.util.Collection;
 import io.otedama.account.Contacts;
 import io.otedama.account.RegisteredAccount;
 import io.otedama.chain.Network;
@@ -54,6 +57,7 @@ public final class CustomerAlerts implements PoolListener, AutoCloseable {
     private final Map<Channel, AlertSender> senders = new EnumMap<>(Channel.class);
     private final List<ScheduledExecutorService> threads = new CopyOnWriteArrayList<>();
     private final Subscriptions subscriptions;
+    private final Function<String, Optional<RegisteredAccount>> namedAccounts;
     private final PoolClock clock;
     private final AtomicBoolean hasNewAlerts = new AtomicBoolean();
     private volatile @Nullable String loadFailure;
@@ -62,14 +66,16 @@ public final class CustomerAlerts implements PoolListener, AutoCloseable {
     /** What the queue's file holds; null until it is read. Guarded by this. */
     private @Nullable List<AlertQueue.Message> saved;
     private long savedNs;
+    private boolean hasRepeatedWarnings;
 
-    public CustomerAlerts(Path data, Map<Channel, Channel.Server> servers, Predicate<String> isNamedAccount, Supplier<SharedCredentials> cluster, PoolClock clock) {
-        this.book = new ContactBook(data.resolve(CONTACTS_FILE), cluster);
+    public CustomerAlerts(Path data, Map<Channel, Channel.Server> servers, Function<String, Optional<RegisteredAccount>> namedAccounts, Supplier<SharedCredentials> journal, PoolClock clock) {
+        this.book = new ContactBook(data.resolve(CONTACTS_FILE), journal);
         this.queue = new AlertQueue(clock);
         this.queueFile = new ListFile<>(data.resolve(QUEUE_FILE), AlertQueue.Message.class);
+        this.namedAccounts = namedAccounts;
         this.clock = clock;
-        servers.forEach((channel, server) -> senders.put(channel, new AlertSender(channel, server, book, queue)));
-        this.subscriptions = new Subscriptions(book, senders, isNamedAccount, clock);
+        servers.forEach((channel, server) -> senders.put(channel, new AlertSender(channel, server, book, queue, clock)));
+        this.subscriptions = new Subscriptions(book, senders, name -> namedAccounts.apply(name).isPresent(), clock);
     }
 
     public Subscriptions subscriptions() {
@@ -97,10 +103,24 @@ public final class CustomerAlerts implements PoolListener, AutoCloseable {
         try {
             book.load();
             queue.retain(to -> book.find(to.account(), to.contactId()).filter(to.topic()::isWantedBy).isPresent());
+            if (!hasRepeatedWarnings) {
+                book.accounts().forEach(name -> namedAccounts.apply(name).ifPresent(this::repeatWarnings));
+                hasRepeatedWarnings = true;
+            }
             loadFailure = null;
         } catch (PoolException e) {
             loadFailure = e.getMessage();
         }
+    }
+
+    /** The queue of another node or of a lost disk may have held them, so the ledger decides what is still pending. */
+    private void repeatWarnings(RegisteredAccount account) {
+        long now = clock.epochMillis();
+        warn(account, account.pendingChanges(now).keySet(), now);
+    }
+
+    private void warn(RegisteredAccount account, Collection<String> tickers, long atMillis) {
+        tickers.forEach(ticker -> alert(account.name(), Topic.ADDRESS, () -> AlertTexts.addressChange(account, ticker, atMillis)));
     }
 
     private List<AlertQueue.Message> readQueue() {
@@ -116,10 +136,7 @@ public final class CustomerAlerts implements PoolListener, AutoCloseable {
     public void onRecord(RecordView record, Network coin) {
         if (record.type() == RecordType.ACCOUNT) {
             AccountRecord change = AccountRecord.of(record);
-            RegisteredAccount account = change.account();
-            for (String ticker : change.changedPayTo()) {
-                alert(account.name(), Topic.ADDRESS, () -> AlertTexts.addressChange(account, ticker, record.epochMillis()));
-            }
+warn(change.account(), change.changedPayTo(), record.epochMillis());
         } else if (record.type() == RecordType.TRANSFER) {
             TransferRecord transfer = TransferRecord.of(record);
             if (!transfer.isCharge() && transfer.total() > 0) {
@@ -131,7 +148,11 @@ public final class CustomerAlerts implements PoolListener, AutoCloseable {
     @Override
     public void onEvent(PoolEvent event) {
         if (event instanceof PoolEvent.WorkerSilent silent) {
-            alert(silent.account(), Topic.WORKERS, () -> AlertTexts.offline(silent));
+            alert(silent.account(), Topic.WORKERS, () -> AlertTexts.offline(silent, silent.lastShareMillis()));
+        } else if (event instanceof PoolEvent.WorkerResumed resumed) {
+            for (Contacts.Contact contact : book.of(resumed.account())) {
+                queue.withdraw(new AlertQueue.Recipient(resumed.account(), contact.id(), Topic.WORKERS), AlertTexts.offline(resumed, resumed.silentSinceMillis()));
+            }
         }
     }
 
@@ -169,10 +190,10 @@ public final class CustomerAlerts implements PoolListener, AutoCloseable {
         String failure = loadFailure != null ? loadFailure : saveFailure;
         List<String> incomplete = book.incompleteAccounts();
         if (failure != null || !incomplete.isEmpty()) {
-            return ComponentHealth.degraded(NAME, failure != null ? failure : "This node lacks contacts of " + names(incomplete))
+            return ComponentHealth.degraded(NAME, failure != null ? failure : "This host lacks contacts of " + names(incomplete))
                     .because("CONTACTS_UNAVAILABLE", "customers' contacts or alerts cannot be read or saved, so they may miss a warning",
                             "Check that the data directory is writable, and copy contacts.json into it from the previous leader or a backup."
-                            + " If there is no copy, delete a damaged file, and erase missing contacts on their accounts' pages.");
+                            + " If there is no copy, delete a damaged file, and erase missing contacts on their accounts' pages so that the customers can add them again.");
         }
         List<String> unreached = queue.unreachedAccounts(to -> book.find(to.account(), to.contactId()).isPresent()
                 && senders.values().stream().allMatch(sender -> sender.addressOf(to).isEmpty()));

@@ -5,7 +5,7 @@ import java.time.Duration;
 
 /** What an alert is about, most urgent first. The names are stored. */
 enum Topic {
-    ADDRESS("payout address changed", "changes of the payout address", Duration.ZERO, Duration.ofMinutes(1)),
+    ADDRESS("check your payout address", "changes of your payout address", Duration.ZERO, Duration.ofMinutes(1)),
     /** The workers of one outage are noticed over about a minute. */
     WORKERS("worker offline", "workers offline", Duration.ofSeconds(90), Duration.ofMinutes(15)),
     PAYOUTS("payout started", "payouts started", Duration.ZERO, Duration.ofMinutes(15));

@@ -124,7 +124,7 @@ final class ClusterCredentials {
 
     /** @throws PoolException if this host shares its credentials, but cannot write to the journal */
     void requireWritable(Collection<Entry> local) {
-        if (!is(Role.LEADER) && (!journal().isEmpty() || local.stream().anyMatch(Entry::shared))) {
+        if (!is(Role.LEADER) && (!journal().values().stream().allMatch(SharedCredentials.Entry::listsContacts) || local.stream().anyMatch(Entry::shared))) {
             throw new PoolException(
                     "Nothing was changed, because the cluster shares its keys and tokens. Send this request to the leader, once its pool has started");
         }

@@ -1,5 +1,6 @@
 package io.otedama.gateway.notify;
 
+import io.otedama.gateway.alert.Channel;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -99,8 +100,14 @@ final class HttpDelivery implements Delivery {
     /** Sends to another chat of the target's Telegram bot. */
     void sendToChat(String chatId, String title, String text) throws IOException, InterruptedException {
         Optional<HttpRejection> rejection = post(telegram(chatId, title + "\n" + text));
+        Optional<String> migratedChat = rejection.flatMap(HttpRejection::migratedChatId);
+        if (migratedChat.isPresent()) {
+            rejection = post(telegram(migratedChat.get(), title + "\n" + text));
+        }
         if (rejection.isPresent()) {
-            throw rejection.get().toException(clock.epochMillis());
+            int status = rejection.get().response().statusCode();
+            boolean isUnknownOrBlocked = status == 400 || status == 403;
+            throw new Channel.RejectedException(status, isUnknownOrBlocked, rejection.get().toException(clock.epochMillis()).retryAfter());
         }
     }
 

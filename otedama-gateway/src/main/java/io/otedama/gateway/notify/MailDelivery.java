@@ -1,5 +1,7 @@
 package io.otedama.gateway.notify;
 
+import org.eclipse.angus.mail.smtp.SMTPAddressFailedException;
+import io.otedama.gateway.alert.Channel;
 import io.otedama.gateway.notify.Delivery.DeliveryRejectedException;
 import io.otedama.gateway.notify.Delivery.DeliveryRejectedException.Scope;
 import io.otedama.security.RepeatLog;
@@ -30,6 +32,7 @@ final class MailDelivery implements Delivery {
      */
     private static final int DATA_TIMEOUT_MS = (int) Duration.ofMinutes(10).toMillis();
 
+    private static final int CUSTOMER_TIMEOUT_MS = 60_000;
     private static final String END_OF_DATA = ".";
 
     private final NotifyTarget target;
@@ -53,6 +56,7 @@ final class MailDelivery implements Delivery {
         for (String timeoutKey : new String[] {"connectiontimeout", "timeout", "writetimeout"}) {
             properties.setProperty(protocol + timeoutKey, String.valueOf(timeoutMs));
         }
+        properties.setProperty("mail.from", target.from()); // Otherwise the Message-ID names this host.
         properties.put(protocol + "socketFactory", new FixedSocketFactory(socket));
         properties.setProperty(protocol + "socketFactory.fallback", "false");
         properties.setProperty(protocol + "quitwait", "false");
@@ -72,10 +76,22 @@ final class MailDelivery implements Delivery {
 
     @Override
     public void send(Digest digest) throws IOException {
-        sendTo(target.to(), "Otedama: " + digest.title(), digest.text());
+        sendTo(target.to(), "Otedama: " + digest.title(), digest.text(), DATA_TIMEOUT_MS);
     }
 
-    void sendTo(String to, String subject, String text) throws IOException {
+    /** Waits less than for the operator: a duplicate is better than one slow recipient that holds up all other customers. */
+    void sendToCustomer(String to, String subject, String text) throws IOException {
+        try {
+            sendTo(to, subject, text, CUSTOMER_TIMEOUT_MS);
+        } catch (IOException e) {
+            if (e.getCause() != null && e.getCause().getCause() instanceof SMTPAddressFailedException rejected && rejected.getReturnCode() > 0) {
+                throw new Channel.RejectedException(rejected.getReturnCode(), rejected.getReturnCode() >= 500, Duration.ZERO);
+            }
+            throw e;
+        }
+    }
+
+    private void sendTo(String to, String subject, String text, int messageTimeoutMs) throws IOException {
         try (Socket socket = new Socket()) {
             Session session = session(socket);
             MimeMessage mail = new MimeMessage(session);
@@ -83,6 +99,7 @@ final class MailDelivery implements Delivery {
             mail.setRecipient(RecipientType.TO, new InternetAddress(to));
             mail.setSubject(subject, StandardCharsets.UTF_8.name());
             mail.setText(text, StandardCharsets.UTF_8.name());
+            mail.setHeader("Auto-Submitted", "auto-generated");
             mail.saveChanges();
             Transport transport = session.getTransport(server.getScheme());
             try {
@@ -92,7 +109,7 @@ final class MailDelivery implements Delivery {
                 } else {
                     transport.connect(server.getHost(), server.getPort(), null, null);
                 }
-                socket.setSoTimeout(DATA_TIMEOUT_MS);
+                socket.setSoTimeout(messageTimeoutMs);
                 transport.sendMessage(mail, mail.getAllRecipients());
                 socket.setSoTimeout(timeoutMs);
             } finally {

@@ -67,7 +67,7 @@ public final class Notifier implements AutoCloseable {
         this.file = file;
         Map<Channel, Channel.Server> servers = serversForCustomers(targets);
         this.customerAlerts = servers.isEmpty() ? null : new CustomerAlerts(file.resolveSibling(""), servers,
-                name -> pool.accounts().registered(name).filter(account -> !account.isAddress()).isPresent(),
+                name -> pool.accounts().registered(name).filter(account -> !account.isAddress()),
                 () -> pool.accounts().credentials(), PoolClock.system());
     }
 
@@ -75,7 +75,7 @@ public final class Notifier implements AutoCloseable {
         Map<Channel, Channel.Server> servers = new EnumMap<>(Channel.class);
         targets.stream().filter(NotifyTarget::customers).forEach(target -> {
             if (target.form() == NotifyTarget.Form.EMAIL) {
-                servers.putIfAbsent(Channel.EMAIL, new MailDelivery(target)::sendTo);
+                servers.putIfAbsent(Channel.EMAIL, new MailDelivery(target)::sendToCustomer);
             } else {
                 servers.putIfAbsent(Channel.TELEGRAM, new HttpDelivery(target, PoolClock.system())::sendToChat);
             }

@@ -1,5 +1,9 @@
 package io.otedama.gateway.alert;
 
+import io.otedama.account.RegisteredAccount;
+import io.otedama.account.AddressChange;
+import io.otedama.account.Account;
+import java.util.Optional;
 import io.otedama.account.Contacts.Contact;
 import io.otedama.account.Contacts;
 import io.otedama.accounting.CredentialBook;
@@ -39,7 +43,8 @@ class CustomerAlertsTest {
     private final CredentialBook journal = new CredentialBook();
     private final List<Sent> sent = new ArrayList<>();
     private final Set<String> rejected = new HashSet<>();
-    private SharedCredentials.Role role = SharedCredentials.Role.ALONE;
+    private Map<String, AddressChange> pending = Map.of();
+    private IOException rejection = new IOException("451 " + ALICE);
     private Runnable whileSending = () -> {};
     private CustomerAlerts alerts;
     private Contacts contacts;
@@ -52,7 +57,7 @@ class CustomerAlertsTest {
     private final class Cluster implements SharedCredentials {
         @Override
         public Role role() {
-            return role;
+            return Role.ALONE;
         }
 
         @Override
@@ -75,12 +80,12 @@ class CustomerAlertsTest {
     private void startOn(String host) throws IOException {
         Channel.Server server = (to, title, text) -> {
             if (rejected.contains(to)) {
-                throw new IOException("550 " + to);
+                throw rejection;
             }
             whileSending.run();
             sent.add(new Sent(to, title, text));
         };
-        alerts = new CustomerAlerts(Files.createDirectories(directory.resolve(host)), Map.of(Channel.EMAIL, server), name -> true, Cluster::new, clock);
+        alerts = new CustomerAlerts(Files.createDirectories(directory.resolve(host)), Map.of(Channel.EMAIL, server), name -> Optional.of(new RegisteredAccount(Account.named(name), false, pending, "")), Cluster::new, clock);
         alerts.load();
         contacts = alerts.subscriptions();
     }
@@ -217,7 +222,7 @@ class CustomerAlertsTest {
         contacts.confirm("alice", code());
         Stream.of(Topic.values()).forEach(topic -> alerts.alert("alice", topic, () -> "line"));
 
-        assertThat(deliverAfter(Duration.ofHours(1))).extracting(Sent::title).containsExactly("alice: payout address changed");
+        assertThat(deliverAfter(Duration.ofHours(1))).extracting(Sent::title).containsExactly("alice: check your payout address");
     }
 
     @Test
@@ -259,6 +264,54 @@ class CustomerAlertsTest {
     }
 
     @Test
+    void aPendingChangeIsWarnedOfOnceTheContactsAreReadable() throws IOException {
+        add("alice", ALICE);
+        byte[] good = Files.readAllBytes(fileOf("a"));
+        Files.writeString(fileOf("a"), "{");
+        pending = Map.of("BTC", new AddressChange(List.of(), clock.epochMillis() + Duration.ofDays(2).toMillis()));
+        startOn("a");
+        Files.write(fileOf("a"), good);
+        alerts.load();
+        alerts.saveChanges();
+        startOn("a");
+
+        assertThat(deliverAfter(Duration.ZERO)).extracting(Sent::title).containsExactly("alice: check your payout address");
+        assertThat(deliverAfter(Duration.ofHours(1))).isEmpty();
+    }
+
+    @Test
+    void aWorkerThatReturnsInTimeIsNotReported() {
+        add("alice", ALICE);
+        offline("rig");
+        alerts.onEvent(new PoolEvent.WorkerResumed(1, "alice.rig", "alice", 0));
+
+        assertThat(deliverAfter(Duration.ofHours(1))).isEmpty();
+    }
+
+    @Test
+    void onlyAWarningIsRetriedForARecipientWhoRejectsMessages() {
+        rejected.add(add("alice", ALICE).address());
+        rejection = new Channel.RejectedException(550, true, Duration.ZERO);
+        offline("rig");
+        warn("changed");
+        deliverAfter(Duration.ofHours(1));
+        rejected.clear();
+
+        assertThat(deliverAfter(Duration.ofHours(1))).singleElement().asString().contains("changed");
+    }
+
+    @Test
+    void aServerThatAsksForAPauseGetsNoMessageMeanwhile() {
+        rejected.add(add("alice", ALICE).address());
+        add("alice", "second@home.example");
+        rejection = new Channel.RejectedException(429, false, Duration.ofSeconds(30));
+        warn("changed");
+
+        assertThat(deliverAfter(Duration.ZERO)).isEmpty();
+        assertThat(deliverAfter(Duration.ofSeconds(30))).hasSize(1);
+    }
+
+    @Test
     void thePoolsLastContactFits() throws IOException {
         Files.writeString(fileOf("a"), IntStream.range(1, ContactBook.MAX_CONTACTS)
                 .mapToObj(i -> "{'account':'farm" + i + "','changedAt':1,'contacts':[{'id':'" + i + "','address':'a@b.example','workers':true,'payouts':true}]}")
@@ -272,8 +325,6 @@ class CustomerAlertsTest {
     @Test
     void aNewLeaderHoldsAlertsUntilItHasTheFileAndAnErasureReachesEveryLeader() throws IOException {
         Contact alice = add("alice", ALICE);
-        role = SharedCredentials.Role.LEADER;
-        startOn("a");
         startOn("b");
         add("bob", "bob@home.example");
         warn("during the failover");

@@ -103,6 +103,8 @@ class ClusterCredentialsTest {
         book.apply(CredentialRecord.of(0, contacts));
 
         assertThat(open("a", Role.LEADER).keys().list()).isEmpty();
+        Authenticator standalone = open("b", Role.ALONE);
+        assertThat(accepts(standalone, key(standalone, null).key())).isTrue();
         assertThat(book.entries().values()).containsExactly(contacts);
     }
 
