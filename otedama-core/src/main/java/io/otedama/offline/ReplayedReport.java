@@ -94,7 +94,7 @@ public final class ReplayedReport implements OfflineReplay.Observer {
     private Optional<PeriodReport.Row> row(String name, Accounting accounting) {
         int account = accounting.accounts().find(name);
         long balance = accounting.ledger().balance(account, Bucket.PAYABLE) + accounting.ledger().balance(account, Bucket.PAYING);
-        return sums(within, name).toRow(name, accounting.customers().isRegisteredName(name), payoutAddresses.contains(name),
+        return sums(within, name).toRow(name, accounting.accounts().isMiner(account), accounting.customers().isRegisteredName(name), payoutAddresses.contains(name),
                 balance - sums(later, name).change());
     }
 }

@@ -1,7 +1,6 @@
 package io.otedama.spi;
 
 import io.otedama.annotation.Internal;
-import io.otedama.ledger.AccountTable;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -57,19 +56,14 @@ public final class AccountSums {
         return net + adjustments - payments;
     }
 
-    /** Returns the commission that an account with these sums has paid; null if it is unknown. */
-    public @Nullable Long commissionOf(String account) {
-        return unknownFees > 0 && !AccountTable.isOwn(account) ? null : commission;
-    }
-
     /** Returns the account's row; empty if the report omits it. */
-    public Optional<PeriodReport.Row> toRow(String account, boolean isRegistered, boolean receivesTransfers, long closing) {
+    public Optional<PeriodReport.Row> toRow(String account, boolean isMiner, boolean isRegistered, boolean receivesTransfers, long closing) {
         boolean isIdle = net == 0 && commission == 0 && adjustments == 0 && expected == 0;
         boolean isEmpty = isIdle && payments == 0 && closing == 0;
-        if (account.equals("chain") || (isEmpty && !isRegistered && !AccountTable.isOwn(account))) {
+        if (account.equals("chain") || (isEmpty && !isRegistered && isMiner)) {
             return Optional.empty();
         }
         return Optional.of(new PeriodReport.Row(account, receivesTransfers && isIdle, closing - change(), net,
-                commissionOf(account), adjustments, payments, expected == 0 ? null : (double) online / expected));
+                isMiner && unknownFees > 0 ? null : commission, adjustments, payments, expected == 0 ? null : (double) online / expected));
     }
 }

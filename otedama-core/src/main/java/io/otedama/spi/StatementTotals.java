@@ -25,7 +25,7 @@ final class StatementTotals {
                 boolean receivesTransfers =
                         statement.lines().stream().anyMatch(line -> line.event().kind() == EntryKind.TRANSFER_IN);
                 AccountSums.of(statement)
-                        .toRow(account.name(), account.registered(), receivesTransfers, statement.closing())
+                        .toRow(account.name(), account.miner(), account.registered(), receivesTransfers, statement.closing())
                         .ifPresent(rows::add);
             }
             page = query.accounts(page.get(page.size() - 1).name(), PoolQuery.MAX_PAGE);

@@ -1,7 +1,5 @@
 package io.otedama.spi;
 
-import java.util.Collections;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -15,9 +13,8 @@ import java.util.Optional;
  */
 public record StoredEntry(EntryEvent event, Map<String, Long> amounts, Map<String, Long> fees) {
     public StoredEntry {
-        // Map.copyOf probes linearly, which takes seconds for 100,000 names that are numbered consecutively.
-        amounts = Collections.unmodifiableMap(new HashMap<>(amounts));
-        fees = Collections.unmodifiableMap(new HashMap<>(fees));
+        amounts = Map.copyOf(amounts);
+        fees = Map.copyOf(fees);
     }
 
     /** Creates an entry without fees. */

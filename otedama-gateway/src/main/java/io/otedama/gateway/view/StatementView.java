@@ -122,7 +122,7 @@ public record StatementView(
             }
         }
         AccountSums sums = AccountSums.of(statement);
-        Long fee = AccountTable.isOwn(statement.account()) ? null : sums.commissionOf(statement.account());
+        Long fee = AccountTable.isOwn(statement.account()) || sums.unknownFees > 0 ? null : sums.commission;
         return new StatementView(
                 statement.account(),
                 ticker,

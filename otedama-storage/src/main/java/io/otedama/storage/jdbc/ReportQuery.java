@@ -40,12 +40,12 @@ final class ReportQuery {
         AccountSums none = new AccountSums();
         List<PeriodReport.Row> rows = new ArrayList<>();
         sql.forEach(
-                "SELECT a.id, a.name, a.registered, p.account_id IS NOT NULL, a.payable + a.paying FROM account a"
+                "SELECT a.id, a.name, a.registered, p.account_id IS NOT NULL, a.payable + a.paying, a.miner FROM account a"
                         + " LEFT JOIN payout_address p ON p.account_id = a.id ORDER BY a.name",
                 row -> {
                     long id = row.getLong(1);
                     within.getOrDefault(id, none)
-                            .toRow(row.getString(2), row.getBoolean(3), row.getBoolean(4), row.getLong(5) - later.getOrDefault(id, 0L))
+                            .toRow(row.getString(2), row.getBoolean(6), row.getBoolean(3), row.getBoolean(4), row.getLong(5) - later.getOrDefault(id, 0L))
                             .ifPresent(rows::add);
                 });
         return new PeriodReport(fromMillis, toMillis, new StatementTables(sql).isComplete(fromMillis), rows);
