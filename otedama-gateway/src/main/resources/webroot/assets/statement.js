@@ -63,7 +63,7 @@ function statementPanels(context, statement, coin, csv) {
   totals.show([["opening", "Opening balance"], ["credits", "Credits"], ["corrections", "Corrections"], ["payments", "Payments"], ["closing", "Closing balance"]]
     .map(([key, label]) => [key, label, amount(statement[key], coin), key === "credits" ? feeNote(statement, coin) : ""]));
   const paysFees = !statement.account?.startsWith("pool:");
-  const feeColumn = (label, key, spot) => ({ label, spot, number: true, cell: (entry) => EARNINGS.includes(entry.kind)
+  const feeColumn = (label, key) => ({ label, spot: "line", number: true, cell: (entry) => EARNINGS.includes(entry.kind)
     && h("span", { class: "cell", "data-hint": label }, entry[key] === null ? "unknown" : coins(entry[key], coin)) });
   const entries = new PagedTable(context, {
     caption: "Entries", empty: "No entries in this period.",
@@ -75,7 +75,7 @@ function statementPanels(context, statement, coin, csv) {
       { label: "Time (UTC)", spot: "a", cell: (entry) => formatUtc(entry.at, 16) },
       { label: "Description", spot: "g", text: true, cell: (entry) => h("span", null,
         entry.reference ? explorerLink(coin, EXPLORER_LINK_KINDS[entry.kind], entry.reference, sanitize(entry.description)) : sanitize(entry.description), entry.reason ? ": " + sanitize(entry.reason) : null) },
-      ...(paysFees ? [feeColumn("Gross", "gross", "e"), feeColumn("Pool fee", "fee", "f")] : []),
+      ...(paysFees ? [feeColumn("Gross", "gross"), feeColumn("Pool fee", "fee")] : []),
       { label: "Amount", spot: "b", number: true, cell: (entry) => coins(entry.amount, coin) },
       { label: "Balance", spot: "d", hint: true, number: true, cell: (entry) => coins(entry.balance, coin) },
     ],

@@ -343,7 +343,7 @@ public final class StoreProjection {
 
     /** Like {@link #batchSequences}, but counts the shares that add to the same total as one. */
     int batchSize() {
-        return batchSize + uptime.size();
+        return batchSize;
     }
 
     /** Returns whether nothing but the totals of the open round and of the hashrate history has changed. */

@@ -130,11 +130,6 @@ public final class UptimeRows {
         }
     }
 
-    /** Returns the number of rows that {@link #take} would return. */
-    int size() {
-        return counts.size();
-    }
-
     /** Returns what has been counted since the last call. */
     public List<StoredUptime> take(Accounting accounting) {
         if (counts.isEmpty()) {

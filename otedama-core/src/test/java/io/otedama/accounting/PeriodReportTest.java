@@ -28,6 +28,7 @@ import io.otedama.spi.WalletReceipt;
 import io.otedama.spi.WorkerMark;
 import io.otedama.spi.WorkerMarkRecord;
 import io.otedama.spi.WorkerRecord;
+import io.otedama.testkit.FakeAddresses;
 import io.otedama.testkit.InMemoryQueryStore;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -305,7 +306,7 @@ class PeriodReportTest {
         rig.share("a", 1);
         rig.share("closed", 1);
         rig.register(Account.named("closed").withClosed(true), false);
-        rig.append(WorkerRecord.of(0, 99, MergedName.of("a.rig", Map.of("DOGE", "other")), "a", false));
+        rig.append(WorkerRecord.of(0, 99, MergedName.of("a.rig", Map.of("DOGE", FakeAddresses.of(1))), "a", false));
         ShareTarget target = ShareTarget.of(Difficulty.ONE, 1);
         for (int quarter = 1; quarter < 5; quarter++) {
             long millis = START + Duration.ofMinutes(15L * quarter).toMillis();
