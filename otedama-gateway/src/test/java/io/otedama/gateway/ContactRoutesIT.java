@@ -1,5 +1,6 @@
 package io.otedama.gateway;
 
+import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
@@ -140,19 +141,22 @@ class ContactRoutesIT {
     }
 
     @Test
-    void aUrlIsRejectedCodesAreLimitedAndAFailureIsLoggedWithoutItsAddress() {
+    void aUrlIsRejectedCodesAreLimitedAndNoLogLevelShowsAnAddress() {
         assertThat(subscribe(link, rig.telegram.url()).body()).contains("Enter an e-mail address or a numeric Telegram chat ID");
-        Logger root = (Logger) LoggerFactory.getLogger(Logger.ROOT_LOGGER_NAME);
+        Logger root = (Logger) LoggerFactory.getLogger("io.otedama");
         ListAppender<ILoggingEvent> log = new ListAppender<>();
         log.list = new CopyOnWriteArrayList<>();
         log.start();
         root.addAppender(log);
+Level before = root.getLevel();
+root.setLevel(Level.TRACE);
         try {
             rig.mail.stop();
             assertThat(IntStream.range(0, 10).map(i -> subscribe(link, MAILBOX).statusCode())).endsWith(204, 429);
             await().until(() -> log.list.toString().contains("Failed to send 'confirmation code'"));
             assertThat(log.list.toString()).doesNotContain("home.example");
         } finally {
+root.setLevel(before);
             root.detachAppender(log);
         }
     }

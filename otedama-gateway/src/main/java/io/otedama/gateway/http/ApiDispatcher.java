@@ -185,7 +185,8 @@ final class ApiDispatcher {
                     "account", (n, spelling) -> apiContext.access().canonicalName(spelling));
             Reply reply = route.handler()
                     .handle(new ApiRequest(path, query, json, caller, clientRequest.access, apiContext.coins()));
-            if (!route.isRead()) {
+            // An owner's request may have contact details. The activity log has what it changed in the account.
+            if (!route.isRead() && route.permission() != Permission.OWNER) {
                 audit(clientRequest.request, json, caller, reply);
             }
             return ReplyWriter.render(route, reply, caller);
