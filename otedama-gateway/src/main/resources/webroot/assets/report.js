@@ -27,9 +27,8 @@ function statementLink({ account, coin }) {
   return safeName(account, href, account.length > MAX_NAME_CHARS ? shortHash(account) : account);
 }
 
-/** Rounded down, so that 100% means no outage. */
-function uptimeLabel({ uptime }) {
-  return uptime === null ? NONE : percent(Math.floor(uptime * 10_000 + 1e-9) / 100, 2);
+function uptimeLabel({ uptimeBasisPoints }) {
+  return uptimeBasisPoints === null ? NONE : percent(uptimeBasisPoints / 100, 2);
 }
 
 /** Returns the form, which calls `onShow({coin, from, to})` for the current month at once. */

@@ -73,7 +73,7 @@ function statementPanels(context, statement, coin, csv) {
     },
     columns: [
       { label: "Time (UTC)", spot: "a", cell: (entry) => formatUtc(entry.at, 16) },
-      { label: "Description", spot: "g", text: true, cell: (entry) => h("span", null,
+      { label: "Description", spot: "h", text: true, cell: (entry) => h("span", null,
         entry.reference ? explorerLink(coin, EXPLORER_LINK_KINDS[entry.kind], entry.reference, sanitize(entry.description)) : sanitize(entry.description), entry.reason ? ": " + sanitize(entry.reason) : null) },
       ...(paysFees ? [feeColumn("Gross", "gross"), feeColumn("Pool fee", "fee")] : []),
       { label: "Amount", spot: "b", number: true, cell: (entry) => coins(entry.amount, coin) },

@@ -64,6 +64,6 @@ public final class AccountSums {
             return Optional.empty();
         }
         return Optional.of(new PeriodReport.Row(account, receivesTransfers && isIdle, closing - change(), net,
-                isMiner && unknownFees > 0 ? null : commission, adjustments, payments, expected == 0 ? null : (double) online / expected));
+                isMiner && unknownFees > 0 ? null : commission, adjustments, payments, expected == 0 ? null : online * 10_000 / expected));
     }
 }

@@ -28,11 +28,11 @@ public record PeriodReport(long fromMillis, long toMillis, boolean complete, Lis
      * @param commission the pool's fee on those earnings; null if that of any is unknown
      * @param adjustments corrections, reversals, deposits and imported balances
      * @param payments payments with their transaction fees, settlements, withdrawals and transfers, less transfers received
-     * @param uptime {@link StoredUptime#online} as a fraction of {@link StoredUptime#expected}, over the days that the period
-     *     touches; null if it is unknown or the account had no workers
+     * @param uptimeBasisPoints {@link StoredUptime#online} per 10,000 {@link StoredUptime#expected}, rounded down, over the
+     *     days that the period touches; null if it is unknown or the account had no workers
      */
     public record Row(String account, boolean payoutAddress, long opening, long net, @Nullable Long commission,
-            long adjustments, long payments, @Nullable Double uptime) {
+            long adjustments, long payments, @Nullable Long uptimeBasisPoints) {
         /** Returns the earnings before the commission; null if that is unknown. */
         public @Nullable Long gross() {
             return commission == null ? null : Math.addExact(net, commission);

@@ -296,9 +296,9 @@ class PeriodReportTest {
             rig.advance(Duration.ofMinutes(15));
         }
 
-        assertThat(replayed("steady").uptime()).isEqualTo(1);
-        assertThat(replayed("dead").uptime()).isEqualTo(1.0 / 8);
-        assertThat(replayed("dismissed").uptime()).isEqualTo(0.5);
+        assertThat(replayed("steady").uptimeBasisPoints()).isEqualTo(10_000);
+        assertThat(replayed("dead").uptimeBasisPoints()).isEqualTo(10_000 / 8);
+        assertThat(replayed("dismissed").uptimeBasisPoints()).isEqualTo(5_000);
     }
 
     @Test
@@ -313,8 +313,8 @@ class PeriodReportTest {
             rig.append(new ShareRecord().encode(LittleEndian.bytes(ShareRecord.BYTES), millis, 1, 99, 0, new byte[Hash256.BYTES], target, BITS));
         }
 
-        assertThat(replayed("a").uptime()).isEqualTo(1);
-        assertThat(replayed("closed").uptime()).isEqualTo(1);
+        assertThat(replayed("a").uptimeBasisPoints()).isEqualTo(10_000);
+        assertThat(replayed("closed").uptimeBasisPoints()).isEqualTo(10_000);
     }
 
     @Test

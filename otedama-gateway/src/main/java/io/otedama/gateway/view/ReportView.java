@@ -5,7 +5,6 @@ import io.otedama.ledger.AccountTable;
 import io.otedama.ledger.HistoryGap;
 import io.otedama.spi.PeriodReport;
 import java.math.BigDecimal;
-import java.math.RoundingMode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
@@ -31,19 +30,19 @@ public record ReportView(String ticker, long from, long to, int customers, Line 
 
     /** See {@link PeriodReport.Row}. A sum has an empty account and no uptime. */
     public record Line(String account, @Nullable Long opening, @Nullable Long gross, @Nullable Long commission, @Nullable Long net,
-            @Nullable Long adjustments, @Nullable Long payments, @Nullable Long closing, @Nullable Double uptime) {
+            @Nullable Long adjustments, @Nullable Long payments, @Nullable Long closing, @Nullable Long uptimeBasisPoints) {
         private static Line of(PeriodReport.Row row, boolean isKnown) {
             return isKnown
                     ? new Line(row.account(), row.opening(), row.gross(), row.commission(), row.net(), row.adjustments(),
-                            row.payments(), row.closing(), row.uptime())
+                            row.payments(), row.closing(), row.uptimeBasisPoints())
                     : new Line(row.account(), null, null, null, null, null, null, null, null);
         }
 
-        /** Returns the figures as text, in coins. The uptime is rounded down, so that 100% means no outage. */
+        /** Returns the figures as text, in coins. */
         public List<String> cells(String ticker) {
-            String percent = uptime == null
+            String percent = uptimeBasisPoints == null
                     ? ""
-                    : BigDecimal.valueOf(uptime).movePointRight(2).setScale(2, RoundingMode.DOWN) + "%";
+                    : BigDecimal.valueOf(uptimeBasisPoints, 2) + "%";
             return List.of(format(opening, ticker), format(gross, ticker), format(commission, ticker), format(net, ticker),
                     format(adjustments, ticker), format(payments, ticker), format(closing, ticker), percent);
         }

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 class ReportViewTest {
     private static final List<PeriodReport.Row> ROWS = List.of(
             new PeriodReport.Row("address", true, 0, 0, 0L, 0, -40, null),
-            new PeriodReport.Row("known", false, 0, 98, 2L, 0, 40, 0.99999),
+            new PeriodReport.Row("known", false, 0, 98, 2L, 0, 40, 9_999L),
             new PeriodReport.Row("older", false, 0, 50, null, 0, 0, null));
 
     private static ReportView view(boolean isComplete) {

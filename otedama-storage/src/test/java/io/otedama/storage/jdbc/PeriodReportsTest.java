@@ -55,7 +55,7 @@ class PeriodReportsTest {
         }
         assertThat(query.periodReport(0, START + 17 * DAY).orElseThrow().rows())
                 .as("a month that ended two months ago")
-                .anyMatch(row -> row.uptime() != null);
+                .anyMatch(row -> row.uptimeBasisPoints() != null);
     }
 
     /** Each round takes four days, and resumes from the state that the last one saved. */
@@ -102,9 +102,9 @@ class PeriodReportsTest {
 
     private static void assertThatOnlyFeesAndUptimeAreUnknown(PoolQuery query, RandomJournal pool) {
         assertThat(query.periodReport(0, Long.MAX_VALUE).orElseThrow().rows())
-                .usingRecursiveFieldByFieldElementComparatorIgnoringFields("commission", "uptime")
+                .usingRecursiveFieldByFieldElementComparatorIgnoringFields("commission", "uptimeBasisPoints")
                 .containsExactlyElementsOf(replay(pool, 0, Long.MAX_VALUE).rows())
                 .filteredOn(row -> row.account().startsWith("miner"))
-                .allMatch(row -> row.commission() == null && row.uptime() == null);
+                .allMatch(row -> row.commission() == null && row.uptimeBasisPoints() == null);
     }
 }
