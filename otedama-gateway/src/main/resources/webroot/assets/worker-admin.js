@@ -38,7 +38,7 @@ function addresses({ name, addresses: items, region, unlistedConnections }, refr
       { label: "IP address", spot: "a", text: true, cell: (item) => copyLine(item.address, "IP address") },
       { label: "Connections", spot: "c", cell: (item) => (item.connections > 0 ? count(item.connections, "connection") : ["Disconnected ", time(item.seenAt)]) },
       { label: "Other workers", spot: "e", hint: "Other workers at this address:", number: true, cell: (item) => integer(item.otherWorkers) },
-      { label: "Ban", spot: "b", number: true, cell: (item) => banCell(item, name, refresh) },
+      { label: "Ban", spot: "g", number: true, cell: (item) => banCell(item, name, refresh) },
     ],
   });
   table.show(items);

@@ -18,6 +18,8 @@ final class WorkerTrack {
     /** A fast worker is overdue after seconds, which a retransmission explains. */
     private static final long MIN_STOPPED_MS = 120_000;
 
+    private static final long RETURN_MS = 300_000;
+
     /** By how much the usual hashrate may change before it is journaled again. */
     private static final double UNSAVED_DRIFT = 0.05;
 
@@ -35,6 +37,9 @@ final class WorkerTrack {
 
     /** The part of the time since then in which its shares could not arrive. */
     private long excusedMs;
+
+    /** For how long it has been disconnected while it could have connected. */
+    private long disconnectedMs;
 
     private boolean isOffline;
     private boolean isDismissed;
@@ -68,16 +73,20 @@ final class WorkerTrack {
         countShares(worker, servedSinceMillis, now);
         activeMillis = isDismissed && !hasMined ? activeMillis : worker.activeMillis();
         excusedMs += Math.max(0, servedSinceMillis - Math.max(scannedMillis, activeMillis));
+        long servedMs = Math.max(0, now - Math.max(scannedMillis, servedSinceMillis));
         scannedMillis = now;
         isJudged = true;
         // A regional server reports no connections.
         boolean mayBeConnected = worker.isConnected() || !worker.region().isEmpty();
         connectedMillis = mayBeConnected ? now : Math.min(connectedMillis, now);
+        disconnectedMs = mayBeConnected ? 0 : disconnectedMs + servedMs;
 
         long quietMs = now - activeMillis - excusedMs;
         boolean isOverdue = quietMs > luckLimitMs(worker, hasMined);
         long missingSince = isOverdue ? activeMillis : Math.max(activeMillis, connectedMillis);
-        long silenceMs = Math.max(0, now - Math.max(missingSince, servedSinceMillis));
+        long missingMs = Math.max(0, isOverdue ? quietMs : Math.min(quietMs, disconnectedMs));
+        // An interruption gives it the full time to return, but repeated ones must not excuse it for ever.
+        long silenceMs = Math.max(missingMs / 2, now - Math.max(missingSince, servedSinceMillis));
         isOffline |= hasMined && !isDismissed && silenceMs >= offlineAfterMs;
 
         State state = baseline.isSlow() ? State.UNDERPERFORMING : State.MINING;
@@ -133,7 +142,7 @@ final class WorkerTrack {
         double outageMs = Math.max(0, pauseMs - Math.max(gaps.limitMs() * sizeRise(), FleetWatch.DEFAULT_SILENCE_MS));
         gaps.add(millis - outageMs, hashes, squares, tally.lastHashes());
         // The ASICs that share one name return one by one after an outage of the pool.
-        if (before.lastMillis() - servedSinceMillis >= Math.min(offlineAfterMs, FleetWatch.DEFAULT_SILENCE_MS)) {
+        if (before.lastMillis() - servedSinceMillis >= Math.min(offlineAfterMs, RETURN_MS)) {
             baseline.add(millis - outageMs, pauseMs - outageMs, hashes, squares, gaps.shareHashes(), now);
         }
     }

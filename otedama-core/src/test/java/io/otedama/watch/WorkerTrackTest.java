@@ -118,6 +118,20 @@ class WorkerTrackTest {
     }
 
     @Test
+    void aPoolThatIsInterruptedEveryFewMinutesStillReportsADeadWorker() {
+        Miner alive = fleet.add(ASIC, 0);
+        Miner dead = established(TINY, 1);
+        dead.hasPower = false;
+        for (int i = 0; i < 3; i++) {
+            fleet.isServing = false;
+            fleet.run(SimulatedFleet.SCAN);
+            fleet.isServing = true;
+            assertStays(alive, Duration.ofMinutes(8), State.MINING);
+        }
+        assertThat(dead.state()).isEqualTo(State.OFFLINE);
+    }
+
+    @Test
     void dismissingASlowWorkerAcceptsItsHashrate() {
         Miner miner = established(ASIC, 0);
         miner.speed = 0.5;

@@ -3,6 +3,7 @@ package io.otedama.gateway.notify;
 import io.otedama.gateway.notify.Notification.Kind;
 import io.otedama.metrics.Fleet;
 import io.otedama.metrics.Fleet.Finding;
+import io.otedama.metrics.WorkerCondition;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -21,18 +22,21 @@ final class OfflineNotifications {
     /** Workers that keep failing one by one delay a message by at most this many times the gathering. */
     private static final int MAX_GATHERINGS = 3;
 
-    /** A start reports recent outages again, because the previous run or leader may have ended before it sent them. */
-    private static final long REPEAT_MS = TimeUnit.DAYS.toMillis(1);
+    /** A start repeats what became due this recently, because the previous run or leader may have ended before sending it. */
+    private static final long REPEAT_MS = TimeUnit.MINUTES.toMillis(15);
 
     private final Duration threshold;
-    private long oldestShareMillis;
     private Set<Outage> reported = new HashSet<>();
     private Set<Outage> gathered = Set.of();
     private long firstGatheredMillis;
     private long lastGatheredMillis;
     private long scannedMillis;
 
-    private record Outage(String worker, String account, long lastShareMillis) {}
+    private record Outage(String worker, String account, long lastShareMillis) {
+        static Outage of(Finding finding) {
+            return new Outage(finding.worker(), finding.account(), finding.lastShareMillis());
+        }
+    }
 
     OfflineNotifications(Duration threshold) {
         this.threshold = threshold;
@@ -44,7 +48,10 @@ final class OfflineNotifications {
             return List.of();
         }
         if (scannedMillis == 0) {
-            oldestShareMillis = Math.max(0, now - Math.max(REPEAT_MS, threshold.toMillis()));
+            scan.findings().stream()
+                    .filter(finding -> finding.condition().state() == WorkerCondition.State.OFFLINE)
+                    .filter(finding -> now - finding.lastShareMillis() > threshold.toMillis() + REPEAT_MS)
+                    .forEach(finding -> reported.add(Outage.of(finding)));
         }
         scannedMillis = now;
         gather(scan.findings(), now);
@@ -65,10 +72,10 @@ final class OfflineNotifications {
         Set<Outage> lasting = new HashSet<>();
         Set<Outage> due = new HashSet<>();
         for (Finding finding : findings) {
-            Outage outage = new Outage(finding.worker(), finding.account(), finding.lastShareMillis());
+            Outage outage = Outage.of(finding);
             if (reported.contains(outage)) {
                 lasting.add(outage);
-            } else if (finding.silenceMs() >= threshold.toMillis() && finding.lastShareMillis() > oldestShareMillis) {
+            } else if (finding.silenceMs() >= threshold.toMillis() && finding.lastShareMillis() > 0) {
                 due.add(outage);
             }
         }

@@ -28,8 +28,10 @@ public record FleetView(int mining, int offline, int stopped, int underperformin
     private static final Comparator<Tally> WORST_FIRST = Comparator.comparingInt((Tally tally) -> -tally.offline - tally.stopped)
             .thenComparingInt(tally -> -tally.underperforming)
             .thenComparing(tally -> tally.findings.get(0).account());
+
+    /** Anybody can log in under an account, so names without a share come last. */
     private static final Comparator<Finding> NEWEST_FIRST =
-            Comparator.comparingLong((Finding finding) -> -finding.condition().sinceMillis()).thenComparing(Finding::worker);
+            Comparator.comparing((Finding finding) -> finding.lastShareMillis() == 0).thenComparingLong(finding -> -finding.condition().sinceMillis()).thenComparing(Finding::worker);
 
     /** One account, with the workers whose problems began last. */
     public record Group(String account, int offline, int stopped, int underperforming, List<Row> workers) {}

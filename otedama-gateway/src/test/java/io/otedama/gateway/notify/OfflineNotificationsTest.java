@@ -43,7 +43,7 @@ class OfflineNotificationsTest {
     private Fleet.Scan scanAt(long now) {
         long servedSince = now < 30 * MINUTE ? 0 : 30 * MINUTE;
         List<Finding> findings = new ArrayList<>();
-        lastShares.forEach((worker, last) -> findings.add(new Finding(worker, MinerAuthenticator.accountOf(worker), false, WorkerCondition.UNKNOWN, last, now - Math.max(last, servedSince))));
+        lastShares.forEach((worker, last) -> findings.add(new Finding(worker, MinerAuthenticator.accountOf(worker), false, new WorkerCondition(WorkerCondition.State.OFFLINE, last, 0, 0), last, now - Math.max(last, servedSince))));
         return new Fleet.Scan(now, 0, findings);
     }
 
@@ -83,6 +83,15 @@ class OfflineNotificationsTest {
                 assertThat(outbox.next(target, kind -> true).orElseThrow().accounts()).isEqualTo(Map.of("acme", 1L));
             }
         }
+    }
+
+    @Test
+    void aStartRepeatsOnlyWhatThePreviousRunMayNotHaveSent() {
+        stop("old", 1, MINUTE);
+        stop("recent", 1, 19 * MINUTE);
+        assertThat(notifications.check(scanAt(30 * MINUTE))).isEmpty();
+        assertThat(notifications.check(scanAt(40 * MINUTE))).isEmpty();
+        assertThat(notifications.check(scanAt(41 * MINUTE))).extracting(Notification::text).containsExactly("recent.rig0 has sent no share for 22 minutes");
     }
 
     @Test
