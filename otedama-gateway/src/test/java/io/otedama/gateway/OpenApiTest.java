@@ -188,6 +188,10 @@ class OpenApiTest {
         addCase("PUT", difficulty, rigs, "{\"difficulty\":", 400);
         addCase("PUT", difficulty, admin + "workers/nobody/difficulty", "{\"difficulty\":\"1\"}", 404);
         get(admin + "pins");
+        get(admin + "fleet");
+        String dismiss = admin + "fleet/dismiss";
+        addCase("POST", dismiss, dismiss, "{\"worker\":\"nobody\"}", 200);
+        addCase("POST", dismiss, dismiss, "{}", 400);
         get(admin + "workers/{name}", admin + "workers/" + GatewayRig.encode(RigPool.HOSTILE_RIG), 200);
         get(admin + "workers/{name}", admin + "workers/nobody", 404);
         addCase("DELETE", difficulty, rigs, null, 200);
