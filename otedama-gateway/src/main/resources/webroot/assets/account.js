@@ -69,7 +69,7 @@ function pendingChange(account, coin, coins, refresh) {
   }
   return change && accountAddressAlert(account, coin, h("p", { class: "toolbar" }, approveButton(account, coin, refresh), actionButton("Undo the change", "undo-change", () => ({
     title: "Undo the " + sanitize(coin.ticker) + " address change",
-    text: "Restores the previous addresses, which ends the delay.",
+    text: "Restores the previous addresses, which ends the delay." + (account.owner ? " If a thief has requested the change, revoke the owner's link instead, which also undoes it." : ""),
     ...withAccountPreview(coins, () => ({ name, version, payouts: { [coin.ticker.toUpperCase()]: { payTo: change.previous } } }), refresh),
   }), ACCOUNT_ACTION)));
 }

@@ -13,6 +13,7 @@ import io.otedama.testkit.Tags;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -38,6 +39,7 @@ class AccountMemoryMeasurement {
                         .address(FakeAddresses.of(-1))
                         .payout("pplns:fee=2%")
                         .set("accounts.logins", "names")
+                        .set("accounts.selfService", "true")
                         .listen("127.0.0.1:0")
                         .http("127.0.0.1:0")
                         .data(directory)
@@ -49,7 +51,15 @@ class AccountMemoryMeasurement {
             }
             System.out.printf("%d bytes of heap per account%n", (liveHeapBytes() - before) / ACCOUNTS);
             assertThat(pool.accounts().count()).isEqualTo(BATCH + ACCOUNTS);
+            issueLinks(pool);
         }
+    }
+
+    private static void issueLinks(Otedama pool) {
+        List<String> names = pool.accounts().list("", ACCOUNTS).stream().map(Account::name).toList();
+        long startNs = System.nanoTime();
+        assertThat(pool.accounts().newOwnerSecrets(names).join()).hasSize(ACCOUNTS);
+        System.out.printf("%d ms to issue all owner's links%n", Duration.ofNanos(System.nanoTime() - startNs).toMillis());
     }
 
     private static void register(Otedama pool, int first) {

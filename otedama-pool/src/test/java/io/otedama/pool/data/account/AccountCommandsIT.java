@@ -9,7 +9,9 @@ import io.otedama.internal.LittleEndian;
 import io.otedama.internal.SafeClose;
 import io.otedama.node.regtest.RegtestChain;
 import io.otedama.node.regtest.RegtestServer;
+import io.otedama.operator.AccountHistory;
 import io.otedama.pool.console.ExitCode;
+import io.otedama.pool.embed.Otedama;
 import io.otedama.pool.settings.DataDirectory;
 import io.otedama.pool.testkit.CommandRun;
 import io.otedama.pool.testkit.CommandThread;
@@ -84,6 +86,18 @@ class AccountCommandsIT {
     @AfterEach
     void stopNode() {
         node.close();
+    }
+
+    @Test
+    void theHistoryOfAStoppedPoolIsReadFromItsFiles() {
+        lines("create alice --fee 3%");
+        lines("set alice --fee 40%");
+
+        try (Otedama pool = Otedama.builder(settings).start()) {
+            assertThat(pool.pool().coins().get(0).treasury().operatorLedger().accountHistory().latest("alice", 10))
+                    .map(AccountHistory.Entry::summary)
+                    .containsExactly("alice: fee 3% → 40%", "alice: account none → open, fee pool → 3%");
+        }
     }
 
     @Test
