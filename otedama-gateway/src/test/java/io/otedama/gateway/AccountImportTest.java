@@ -322,6 +322,7 @@ class AccountImportTest {
                     .isEqualTo(403);
         }
         assertThat(errors(file.replace("0,25", "301"))).singleElement().asString().contains("nobody else is owed");
+        assertThat(errors(file + "total;0,29")).singleElement().asString().contains("line 5: looks like the sum");
         assertThat(errors(file.replace("BTC", "sats"))).singleElement().asString().contains("a coin that this pool mines");
         assertThat(errors("name,fee,opening balance (DOGE)\nbob,,1")).singleElement().asString().contains("a file of their own");
 

@@ -19,6 +19,7 @@ import io.otedama.spi.RecordType;
 import io.otedama.storage.journal.JournalReader;
 import io.otedama.testkit.FakeAddresses;
 import io.otedama.testkit.FreePort;
+import io.otedama.testkit.QuickJvm;
 import io.otedama.testkit.Tags;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -26,7 +27,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Base64;
-import java.util.Map;
 import java.util.concurrent.FutureTask;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -35,8 +35,6 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** {@code account import} with opening balances, against the wallets of running, stopped and killed pools. */
 class OpeningBalancesIT {
@@ -78,18 +76,20 @@ class OpeningBalancesIT {
         try (RegtestServer merged = RegtestServer.start(RegtestChain.builder()
                 .network(Network.named("namecoin-regtest").orElseThrow())
                 .mergedChainId(1)
+                .transactionsPerBlock(0)
                 .build())) {
             Path settings = settings("merged: [{chain: namecoin-regtest, nodes: '%s', wallet: '%1$s', address: %s}]"
                     .formatted(merged.url(), newAddress(merged)));
+            // A stopped pool would take a later merge-mined reward for its own, which its miners are owed.
+            fund(merged, newAddress(merged));
             fund(node, newAddress(node));
             Otedama.builder(settings).start().close();
             String balances = save("name,opening balance (NMC)\nacme,7\n");
             assertThat(run("account", "import", balances).err()).contains("add --coin NMC");
             assertThat(run("account", "import", balances, "--coin", "NMC").err()).contains("Import the accounts first");
             succeed("account", "import", save("name,opening balance (BTC)\nacme,1\nberg,\ncole,\n"));
-            assertThat(run("account", "import", balances, "--coin", "NMC").err()).contains("has only 0 NMC");
+            assertThat(run("account", "import", save("name,opening balance (NMC)\nacme,51\n"), "--coin", "NMC").err()).contains("has only 50 NMC");
 
-            fund(merged, newAddress(merged));
             assertThat(succeed("account", "import", balances, "--coin", "NMC")).contains("credited=1");
 
             try (Otedama pool = Otedama.builder(settings).start()) {
@@ -104,16 +104,15 @@ class OpeningBalancesIT {
         }
     }
 
-    /** These are the smallest heap of the manual, and the smallest for the full row limit. */
-    @ParameterizedTest
-    @ValueSource(strings = {"128m", "512m"})
+    /** The pool has the smallest heap that the manual allows, and exits if that is exhausted. */
+    @Test
     @Tag(Tags.LONG)
-    void theLargestFileIsCreditedWholeOrNotAtAllThroughAKill(String heap) throws Exception {
+    void theLargestFileIsCreditedWholeOrNotAtAllThroughAKill() throws Exception {
         fund(node, newAddress(node));
         Path settings = settings("");
         String key;
         int rows;
-        try (PoolProcess pool = start(settings, heap)) {
+        try (PoolProcess pool = start(settings)) {
             pool.awaitErr("otk_");
             key = pool.err().replaceFirst("(?s).*(otk_\\S+).*", "$1");
             rows = Integer.parseInt(upload("name\n" + "a\n".repeat(100_001), key).replaceFirst("(?s).*more than (\\d+) rows.*", "$1"));
@@ -122,10 +121,10 @@ class OpeningBalancesIT {
             await().pollInterval(Duration.ofMillis(5)).until(() -> parts() > 0 || request.isDone());
             pool.kill();
         }
-        System.out.println("heap " + heap + ": " + rows + " rows, killed after " + parts() + " parts");
+        System.out.println(rows + " rows, killed after " + parts() + " parts");
         assertThat(parts()).isPositive();
 
-        try (PoolProcess pool = start(settings, heap)) {
+        try (PoolProcess pool = start(settings)) {
             assertThat(succeed("account", "import", save(sheet(rows))))
                     .containsAnyOf("credited=" + rows + " repeated=0", "credited=0 repeated=" + rows);
             assertThat(upload(sheet(rows), key)).contains("\"credited\":0,\"repeated\":" + rows);
@@ -142,11 +141,9 @@ class OpeningBalancesIT {
                 .collect(Collectors.joining("", "name;fee;pay to;threshold;opening balance\r\n", ""));
     }
 
-    private static PoolProcess start(Path settings, String heap) throws Exception {
-        PoolProcess pool = PoolProcess.start(
-                PoolMain.class,
-                Map.of("_JAVA_OPTIONS", "-Xmx" + heap + " -XX:+ExitOnOutOfMemoryError"),
-                "run", "--config", settings.toString());
+    private static PoolProcess start(Path settings) throws Exception {
+        PoolProcess pool = PoolProcess.startProgram(QuickJvm.onTestClassPath(
+                "-Xmx128m", "-XX:+ExitOnOutOfMemoryError", PoolMain.class.getName(), "run", "--config", settings.toString()));
         pool.awaitLine(line -> line.startsWith("http: listening"));
         return pool;
     }

@@ -48,6 +48,8 @@ public final class AccountImport {
     /** A percentage, or a number with decimals and perhaps a ticker. */
     private static final Pattern AMOUNT = Pattern.compile("\\d++\\h?%|\\d++[.,]\\d++\\h?(?:%|[A-Z]{3,5})?");
 
+    private static final Pattern SUM_ROW = Pattern.compile("(?i)(grand.?|sub.?)?totals?|sum|summe|gesamt");
+
     private final CsvFile csv;
     private final String primaryTicker;
     private final Map<Key, Column> columns = new HashMap<>();
@@ -223,6 +225,12 @@ public final class AccountImport {
                 }
             });
             Long balance = cell(AccountField.OPENING_BALANCE, ledgerTicker, this::openingBalance);
+            if (balance != null && version == null && name != null && SUM_ROW.matcher(name).matches()) {
+                problems.add(new ConfigProblem(
+                        "",
+                        "looks like the sum of the other rows",
+                        "Delete it. For a customer of that name, create the account first, and give its version"));
+            }
             if (name == null || !problems.isEmpty()) {
                 throw new ConfigurationException(problems);
             }
