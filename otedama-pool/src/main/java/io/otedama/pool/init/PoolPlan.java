@@ -44,6 +44,16 @@ record PoolPlan(
     /** Matches values that YAML reads literally without quotes. */
     private static final Pattern PLAIN = Pattern.compile("[\\w/$][\\w/.:=%${}-]*(?<!:)");
 
+    private static final List<String> NTFY_EXAMPLE = List.of("#   - form: ntfy", "#     to: https://ntfy.example/my-pool");
+
+    private static final List<String> MAIL_EXAMPLE = List.of(
+            "#   - form: email",
+            "#     to: operator@mail.example",
+            "#     from: pool@mail.example",
+            "#     server: smtps://mail.example",
+            "#     secret: SMTP_PASSWORD",
+            "#     customers: true # Customers can subscribe to alerts, such as for a new payout address.");
+
     /** Parses a fee in percent, such as {@code 1}, {@code 0.5%} or {@code 0,5}. */
     static BigDecimal parseFee(String text) {
         Matcher number = PERCENT.matcher(text);
@@ -97,12 +107,8 @@ record PoolPlan(
         lines.add(entry("data", data.toString()));
         lines.add("");
         lines.add("# Notifications of blocks, problems and offline workers; see docs/reference/health.md#notifications.");
-        if (mode == Mode.HOSTING) {
-            lines.add("# On an e-mail or Telegram recipient, customers: true lets your customers subscribe to alerts too.");
-        }
         lines.add("# notify:");
-        lines.add("#   - form: ntfy");
-        lines.add("#     to: https://ntfy.example/my-pool");
+        lines.addAll(mode == Mode.HOSTING ? MAIL_EXAMPLE : NTFY_EXAMPLE);
         lines.add("#     workerSilence: 600");
         return String.join("\n", lines) + "\n";
     }
