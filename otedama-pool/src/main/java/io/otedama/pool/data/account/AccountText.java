@@ -25,6 +25,7 @@ final class AccountText {
         table.row("fee", fee(settings));
         table.row("schedule", word(settings.schedule()));
         table.row("watcher link", account.watcherHash().isEmpty() ? "no" : "yes");
+        table.row("owner's link", account.owner().linkHash().isEmpty() ? "no" : "yes");
         new TreeMap<>(settings.payouts()).forEach((ticker, payout) -> {
             if (!payout.payTo().isEmpty()) {
                 table.row(ticker + " pay to", addresses(payout.payTo()));
