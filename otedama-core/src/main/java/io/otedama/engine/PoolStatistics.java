@@ -66,11 +66,9 @@ public final class PoolStatistics {
     public PoolSnapshot snapshot(PoolState state, long nowMillis, UnaryOperator<List<WorkerSnapshot>> combineLogins) {
         CoinSummary summary = accounting.primary().summary();
         MetricsSnapshot metrics = meters.snapshot();
-        // A proxy's login would look like an idle miner.
-        List<WorkerSnapshot> logins = workers.list().stream()
-                .filter(worker -> !worker.isOnlyProxy())
-                .map(worker -> login(worker, nowMillis))
-                .toList();
+List<WorkerSnapshot> byName = new ArrayList<>();
+forEachWorker(nowMillis, combineLogins, byName::add);
+byName.sort(Comparator.comparing(WorkerSnapshot::name));
         return new PoolSnapshot(
                 state,
                 accounting.primary().coin().chain().name(),
@@ -82,9 +80,7 @@ public final class PoolStatistics {
                                 .mapToInt(RegionStatus::connections)
                                 .sum(),
                 accounting.pipeline().hashrate().snapshot(nowMillis),
-                combineLogins.apply(logins).stream()
-                        .sorted(Comparator.comparing(WorkerSnapshot::name))
-                        .toList(),
+                List.copyOf(byName),
                 summary.blocks(),
                 summary.earned(),
                 summary.creditedShares(),
@@ -95,7 +91,7 @@ public final class PoolStatistics {
     }
 
     /**
-     * Visits the workers of a {@link #snapshot} in no particular order, at a fraction of its cost: only those that have
+     * Visits the workers of a {@link #snapshot} in no particular order. Only those that have
      * logged in with merged-mining addresses are collected and combined.
      */
     public void forEachWorker(
@@ -109,7 +105,7 @@ public final class PoolStatistics {
         });
         List<WorkerSnapshot> logins = new ArrayList<>();
         workers.forEach(worker -> {
-            if (worker.isOnlyProxy()) {
+            if (worker.isOnlyProxy()) { // It would look like an idle miner.
                 return;
             }
             if (!withAddresses.isEmpty() && withAddresses.contains(worker.displayName())) {

@@ -38,6 +38,9 @@ public final class PoolPicture {
     private @Nullable Map<Hash256, Integer> blockIndexes;
     private @Nullable Map<String, BlockBook.Entry> lastBlocks;
     private @Nullable Rankings rankings;
+    private @Nullable Counts counts;
+
+    record Counts(int accounts, int connectedAccounts, int connectedWorkers) {}
 
     public PoolPicture(PoolSnapshot snapshot, long takenMillis) {
         this(snapshot, takenMillis, snapshot.workers(), snapshot.blocks(), jobHeight(snapshot.job()));
@@ -158,6 +161,20 @@ public final class PoolPicture {
             miners = Collections.unmodifiableMap(totals);
         }
         return miners;
+    }
+
+    /** Every page needs these, so they do without the sorting and grouping of {@link #miners}. */
+    synchronized Counts counts() {
+        if (counts == null) {
+            Map<String, Boolean> isConnected = new HashMap<>(2 * workers.size());
+            int connectedWorkers = 0;
+            for (WorkerSnapshot worker : workers) {
+                isConnected.merge(worker.account(), worker.connected(), Boolean::logicalOr);
+                connectedWorkers += worker.connected() ? 1 : 0;
+            }
+            counts = new Counts(isConnected.size(), Collections.frequency(isConnected.values(), true), connectedWorkers);
+        }
+        return counts;
     }
 
     /** Returns an account's totals, with an empty worker list if it has no workers. */

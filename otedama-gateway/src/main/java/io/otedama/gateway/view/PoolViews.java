@@ -62,7 +62,7 @@ public final class PoolViews {
         PoolCard card = poolInfo.card();
         PoolHealth health = coin.health();
         String regionalServer = coin.role().serverName().orElse(null);
-        Collection<MinerTotals> miners = picture.miners().values();
+        PoolPicture.Counts counts = picture.counts();
         return new PoolView(
                 Objects.requireNonNullElse(card.site().name(), card.name()),
                 snapshot.state().name(),
@@ -75,7 +75,7 @@ public final class PoolViews {
                 job == null ? null : networkDifficulty(job, snapshot),
                 snapshot.connections(),
                 snapshot.workers().size(),
-                picture.miners().size(),
+                counts.accounts(),
                 snapshot.hashrate(),
                 snapshot.creditedShares(),
                 snapshot.workers().stream()
@@ -89,8 +89,8 @@ public final class PoolViews {
                 card.version(),
                 card.stratum(),
                 count(snapshot, EnumSet.of(BlockRecord.Status.ORPHANED, BlockRecord.Status.LOST)),
-                miners.stream().mapToInt(MinerTotals::connected).sum(),
-                (int) miners.stream().filter(miner -> miner.connected() > 0).count(),
+                counts.connectedWorkers(),
+                counts.connectedAccounts(),
                 health.hasWork(),
                 workAgeSeconds(health),
                 health.troubles().stream().map(Trouble::withoutDetail).toList(),
