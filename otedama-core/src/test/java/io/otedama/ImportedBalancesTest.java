@@ -41,7 +41,8 @@ class ImportedBalancesTest {
 
     private static Row row(String name, long balance) {
         List<Payout.Part> payTo = name.equals("ann") ? Payout.to(ALICE).payTo() : null;
-        return new Row(2, name, 0, false, List.of(new AccountEdit("BTC", null, payTo, null, null, null, null)), balance);
+        return new Row(
+                2, name, 0, false, List.of(new AccountEdit("BTC", null, payTo, null, null, null, null)), balance);
     }
 
     private Report apply(Row... rows) {
@@ -100,7 +101,8 @@ class ImportedBalancesTest {
         rig.gate().write(EarningsRecord.of(rig.now(), 1, RestoreRig.CAROL, "daily", 100));
         Hash256 txid = RestoreRig.hash(1);
         synchronized (rig.wallet) {
-            rig.wallet.incoming.put(txid, new WalletReceipt(txid, RestoreRig.CAROL, 5 * COIN, txid, rig.height, rig.now(), false, 1));
+            rig.wallet.incoming.put(
+                    txid, new WalletReceipt(txid, RestoreRig.CAROL, 5 * COIN, txid, rig.height, rig.now(), false, 1));
         }
         rig.wallet.fund(6 * COIN);
 
@@ -113,7 +115,8 @@ class ImportedBalancesTest {
         rig.wallet.fund(3 * COIN);
 
         IntStream.range(0, 8)
-                .mapToObj(i -> CompletableFuture.runAsync(() -> apply(row("c" + i, COIN)), task -> new Thread(task).start()))
+                .mapToObj(i ->
+                        CompletableFuture.runAsync(() -> apply(row("c" + i, COIN)), task -> new Thread(task).start()))
                 .toList()
                 .forEach(attempt -> attempt.exceptionally(rejected -> null).join());
 
@@ -125,7 +128,10 @@ class ImportedBalancesTest {
     void aWalletThatIsUnreadableOrMissingPermitsOnlyARepeat() {
         rig.start();
         rig.wallet.fund(COIN);
-        assertThat(apply(row("ann", COIN)).warnings()).singleElement().asString().contains("transaction fees");
+        assertThat(apply(row("ann", COIN)).warnings())
+                .singleElement()
+                .asString()
+                .contains("transaction fees");
         rig.wallet.fund(COIN);
         rig.treasury().deposit(new Deposit(FEE, COIN, "booked first"));
 
@@ -143,7 +149,9 @@ class ImportedBalancesTest {
         rig.start();
         rig.wallet.fund(COIN);
 
-        assertThatThrownBy(() -> rig.treasury().operatorLedger().apply(new ImportAccountsAction(List.of(row("ann", 1)), 1, false)))
+        assertThatThrownBy(() -> rig.treasury()
+                        .operatorLedger()
+                        .apply(new ImportAccountsAction(List.of(row("ann", 1)), 1, false)))
                 .hasMessageContaining("needs admin:write");
     }
 
@@ -175,7 +183,9 @@ class ImportedBalancesTest {
         long last = 0;
         try (JournalCursor cursor = journal.readFrom(1)) {
             while (cursor.next()) {
-                last = cursor.record().type() == RecordType.OPENING_BALANCES ? cursor.record().sequence() : last;
+                last = cursor.record().type() == RecordType.OPENING_BALANCES
+                        ? cursor.record().sequence()
+                        : last;
             }
         }
         return last;
@@ -191,7 +201,9 @@ class ImportedBalancesTest {
 
         assertThatThrownBy(() -> rig.gate().publish(parts.get().get(1)).join()).hasCauseInstanceOf(PoolException.class);
         parts.get().forEach(rig.gate()::write);
-        assertThatThrownBy(() -> parts.get().forEach(part -> rig.gate().publish(part).join())).hasCauseInstanceOf(PoolException.class);
+        assertThatThrownBy(() ->
+                        parts.get().forEach(part -> rig.gate().publish(part).join()))
+                .hasCauseInstanceOf(PoolException.class);
 
         assertThat(rig.payable("chain")).isEqualTo(-credits.size());
     }

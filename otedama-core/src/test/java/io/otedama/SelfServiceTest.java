@@ -33,8 +33,10 @@ class SelfServiceTest {
     private static final String NEW = FakeAddresses.of(2);
     private static final String THIEFS = FakeAddresses.of(3);
     private static final long MIN = PaymentPolicy.defaults().threshold();
-    private static final AccountPolicy POLICY =
-            AccountsRig.POLICY.withSelfService(true).withOwnerThresholdFactor(10).withOwnerSchedule(Schedule.DAILY);
+    private static final AccountPolicy POLICY = AccountsRig.POLICY
+            .withSelfService(true)
+            .withOwnerThresholdFactor(10)
+            .withOwnerSchedule(Schedule.DAILY);
 
     private final AccountsRig rig = new AccountsRig();
     private String secret;
@@ -269,8 +271,10 @@ class SelfServiceTest {
 
         try (Accounting restored = new Accounting(rig.engine.journal)) {
             restored.restore(state);
-            assertThat(rig.accounts().registered("alice")).contains(restored.customers().findByOwner(WatcherAction.hash(secret)));
-            assertThat(restored.customers().lastRecord("alice")).isEqualTo(history(rig).get(0).sequence());
+            assertThat(rig.accounts().registered("alice"))
+                    .contains(restored.customers().findByOwner(WatcherAction.hash(secret)));
+            assertThat(restored.customers().lastRecord("alice"))
+                    .isEqualTo(history(rig).get(0).sequence());
         }
         assertThat(history(rig)).map(entry -> entry.origin().source()).containsExactly("OWNER", "JAVA", "JAVA");
     }
@@ -282,8 +286,10 @@ class SelfServiceTest {
             old.start(builder -> builder.accounts(POLICY));
             old.put(Account.named("alice").withFee(300));
             old.accounts().newWatcherSecret("alice").join();
-            assertThat(old.accounts().registered("alice").orElseThrow().earlierEqualVersions()).isZero();
-            assertThatThrownBy(old.accounts().newOwnerSecrets(List.of("alice"))::join).hasMessageContaining("upgrade every node");
+            assertThat(old.accounts().registered("alice").orElseThrow().earlierEqualVersions())
+                    .isZero();
+            assertThatThrownBy(old.accounts().newOwnerSecrets(List.of("alice"))::join)
+                    .hasMessageContaining("upgrade every node");
 
             old.engine.journal.bootFormat = BootRecord.newestFormat();
             old.start();
@@ -293,6 +299,13 @@ class SelfServiceTest {
     }
 
     private static List<AccountHistory.Entry> history(AccountsRig of) {
-        return of.engine.pool.coins().get(0).treasury().operatorLedger().accountHistory().latest("alice", 10);
+        return of.engine
+                .pool
+                .coins()
+                .get(0)
+                .treasury()
+                .operatorLedger()
+                .accountHistory()
+                .latest("alice", 10);
     }
 }

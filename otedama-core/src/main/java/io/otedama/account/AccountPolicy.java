@@ -55,32 +55,46 @@ public record AccountPolicy(
 
     /** Returns a copy that accepts other user names. */
     public AccountPolicy withLogins(Logins accepted) {
-        return changed("logins", new AccountPolicy(accepted, addressDelay, workerSilence, selfService, ownerThresholdFactor, ownerSchedule));
+        return changed(
+                "logins",
+                new AccountPolicy(
+                        accepted, addressDelay, workerSilence, selfService, ownerThresholdFactor, ownerSchedule));
     }
 
     /** Returns a copy with another address delay. Delays that are already running keep their deadline. */
     public AccountPolicy withAddressDelay(Duration delay) {
-        return changed("addressDelay", new AccountPolicy(logins, delay, workerSilence, selfService, ownerThresholdFactor, ownerSchedule));
+        return changed(
+                "addressDelay",
+                new AccountPolicy(logins, delay, workerSilence, selfService, ownerThresholdFactor, ownerSchedule));
     }
 
     /** Returns a copy that reports a worker as offline after this long without an accepted share. */
     public AccountPolicy withWorkerSilence(Duration silence) {
-        return changed("workerSilence", new AccountPolicy(logins, addressDelay, silence, selfService, ownerThresholdFactor, ownerSchedule));
+        return changed(
+                "workerSilence",
+                new AccountPolicy(logins, addressDelay, silence, selfService, ownerThresholdFactor, ownerSchedule));
     }
 
     /** Returns a copy in which owner's links can, or cannot, change their accounts. */
     public AccountPolicy withSelfService(boolean isAllowed) {
-        return changed("selfService", new AccountPolicy(logins, addressDelay, workerSilence, isAllowed, ownerThresholdFactor, ownerSchedule));
+        return changed(
+                "selfService",
+                new AccountPolicy(logins, addressDelay, workerSilence, isAllowed, ownerThresholdFactor, ownerSchedule));
     }
 
     /** Returns a copy in which an owner's threshold can be up to this multiple of the pool's. */
     public AccountPolicy withOwnerThresholdFactor(int factor) {
-        return changed("ownerThresholdFactor", new AccountPolicy(logins, addressDelay, workerSilence, selfService, factor, ownerSchedule));
+        return changed(
+                "ownerThresholdFactor",
+                new AccountPolicy(logins, addressDelay, workerSilence, selfService, factor, ownerSchedule));
     }
 
     /** Returns a copy in which an owner can choose this schedule or a less frequent one. */
     public AccountPolicy withOwnerSchedule(Schedule mostFrequent) {
-        return changed("ownerSchedule", new AccountPolicy(logins, addressDelay, workerSilence, selfService, ownerThresholdFactor, mostFrequent));
+        return changed(
+                "ownerSchedule",
+                new AccountPolicy(
+                        logins, addressDelay, workerSilence, selfService, ownerThresholdFactor, mostFrequent));
     }
 
     private AccountPolicy changed(String component, AccountPolicy copy) {

@@ -38,7 +38,9 @@ public record Ownership(String linkHash, Map<String, AddressChange> requests, lo
     /** Returns the settings with the addresses from before the {@link #pendingRequest}; unchanged if there is none. */
     public Account cancel(Account settings, String ticker, long nowMillis) {
         return pendingRequest(ticker, nowMillis)
-                .map(request -> settings.withPayout(ticker, new Payout(request.previous(), settings.payout(ticker).threshold())))
+                .map(request -> settings.withPayout(
+                        ticker,
+                        new Payout(request.previous(), settings.payout(ticker).threshold())))
                 .orElse(settings);
     }
 

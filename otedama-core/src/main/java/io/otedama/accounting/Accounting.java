@@ -160,7 +160,8 @@ public final class Accounting implements AutoCloseable {
             case REGION_NOTE -> applyRegionNote(RegionNoteRecord.of(record));
             case FUNDS -> applyFunds(FundsRecord.of(record));
             case DIFFICULTY_PIN -> state.difficultyPins.apply(DifficultyPinRecord.of(record));
-            case WORKER_MARK -> state.workerMarks.apply(WorkerMarkRecord.of(record).mark());
+            case WORKER_MARK ->
+                state.workerMarks.apply(WorkerMarkRecord.of(record).mark());
             case BAN_DECISION -> state.banDecisions.apply(BanDecisionRecord.of(record));
             case CREDENTIAL -> state.credentials.apply(CredentialRecord.of(record));
             case RECONCILIATION -> state.reconciliations.onRecord(ReconciliationRecord.of(record));

@@ -196,7 +196,8 @@ final class BlockLifecycle {
     private void reportFees(UnsettledBlock block, List<UnsettledBlock> orphans) {
         FeeListener listener = ledger.feeListener();
         if (listener != null && divide(block, orphans).equals(block.shares)) {
-            RewardFees.ofBlock(block, weigher.weightsWithoutFee(block, orphans), accounts).reportTo(listener);
+            RewardFees.ofBlock(block, weigher.weightsWithoutFee(block, orphans), accounts)
+                    .reportTo(listener);
         }
     }
 

@@ -61,7 +61,11 @@ public final class Customers implements AccountDirectory {
         RegisteredAccount replaced = byName.put(account.name(), account);
         sorted.put(account.name(), account);
         index(nameByWatcherHash, replaced == null ? "" : replaced.watcherHash(), account.watcherHash(), account);
-        index(nameByOwnerHash, replaced == null ? "" : replaced.owner().linkHash(), account.owner().linkHash(), account);
+        index(
+                nameByOwnerHash,
+                replaced == null ? "" : replaced.owner().linkHash(),
+                account.owner().linkHash(),
+                account);
         if (replaced != null) {
             count(replaced, -1);
         }

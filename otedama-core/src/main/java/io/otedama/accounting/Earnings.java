@@ -318,7 +318,8 @@ public final class Earnings {
         shares.parts().forEach((account, amount) -> ledger.post(account, Bucket.PAYABLE, amount));
         FeeListener listener = ledger.feeListener();
         if (listener != null) {
-            RewardFees.ofReceipt(shares, match.work().weights(), terms, ownFees, accounts).reportTo(listener);
+            RewardFees.ofReceipt(shares, match.work().weights(), terms, ownFees, accounts)
+                    .reportTo(listener);
         }
         put(new Receipt(paid, ledger.sequence()));
         lastShared = shares;

@@ -85,7 +85,8 @@ public final class ImportedBalances {
         out.putAll(
                 byAccount.keySet().stream().sorted().toList(),
                 account -> out.putInt(account.intValue()).putLong(byAccount.get(account.longValue())));
-        out.putInt(nextPart).putAll(waiting, credit -> out.putText(credit.account()).putLong(credit.amount()));
+        out.putInt(nextPart)
+                .putAll(waiting, credit -> out.putText(credit.account()).putLong(credit.amount()));
     }
 
     void read(StateReader in) {

@@ -35,7 +35,8 @@ final class RewardFees {
             ReceiptShares shares, BlockWeights weights, PayoutTerms terms, OwnFees ownFees, AccountTable accounts) {
         RewardFees fees = new RewardFees(accounts);
         fees.add(
-                AccountAmounts.divide(shares.receipt().amount() - shares.donation(), weights, AccountAmounts.NONE, accounts),
+                AccountAmounts.divide(
+                        shares.receipt().amount() - shares.donation(), weights, AccountAmounts.NONE, accounts),
                 shares.parts(),
                 account -> Objects.requireNonNullElse(ownFees.of(account), terms.feeBasisPoints()) > 0);
         fees.add(accounts.find(terms.donationAccount()), shares.donation(), 0, false);
@@ -69,7 +70,8 @@ final class RewardFees {
     /** Charges the coinbase's payees their proportion of the pool's fee, and returns the rest of that fee. */
     private long addDirect(AccountAmounts direct, long owed, long fee) {
         int[] payees = direct.accounts().toArray();
-        long[] amounts = LongStream.concat(direct.accounts().mapToLong(direct::get), LongStream.of(owed)).toArray();
+        long[] amounts = LongStream.concat(direct.accounts().mapToLong(direct::get), LongStream.of(owed))
+                .toArray();
         if (direct.total() + owed == 0) {
             amounts[0] = 1; // The fee takes everything: from a solo block's finder, or else from the weighed accounts.
         }
@@ -104,7 +106,8 @@ final class RewardFees {
      * such units to the miners who do pay, and adds at most one to each.
      */
     private void evenOutRounding() {
-        List<Part> charged = byMiner.values().stream().filter(part -> part.isCharged).toList();
+        List<Part> charged =
+                byMiner.values().stream().filter(part -> part.isCharged).toList();
         long spare = 0;
         for (Part part : byMiner.values()) {
             spare += Math.min(0, part.fee);
@@ -117,7 +120,10 @@ final class RewardFees {
         }
         while (spare != 0) {
             int unit = Long.signum(spare);
-            List<Part> takers = charged.stream().filter(part -> part.fee + unit >= 0).limit(Math.abs(spare)).toList();
+            List<Part> takers = charged.stream()
+                    .filter(part -> part.fee + unit >= 0)
+                    .limit(Math.abs(spare))
+                    .toList();
             if (takers.isEmpty()) {
                 return; // The unit came from one of the pool's own accounts.
             }

@@ -93,7 +93,11 @@ final class ShareCredits implements ReserveAccount {
             // What this account is charged is what an account with the complementary fee would keep.
             int complement = rates.kept(fee);
             feeListener.onShares(
-                    account, converted, rates.convert(amount, complement), rates.remainder(amount, complement), rates.basis());
+                    account,
+                    converted,
+                    rates.convert(amount, complement),
+                    rates.remainder(amount, complement),
+                    rates.basis());
         }
     }
 

@@ -33,7 +33,10 @@ public record UnsettledWork(List<BlockWeights> periods, Map<Integer, String> own
         for (String name : names) {
             int owner = accounting.accounts().find(name);
             if (accounting.accounts().isMiner(owner)) {
-                BigInteger value = accounting.ledger().withMerged(owner).boxed()
+                BigInteger value = accounting
+                        .ledger()
+                        .withMerged(owner)
+                        .boxed()
                         .flatMap(account -> periods.stream().map(period -> period.weight(account)))
                         .reduce(BigInteger.ZERO, BigInteger::add);
                 amounts.put(name, EarningsPeriod.toBaseUnits(value));

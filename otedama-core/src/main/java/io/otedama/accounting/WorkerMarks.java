@@ -36,20 +36,24 @@ public final class WorkerMarks {
 
     /** Returns a copy. */
     public List<WorkerMark> all() {
-        return Stream.concat(byWorker.values().stream(), healthy.values().stream()).toList();
+        return Stream.concat(byWorker.values().stream(), healthy.values().stream())
+                .toList();
     }
 
     void write(StateWriter out) {
         out.putInt(byWorker.size() + healthy.size());
         for (WorkerMark mark : all()) {
             out.putText(mark.worker()).putBoolean(mark.offline()).putBoolean(mark.dismissed());
-            out.putLong(mark.silentSinceMillis()).putLong(mark.slowSinceMillis()).putLong(mark.usualHashrateBits());
+            out.putLong(mark.silentSinceMillis())
+                    .putLong(mark.slowSinceMillis())
+                    .putLong(mark.usualHashrateBits());
         }
     }
 
     void read(StateReader in) {
         for (int i = in.getInt(); i > 0; i--) {
-            apply(new WorkerMark(in.getText(), in.getBoolean(), in.getBoolean(), in.getLong(), in.getLong(), in.getLong()));
+            apply(new WorkerMark(
+                    in.getText(), in.getBoolean(), in.getBoolean(), in.getLong(), in.getLong(), in.getLong()));
         }
     }
 }

@@ -49,7 +49,8 @@ public final class ActivityLog {
      *
      * @param recording the change that the thread is making, if it has been recorded
      */
-    private record Scope(ActivityLog log, Actor actor, @Nullable Recording recording) {}
+    private record Scope(
+            ActivityLog log, Actor actor, @Nullable Recording recording) {}
 
     private static final ThreadLocal<@Nullable Scope> SCOPE = new ThreadLocal<>();
 
@@ -196,7 +197,8 @@ public final class ActivityLog {
 
         public void end(Outcome outcome, String note) {
             if (position != null) {
-                var unused = append(ActivityLines.outcome(position, outcome, note.isEmpty() ? effect : note, retention), false);
+                var unused = append(
+                        ActivityLines.outcome(position, outcome, note.isEmpty() ? effect : note, retention), false);
             }
         }
     }

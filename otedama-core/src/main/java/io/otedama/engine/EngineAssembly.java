@@ -436,9 +436,13 @@ final class EngineAssembly {
     }
 
     private Fleet watchWorkers(PoolAccounting accounting) {
-        FleetWatch watch = new FleetWatch(workers, settings.config.accounts().workerSilence(), health::isServing, events, settings.clock);
+        FleetWatch watch = new FleetWatch(
+                workers, settings.config.accounts().workerSilence(), health::isServing, events, settings.clock);
         shutdown.add(Phase.STOP_MONITORING, watch);
-        meters.gauge("workers.silent", "Workers that are offline and not dismissed, for at most 30 days", watch::silentWorkers);
+        meters.gauge(
+                "workers.silent",
+                "Workers that are offline and not dismissed, for at most 30 days",
+                watch::silentWorkers);
         watch.allowForRegions(role::currentSinceMillis);
         Fleet fleet = new PoolFleet(watch, accounting, settings.clock, settings.activity);
         watch.start(errors);

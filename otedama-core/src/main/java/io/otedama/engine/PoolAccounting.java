@@ -170,7 +170,12 @@ final class PoolAccounting {
                     mergedCoins().get(i).accounting(),
                     Set.of(settings.merged.get(i).address())));
         }
-        return new AccountScope(scopes, settings.config.accounts().addressDelay(), events::publish, !settings.config.accounts().logins().acceptsNames(), ownerLimits());
+        return new AccountScope(
+                scopes,
+                settings.config.accounts().addressDelay(),
+                events::publish,
+                !settings.config.accounts().logins().acceptsNames(),
+                ownerLimits());
     }
 
     private OwnerLimits ownerLimits() {
@@ -178,7 +183,9 @@ final class PoolAccounting {
         Stream.concat(Stream.of(primary()), mergedCoins().stream().map(RunningCoin::accounting))
                 .map(CoinAccounting::coin)
                 .filter(coin -> coin.wallet() != null)
-                .forEach(coin -> thresholds.put(coin.chain().rules().ticker().toUpperCase(Locale.ROOT), coin.payments().threshold()));
+                .forEach(coin -> thresholds.put(
+                        coin.chain().rules().ticker().toUpperCase(Locale.ROOT),
+                        coin.payments().threshold()));
         return new OwnerLimits(settings.config.accounts(), thresholds);
     }
 
@@ -260,7 +267,9 @@ final class PoolAccounting {
         }
         JournalReplay replay = new JournalReplay(accounting, filter, workers, pipeline.hashrate());
         replay.run(ProgressJournal.logged(settings.journal, "the ledger"), from);
-        previousRunMillis = accounting.supportsHosting() ? 0 : replay.endOfLastRun(settings.config.accounts().workerSilence());
+        previousRunMillis = accounting.supportsHosting()
+                ? 0
+                : replay.endOfLastRun(settings.config.accounts().workerSilence());
         BooksStart.checkOrigin(accounting, settings.config.name(), chain);
         JournalRole.require(accounting, settings.mainPool == null ? "" : settings.mainPool.name());
         long now = settings.clock.epochMillis();

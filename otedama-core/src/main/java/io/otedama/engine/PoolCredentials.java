@@ -1,8 +1,8 @@
 package io.otedama.engine;
 
-import io.otedama.error.PoolException;
 import io.otedama.accounting.Accounting;
 import io.otedama.accounting.CredentialBook;
+import io.otedama.error.PoolException;
 import io.otedama.internal.FutureResults;
 import io.otedama.pipeline.BooksGate;
 import io.otedama.spi.CredentialRecord;
@@ -25,7 +25,8 @@ final class PoolCredentials implements SharedCredentials {
         this.clock = clock;
         this.book = gate.ask(Accounting::credentials);
         // A pool that has left its cluster may found another, which must know of the revocations in between.
-        boolean isShared = !book.entries().values().stream().allMatch(Entry::listsContacts) || (journal.isReplicated() && gate.ask(Accounting::tracksAccess));
+        boolean isShared = !book.entries().values().stream().allMatch(Entry::listsContacts)
+                || (journal.isReplicated() && gate.ask(Accounting::tracksAccess));
         this.role = isShared ? Role.LEADER : Role.ALONE;
     }
 

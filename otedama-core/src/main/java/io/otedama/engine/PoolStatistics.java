@@ -66,9 +66,9 @@ public final class PoolStatistics {
     public PoolSnapshot snapshot(PoolState state, long nowMillis, UnaryOperator<List<WorkerSnapshot>> combineLogins) {
         CoinSummary summary = accounting.primary().summary();
         MetricsSnapshot metrics = meters.snapshot();
-List<WorkerSnapshot> byName = new ArrayList<>();
-forEachWorker(nowMillis, combineLogins, byName::add);
-byName.sort(Comparator.comparing(WorkerSnapshot::name));
+        List<WorkerSnapshot> byName = new ArrayList<>();
+        forEachWorker(nowMillis, combineLogins, byName::add);
+        byName.sort(Comparator.comparing(WorkerSnapshot::name));
         return new PoolSnapshot(
                 state,
                 accounting.primary().coin().chain().name(),

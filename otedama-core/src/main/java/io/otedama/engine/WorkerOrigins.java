@@ -63,7 +63,8 @@ final class WorkerOrigins {
                         .orElse(""),
                 own.values().stream()
                         .flatMap(entry ->
-                                describe(name,
+                                describe(
+                                        name,
                                         entry,
                                         others.getOrDefault(entry.address(), Set.of())
                                                 .size())

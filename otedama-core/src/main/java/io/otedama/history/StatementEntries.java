@@ -84,7 +84,10 @@ public final class StatementEntries implements PostingListener {
         }
         Map<EntryKind, Map<String, Long>> fees = withheld.take(record, accounting, byKind);
         return byKind.entrySet().stream()
-                .map(entry -> new StoredEntry(event(entry.getKey(), record, accounting), entry.getValue(), fees.getOrDefault(entry.getKey(), Map.of())))
+                .map(entry -> new StoredEntry(
+                        event(entry.getKey(), record, accounting),
+                        entry.getValue(),
+                        fees.getOrDefault(entry.getKey(), Map.of())))
                 .toList();
     }
 

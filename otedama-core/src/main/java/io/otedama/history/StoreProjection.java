@@ -372,7 +372,9 @@ public final class StoreProjection {
                 payments.rows(),
                 rounds.take(),
                 takeWork(),
-                entries.entrySet().stream().map(entry -> entry.getValue().toEntry(entry.getKey())).toList(),
+                entries.entrySet().stream()
+                        .map(entry -> entry.getValue().toEntry(entry.getKey()))
+                        .toList(),
                 transfers,
                 payments.cancellations(),
                 uptime.take(accounting));

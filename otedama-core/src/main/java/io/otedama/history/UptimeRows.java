@@ -67,7 +67,8 @@ public final class UptimeRows {
         if (slot > openSlot) {
             countUntil(slot, accounting);
             openSlot = slot;
-        } else if (isShare && slot < openSlot - 1) { // Threads stamp shares slightly out of order, but this is the clock.
+        } else if (isShare
+                && slot < openSlot - 1) { // Threads stamp shares slightly out of order, but this is the clock.
             long step = openSlot - slot;
             lastSlots.replaceAll((worker, last) -> last - step);
             openSlot = slot;
@@ -80,7 +81,8 @@ public final class UptimeRows {
 
     private void noteDismissal(RecordView record) {
         // The journal of a merged coin wraps the records that its ledger skips.
-        RecordView inner = record.type() == RecordType.MERGED ? MergedRecord.of(record).record() : record;
+        RecordView inner =
+                record.type() == RecordType.MERGED ? MergedRecord.of(record).record() : record;
         if (inner.type() == RecordType.WORKER_MARK) {
             WorkerMark mark = WorkerMarkRecord.of(inner).mark();
             if (mark.dismissed()) {
@@ -113,8 +115,10 @@ public final class UptimeRows {
 
     /** Returns the first slot that no longer counts for a worker. Closing an account dismisses its workers. */
     private long goneAt(Identity worker, long lastShare, Accounting accounting) {
-        RegisteredAccount customer = accounting.customers().find(accounting.accounts().name(worker.account));
-        boolean isDismissed = dismissed.contains(worker.name) || (customer != null && customer.settings().closed());
+        RegisteredAccount customer =
+                accounting.customers().find(accounting.accounts().name(worker.account));
+        boolean isDismissed = dismissed.contains(worker.name)
+                || (customer != null && customer.settings().closed());
         return lastShare + 1 + (isDismissed ? 0 : OFFLINE_SLOTS);
     }
 
@@ -136,8 +140,8 @@ public final class UptimeRows {
             return List.of();
         }
         List<StoredUptime> rows = new ArrayList<>();
-        counts.forEach((key, count) ->
-                rows.add(new StoredUptime(accounting.accounts().name(key.account), key.day, count.online, count.expected)));
+        counts.forEach((key, count) -> rows.add(
+                new StoredUptime(accounting.accounts().name(key.account), key.day, count.online, count.expected)));
         clear();
         return rows;
     }
@@ -147,7 +151,10 @@ public final class UptimeRows {
     }
 
     void write(StateWriter out) {
-        out.putLong(openSlot).putAll(new TreeMap<>(lastSlots), (worker, last) -> out.putLong(worker).putLong(last));
+        out.putLong(openSlot)
+                .putAll(
+                        new TreeMap<>(lastSlots),
+                        (worker, last) -> out.putLong(worker).putLong(last));
         out.putAll(dismissed, out::putText);
     }
 

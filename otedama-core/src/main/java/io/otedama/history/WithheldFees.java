@@ -82,7 +82,9 @@ final class WithheldFees implements FeeListener {
     }
 
     void write(StateWriter out) {
-        out.putAll(new TreeMap<>(remainders), (account, remainder) -> out.putInt(account).putInt(remainder));
+        out.putAll(
+                new TreeMap<>(remainders),
+                (account, remainder) -> out.putInt(account).putInt(remainder));
     }
 
     void read(StateReader in) {

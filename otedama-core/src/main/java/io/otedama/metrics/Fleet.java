@@ -35,5 +35,11 @@ public interface Fleet {
      * @param silenceMs for how long it has been missing, without an outage of the pool or bad luck to explain it
      */
     @Internal
-    record Finding(String worker, String account, boolean connected, WorkerCondition condition, long lastShareMillis, long silenceMs) {}
+    record Finding(
+            String worker,
+            String account,
+            boolean connected,
+            WorkerCondition condition,
+            long lastShareMillis,
+            long silenceMs) {}
 }

@@ -10,7 +10,8 @@ import io.otedama.annotation.Internal;
  * @param lastHashes the work of the latest one
  */
 @Internal
-public record ShareTally(long shares, long firstMillis, long lastMillis, double hashes, double squaredHashes, double lastHashes) {
+public record ShareTally(
+        long shares, long firstMillis, long lastMillis, double hashes, double squaredHashes, double lastHashes) {
     public static final ShareTally NONE = new ShareTally(0, 0, 0, 0, 0, 0);
 
     public ShareTally plus(ShareTally other) {
@@ -50,7 +51,9 @@ public record ShareTally(long shares, long firstMillis, long lastMillis, double 
         ShareTally read() {
             while (true) {
                 long stamp = beginRead();
-                ShareTally tally = shares == 0 ? NONE : new ShareTally(shares, firstMillis, lastMillis, hashes, squaredHashes, lastHashes);
+                ShareTally tally = shares == 0
+                        ? NONE
+                        : new ShareTally(shares, firstMillis, lastMillis, hashes, squaredHashes, lastHashes);
                 if (endRead(stamp)) {
                     return tally;
                 }

@@ -45,7 +45,14 @@ public record WorkerActivity(
             @Nullable RejectReason lastRejection,
             double creditedHashes,
             String difficultyNotice) {
-        this(userAgent, firstLoginMillis, rejectedInARow, lastRejection, creditedHashes, difficultyNotice, WorkerCondition.UNKNOWN);
+        this(
+                userAgent,
+                firstLoginMillis,
+                rejectedInARow,
+                lastRejection,
+                creditedHashes,
+                difficultyNotice,
+                WorkerCondition.UNKNOWN);
     }
 
     /** Creates the activity of a worker whose requested difficulty, if any, was granted. */

@@ -103,7 +103,8 @@ public final class WorkerStatistics {
         WorkerCondition judged = condition;
         return switch (judged.state()) {
             case UNKNOWN, MINING, UNDERPERFORMING -> judged;
-            case EXCUSED, STOPPED, OFFLINE, DISMISSED -> lastShareMillis() > judged.sinceMillis() ? WorkerCondition.UNKNOWN : judged;
+            case EXCUSED, STOPPED, OFFLINE, DISMISSED ->
+                lastShareMillis() > judged.sinceMillis() ? WorkerCondition.UNKNOWN : judged;
         };
     }
 

@@ -73,9 +73,13 @@ public final class AccountStatements {
             }
             transfers.afterRecord(accounting, record, entries);
             for (StoredEntry entry : entries) {
-                // Entries without this account count too, so that an hour's share credits keep their first event, as in a query store
+                // Entries without this account count too, so that an hour's share credits keep their first event, as in
+                // a query store
                 if (entry.event().epochMillis() >= fromMillis) {
-                    own.merge(entry.event(), new StoredEntry(entry.event(), ofAccount(entry.amounts()), ofAccount(entry.fees())), StoredEntry::plus);
+                    own.merge(
+                            entry.event(),
+                            new StoredEntry(entry.event(), ofAccount(entry.amounts()), ofAccount(entry.fees())),
+                            StoredEntry::plus);
                 }
             }
         }
@@ -90,7 +94,8 @@ public final class AccountStatements {
         }
 
         private List<StatementLine> list() {
-            return own.values().stream().flatMap(entry -> entry.lineOf(account).stream())
+            return own.values().stream()
+                    .flatMap(entry -> entry.lineOf(account).stream())
                     .toList();
         }
     }

@@ -44,7 +44,11 @@ public final class ReplayedReport implements OfflineReplay.Observer {
 
     /** @param snapshots used if the oldest records were pruned; null if there are none */
     public static PeriodReport of(
-            JournalSource journal, @Nullable LedgerStore snapshots, long fromMillis, long toMillis, LongConsumer progress) {
+            JournalSource journal,
+            @Nullable LedgerStore snapshots,
+            long fromMillis,
+            long toMillis,
+            LongConsumer progress) {
         ReplayedReport report = new ReplayedReport(fromMillis, toMillis);
         try (Accounting accounting = new OfflineReplay(journal, snapshots, progress, note -> {}).observe(report)) {
             List<PeriodReport.Row> rows = accounting.accounts().names().stream()
@@ -83,7 +87,9 @@ public final class ReplayedReport implements OfflineReplay.Observer {
         }
         if (event.epochMillis() >= fromMillis) {
             Map<String, AccountSums> period = event.epochMillis() < toMillis ? within : later;
-            entry.amounts().forEach((name, amount) -> sums(period, name).add(event.kind(), amount, entry.fees().get(name)));
+            entry.amounts()
+                    .forEach((name, amount) -> sums(period, name)
+                            .add(event.kind(), amount, entry.fees().get(name)));
         }
     }
 
@@ -93,8 +99,14 @@ public final class ReplayedReport implements OfflineReplay.Observer {
 
     private Optional<PeriodReport.Row> row(String name, Accounting accounting) {
         int account = accounting.accounts().find(name);
-        long balance = accounting.ledger().balance(account, Bucket.PAYABLE) + accounting.ledger().balance(account, Bucket.PAYING);
-        return sums(within, name).toRow(name, accounting.accounts().isMiner(account), accounting.customers().isRegisteredName(name), payoutAddresses.contains(name),
-                balance - sums(later, name).change());
+        long balance = accounting.ledger().balance(account, Bucket.PAYABLE)
+                + accounting.ledger().balance(account, Bucket.PAYING);
+        return sums(within, name)
+                .toRow(
+                        name,
+                        accounting.accounts().isMiner(account),
+                        accounting.customers().isRegisteredName(name),
+                        payoutAddresses.contains(name),
+                        balance - sums(later, name).change());
     }
 }

@@ -115,7 +115,12 @@ public final class StoredLedger {
                         coin.hasWallet(),
                         coin.poolAddresses()))
                 .toList();
-        AccountScope scope = new AccountScope(coins, setup.addressDelay(), event -> {}, setup.rejectsNames(), OwnerLimits.ofStoppedPool(setup.selfService()));
+        AccountScope scope = new AccountScope(
+                coins,
+                setup.addressDelay(),
+                event -> {},
+                setup.rejectsNames(),
+                OwnerLimits.ofStoppedPool(setup.selfService()));
         return new OperatorLedger(new CoinLedger(
                 chain, gate, replay(records), PoolClock.system(), null, () -> scope, false, null, surplus));
     }

@@ -121,7 +121,8 @@ final class AccountChanges {
     }
 
     /** Returns the next version of an account whose settings stay. It does not outdate an export, or an open form. */
-    RegisteredAccount withSameSettings(RegisteredAccount stored, String watcherHash, Map<String, AddressChange> changes) {
+    RegisteredAccount withSameSettings(
+            RegisteredAccount stored, String watcherHash, Map<String, AddressChange> changes) {
         return new RegisteredAccount(
                 stored.settings().withVersion(stored.version() + 1),
                 stored.isAddress(),
@@ -165,7 +166,9 @@ final class AccountChanges {
                 results.stream().filter(AccountOutcome::isChanged).toList();
         AccountHistory history = new AccountHistory(ledger);
         // The request that creates an account already shows its settings.
-        String effect = changed.size() == 1 && changed.get(0).account().version() > 1 ? history.describe(changed.get(0).account()) : "";
+        String effect = changed.size() == 1 && changed.get(0).account().version() > 1
+                ? history.describe(changed.get(0).account())
+                : "";
         try {
             batches(changed).forEach(batch -> writeBatch(ledger, history, batch));
             ActivityLog.current().ifPresent(recording -> recording.noteEffect(effect));
@@ -182,7 +185,8 @@ final class AccountChanges {
     private static void writeBatch(CoinLedger ledger, AccountHistory history, List<AccountOutcome> batch) {
         long now = ledger.clock().epochMillis();
         ledger.writeAll(batch.stream()
-                .map(result -> AccountRecord.of(now, result.account(), result.changedPayTo(), history.originOf(result.account())))
+                .map(result -> AccountRecord.of(
+                        now, result.account(), result.changedPayTo(), history.originOf(result.account())))
                 .toList());
         batch.stream()
                 .flatMap(result -> eventsOf(result, now))

@@ -103,7 +103,8 @@ final class AccountDetails {
 
     private static String delay(RegisteredAccount account, String ticker, long atMillis) {
         return account.pendingChange(ticker, atMillis)
-                .map(change -> "until " + Instant.ofEpochMilli(change.effectiveMillis()).truncatedTo(ChronoUnit.SECONDS))
+                .map(change -> "until "
+                        + Instant.ofEpochMilli(change.effectiveMillis()).truncatedTo(ChronoUnit.SECONDS))
                 .orElse("none");
     }
 

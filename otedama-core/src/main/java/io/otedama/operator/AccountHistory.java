@@ -36,7 +36,8 @@ public final class AccountHistory {
      *
      * @param sequence its journal record
      */
-    public record Entry(long sequence, long epochMillis, long version, AccountRecord.Origin origin, List<Difference> differences) {
+    public record Entry(
+            long sequence, long epochMillis, long version, AccountRecord.Origin origin, List<Difference> differences) {
         /** Returns the account's name and the differences in one line. */
         public String summary() {
             return summarize(origin.previous().name(), differences);
@@ -56,18 +57,27 @@ public final class AccountHistory {
     AccountRecord.@Nullable Origin originOf(RegisteredAccount next) {
         return isRecorded
                 ? new AccountRecord.Origin(
-                        author.kind().name(), author.id(), author.name(), activity, customers.lastRecord(next.name()), replacedBy(next))
+                        author.kind().name(),
+                        author.id(),
+                        author.name(),
+                        activity,
+                        customers.lastRecord(next.name()),
+                        replacedBy(next))
                 : null;
     }
 
     /** Describes what a version that is about to be written changes. */
     String describe(RegisteredAccount next) {
-        return summarize(next.name(), AccountDetails.between(replacedBy(next), next, ledger.clock().epochMillis()));
+        return summarize(
+                next.name(),
+                AccountDetails.between(replacedBy(next), next, ledger.clock().epochMillis()));
     }
 
     private RegisteredAccount replacedBy(RegisteredAccount next) {
         RegisteredAccount stored = customers.find(next.name());
-        return stored != null ? stored : new RegisteredAccount(Account.named(next.name()), next.isAddress(), Map.of(), "");
+        return stored != null
+                ? stored
+                : new RegisteredAccount(Account.named(next.name()), next.isAddress(), Map.of(), "");
     }
 
     private static String summarize(String name, List<Difference> differences) {
@@ -86,7 +96,8 @@ public final class AccountHistory {
         return Stream.iterate(
                         read(name, sequence),
                         Optional::isPresent,
-                        later -> later.flatMap(entry -> read(name, entry.origin().previousSequence())))
+                        later ->
+                                later.flatMap(entry -> read(name, entry.origin().previousSequence())))
                 .limit(limit)
                 .flatMap(Optional::stream)
                 .toList();

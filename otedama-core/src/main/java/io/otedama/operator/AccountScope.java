@@ -18,7 +18,8 @@ import java.util.function.Consumer;
  * @param events receives the events that a change causes
  * @param rejectsNames whether the settings are known to let nobody log in with an account's name
  */
-public record AccountScope(List<Coin> coins, Duration addressDelay, Consumer<PoolEvent> events, boolean rejectsNames, OwnerLimits owners) {
+public record AccountScope(
+        List<Coin> coins, Duration addressDelay, Consumer<PoolEvent> events, boolean rejectsNames, OwnerLimits owners) {
     /** Creates a scope whose changes publish no events, as in a stopped pool. */
     public AccountScope(List<Coin> coins, Duration addressDelay) {
         this(coins, addressDelay, event -> {}, false, OwnerLimits.ofStoppedPool(false));
@@ -50,8 +51,9 @@ public record AccountScope(List<Coin> coins, Duration addressDelay, Consumer<Poo
             throw new PoolException("self-service is off. The operator can allow it with accounts.selfService");
         }
         if (isSuspendedAfterRestore()) {
-            throw new PoolException("self-service is suspended, because the pool was restored from a backup. The operator"
-                    + " must run account resume, and then issue new owner's links");
+            throw new PoolException(
+                    "self-service is suspended, because the pool was restored from a backup. The operator"
+                            + " must run account resume, and then issue new owner's links");
         }
         return owners;
     }

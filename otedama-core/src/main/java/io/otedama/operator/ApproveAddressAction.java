@@ -17,7 +17,8 @@ import java.util.Map;
  *
  * @param address the one that the operator has verified, so that a request that has since been replaced is not approved
  */
-public record ApproveAddressAction(String account, String ticker, String address) implements OperatorAction<AccountOutcome> {
+public record ApproveAddressAction(String account, String ticker, String address)
+        implements OperatorAction<AccountOutcome> {
     /** Converts the ticker to upper case. */
     public ApproveAddressAction {
         ticker = ticker.toUpperCase(Locale.ROOT);
@@ -25,7 +26,10 @@ public record ApproveAddressAction(String account, String ticker, String address
 
     @Override
     public String describeArguments(Network chain) {
-        return new Details().add("account", account).add("pay to (" + ticker + ")", address).toString();
+        return new Details()
+                .add("account", account)
+                .add("pay to (" + ticker + ")", address)
+                .toString();
     }
 
     @Override
@@ -36,9 +40,13 @@ public record ApproveAddressAction(String account, String ticker, String address
                 .flatMap(coin -> Address.tryParse(address.strip(), coin.chain()))
                 .map(Address::canonical)
                 .orElse(address);
-        if (!stored.settings().payout(ticker).payTo().equals(Payout.to(canonical).payTo())) {
-            throw new PoolException("this is not the " + ticker + " address that '" + account
-                    + "' has requested, or the request was cancelled or replaced. Check the account, and ask the customer");
+        if (!stored.settings()
+                .payout(ticker)
+                .payTo()
+                .equals(Payout.to(canonical).payTo())) {
+            throw new PoolException(
+                    "this is not the " + ticker + " address that '" + account
+                            + "' has requested, or the request was cancelled or replaced. Check the account, and ask the customer");
         }
         AccountChanges rules = new AccountChanges(ledger, List.of());
         boolean isDelayed = stored.pendingChange(ticker, rules.nowMillis()).isPresent();

@@ -42,7 +42,12 @@ public record ImportAccountsAction(List<Row> rows, int maxListed, boolean byOper
      * @param openingBalance in base units; null if the row states none
      */
     public record Row(
-            long line, String name, long version, boolean adopt, List<AccountEdit> edits, @Nullable Long openingBalance) {}
+            long line,
+            String name,
+            long version,
+            boolean adopt,
+            List<AccountEdit> edits,
+            @Nullable Long openingBalance) {}
 
     /**
      * @param addressChanges the number of accounts whose payout addresses change, not counting new ones without a balance
@@ -94,7 +99,8 @@ public record ImportAccountsAction(List<Row> rows, int maxListed, boolean byOper
                 .map(change -> change.after().account().name())
                 .toList();
         return report.created() + " accounts created, " + report.changed() + " changed, " + report.addressChanges()
-                + " with other payout addresses" + describe(report.openingBalances()) + (names.isEmpty() ? "" : ": " + Details.list(names, count));
+                + " with other payout addresses" + describe(report.openingBalances())
+                + (names.isEmpty() ? "" : ": " + Details.list(names, count));
     }
 
     private static String describe(Balances balances) {
@@ -152,7 +158,10 @@ public record ImportAccountsAction(List<Row> rows, int maxListed, boolean byOper
         credits.requireCover();
         return changes.stream()
                 .map(change -> new Change(
-                        change.line(), change.before(), change.after(), credits.amountOf(change.after().account().name())))
+                        change.line(),
+                        change.before(),
+                        change.after(),
+                        credits.amountOf(change.after().account().name())))
                 .filter(change -> change.after().isChanged() || change.openingBalance() > 0)
                 .toList();
     }
@@ -208,7 +217,9 @@ public record ImportAccountsAction(List<Row> rows, int maxListed, boolean byOper
     private Report report(CoinLedger ledger, List<Change> changes, OpeningCredits credits) {
         List<String> warnings = new ArrayList<>(credits.warnings());
         if (ledger.accountScope().rejectsNames()
-                && changes.stream().anyMatch(change -> change.before() == null && !change.after().account().isAddress())) {
+                && changes.stream()
+                        .anyMatch(change -> change.before() == null
+                                && !change.after().account().isAddress())) {
             warnings.add("Miners cannot log in with these names, unless an authenticator of your own admits them. Set"
                     + " accounts.logins to names or both, and restart the pool");
         }

@@ -28,7 +28,8 @@ public final class LinkRequest {
     /** Leaves out the closed accounts that have no link. */
     public LinksAction forAll(AccountDirectory accounts) {
         return forNames(accounts.all().stream()
-                .filter(account -> accounts.isOpenName(account.name()) || !kind.hashOf(account).isEmpty())
+                .filter(account -> accounts.isOpenName(account.name())
+                        || !kind.hashOf(account).isEmpty())
                 .map(RegisteredAccount::name)
                 .toList());
     }

@@ -78,7 +78,8 @@ public record LinksAction(LinkKind kind, Map<String, String> hashes, boolean rep
         Customers customers = ledger.customers();
         AccountChanges rules = new AccountChanges(ledger, List.of());
         // What was pending in a backup may have been cancelled in the lost period, although its delay has ended by now.
-        long pendingAtMillis = ledger.accountScope().isSuspendedAfterRestore() ? backupMillis(ledger) : rules.nowMillis();
+        long pendingAtMillis =
+                ledger.accountScope().isSuspendedAfterRestore() ? backupMillis(ledger) : rules.nowMillis();
         List<AccountOutcome> plan = new ArrayList<>();
         hashes.forEach((name, hash) -> {
             RegisteredAccount stored = CoinLedger.namedAccount(customers, name);
@@ -87,7 +88,10 @@ public record LinksAction(LinkKind kind, Map<String, String> hashes, boolean rep
                 plan.add(
                         kind == LinkKind.OWNER
                                 ? rules.withOwnerLink(stored, hash, pendingAtMillis)
-                                : new AccountOutcome(rules.withSameSettings(stored, hash, stored.addressChanges()), true, List.of()));
+                                : new AccountOutcome(
+                                        rules.withSameSettings(stored, hash, stored.addressChanges()),
+                                        true,
+                                        List.of()));
             }
         });
         return plan;
@@ -106,14 +110,21 @@ public record LinksAction(LinkKind kind, Map<String, String> hashes, boolean rep
             }
         }
         List<HistoryGap> gaps = restores.gaps();
-        return gaps.isEmpty() ? ledger.clock().epochMillis() : gaps.get(gaps.size() - 1).fromMillis();
+        return gaps.isEmpty()
+                ? ledger.clock().epochMillis()
+                : gaps.get(gaps.size() - 1).fromMillis();
     }
 
     private Report report(Customers customers, List<AccountOutcome> plan) {
-        List<String> names = plan.stream().map(outcome -> outcome.account().name()).toList();
+        List<String> names =
+                plan.stream().map(outcome -> outcome.account().name()).toList();
         long revoked = names.stream()
-                .filter(name -> !kind.hashOf(CoinLedger.namedAccount(customers, name)).isEmpty())
+                .filter(name ->
+                        !kind.hashOf(CoinLedger.namedAccount(customers, name)).isEmpty())
                 .count();
-        return new Report(names, (int) revoked, plan.stream().mapToInt(outcome -> outcome.changedPayTo().size()).sum());
+        return new Report(
+                names,
+                (int) revoked,
+                plan.stream().mapToInt(outcome -> outcome.changedPayTo().size()).sum());
     }
 }

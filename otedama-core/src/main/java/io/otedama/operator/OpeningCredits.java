@@ -58,7 +58,8 @@ final class OpeningCredits {
             throw new ConfigurationException(
                     FIELD, "is negative", "The pool keeps no debts of customers. Leave the cell empty");
         }
-        if (account.isAddress() && Address.tryParse(account.name(), ledger.chain()).isEmpty()) {
+        if (account.isAddress()
+                && Address.tryParse(account.name(), ledger.chain()).isEmpty()) {
             throw new ConfigurationException(
                     FIELD,
                     "cannot be paid to an address of another chain",
@@ -77,17 +78,21 @@ final class OpeningCredits {
     }
 
     private List<Known> lookUp(List<Request> batch) {
-        return ledger.gate().ask(accounting -> batch.stream()
-                .map(request -> new Known(
-                        request,
-                        accounting.importedBalances().amountOf(request.account().name()),
-                        !accounting.restores().gaps().isEmpty() && hasHadMoney(accounting, request.account())))
-                .toList());
+        return ledger.gate()
+                .ask(accounting -> batch.stream()
+                        .map(request -> new Known(
+                                request,
+                                accounting
+                                        .importedBalances()
+                                        .amountOf(request.account().name()),
+                                !accounting.restores().gaps().isEmpty() && hasHadMoney(accounting, request.account())))
+                        .toList());
     }
 
     /** A reconciliation books a lost payment to the address if the copy lacks its account. */
     private boolean hasHadMoney(Accounting accounting, RegisteredAccount account) {
-        Stream<String> addresses = account.settings().payout(ticker()).payTo().stream().map(Payout.Part::address);
+        Stream<String> addresses =
+                account.settings().payout(ticker()).payTo().stream().map(Payout.Part::address);
         return Stream.concat(Stream.of(account.name()), addresses)
                 .mapToInt(accounting.accounts()::find)
                 .filter(id -> id >= 0)
@@ -107,10 +112,11 @@ final class OpeningCredits {
                             + coins.of(known.imported()),
                     "Leave the cell empty, and book the difference with `ledger correct`"));
         } else if (known.mayBeLost()) {
-            return Optional.of(request.problem(
-                    "may have been credited before: this ledger was restored from an old copy, and '" + name
-                            + "' or its payout address has a balance or a payment",
-                    "Leave the cell empty. If its statement shows that the amount is still owed, use `ledger correct`"));
+            return Optional.of(
+                    request.problem(
+                            "may have been credited before: this ledger was restored from an old copy, and '" + name
+                                    + "' or its payout address has a balance or a payment",
+                            "Leave the cell empty. If its statement shows that the amount is still owed, use `ledger correct`"));
         } else if (request.amount() > DepositAction.MAX_FUNDING - total) {
             return Optional.of(request.problem("is more than the ledger can hold", "Write the amounts in coins"));
         } else {
@@ -158,7 +164,9 @@ final class OpeningCredits {
                     "opening balances cannot be imported during a restore, because the wallet may have paid them already",
                     "Import the file without that column, and see docs/runbooks/restore.md#named-accounts");
         }
-        if (!ledger.gate().ask(accounting -> accounting.origin().unconfirmedEvidence()).isEmpty()) {
+        if (!ledger.gate()
+                .ask(accounting -> accounting.origin().unconfirmedEvidence())
+                .isEmpty()) {
             throw rejection(
                     "the ledger is new, but a pool has used its wallet before, and may have paid these opening balances",
                     "Mount the right data directory, or run `ledger confirm-new`");
@@ -175,7 +183,8 @@ final class OpeningCredits {
                         + " shared as earnings"
                         + (unassigned == 0
                                 ? ""
-                                : ". If the " + coins.of(unassigned) + " in pool:unassigned is meant for these balances,"
+                                : ". If the " + coins.of(unassigned)
+                                        + " in pool:unassigned is meant for these balances,"
                                         + " move it to pool:fee with `ledger correct`"));
     }
 
@@ -203,7 +212,8 @@ final class OpeningCredits {
     }
 
     Balances summary() {
-        return new Balances(ticker(), CoinUnit.of(ledger.chain()).decimals(), credits.size(), repeated, total, fromFees);
+        return new Balances(
+                ticker(), CoinUnit.of(ledger.chain()).decimals(), credits.size(), repeated, total, fromFees);
     }
 
     List<String> warnings() {

@@ -68,7 +68,8 @@ public final class OperatorLedger {
         AccountOutcome planned = preview(action);
         return planned.isChanged()
                 ? activity.attributing(Actor.owner(planned.account().name()), () -> applyWithoutWaiting(action))
-                : BackupWait.request(ledger.gate().journal(), BackupWait.RECORDED).thenApply(done -> planned);
+                : BackupWait.request(ledger.gate().journal(), BackupWait.RECORDED)
+                        .thenApply(done -> planned);
     }
 
     /** Returns a reader of the accounts' changes. Use the primary coin's ledger. */

@@ -38,7 +38,8 @@ public record OwnerChangeAction(String linkHash, Account requested) implements O
         OwnerLimits limits = ledger.accountScope().requireSelfService();
         RegisteredAccount stored = ledger.customers().findByOwner(linkHash);
         if (stored == null || !stored.name().equals(requested.name())) {
-            throw new PoolException("the owner's link is not this account's, or was revoked. " + ASK + " for a new one");
+            throw new PoolException(
+                    "the owner's link is not this account's, or was revoked. " + ASK + " for a new one");
         }
         AccountChanges rules = new AccountChanges(ledger, List.of());
         AccountOutcome plan = rules.plan(stored, requested, false, false);
@@ -89,7 +90,8 @@ public record OwnerChangeAction(String linkHash, Account requested) implements O
         });
     }
 
-    private static void checkThreshold(ConfigChecks checks, String ticker, long threshold, OwnerLimits.@Nullable Range range) {
+    private static void checkThreshold(
+            ConfigChecks checks, String ticker, long threshold, OwnerLimits.@Nullable Range range) {
         String key = "payouts." + ticker + ".threshold";
         if (range == null) {
             checks.add(key, "does not apply, because the pool sends no " + ticker + " payouts", "Leave it out");
@@ -97,7 +99,8 @@ public record OwnerChangeAction(String linkHash, Account requested) implements O
             checks.add(
                     key,
                     "is " + AccountDetails.coins(threshold, ticker),
-                    "Use " + AccountDetails.coins(range.min(), ticker) + " to " + AccountDetails.coins(range.max(), ticker));
+                    "Use " + AccountDetails.coins(range.min(), ticker) + " to "
+                            + AccountDetails.coins(range.max(), ticker));
         }
     }
 
@@ -122,7 +125,8 @@ public record OwnerChangeAction(String linkHash, Account requested) implements O
         int earlier = owner.epochDay() == today ? owner.changesThatDay() : 0;
         if (earlier >= MAX_CHANGES_PER_DAY) {
             throw new OwnerLimitException(
-                    MAX_CHANGES_PER_DAY, Duration.ofMillis(DAY_MS - nowMillis % DAY_MS).toSeconds() + 1);
+                    MAX_CHANGES_PER_DAY,
+                    Duration.ofMillis(DAY_MS - nowMillis % DAY_MS).toSeconds() + 1);
         }
         Map<String, AddressChange> requests = new HashMap<>(owner.requests());
         for (String ticker : plan.changedPayTo()) {

@@ -22,8 +22,11 @@ record Subject(AddressRange network, @Nullable String worker) {
         if (worker == null || worker.isBlank()) {
             return new Subject(AddressRange.parse(text), null);
         }
-        if (subject.source() == null || worker.length() > SessionStore.MAX_NAME_CHARS || !worker.matches("[!-~][ -~]*")) {
-            throw new IllegalArgumentException("to ban a worker, give one IP address, a space and its user name, as in 203.0.113.7 alice.rig1");
+        if (subject.source() == null
+                || worker.length() > SessionStore.MAX_NAME_CHARS
+                || !worker.matches("[!-~][ -~]*")) {
+            throw new IllegalArgumentException(
+                    "to ban a worker, give one IP address, a space and its user name, as in 203.0.113.7 alice.rig1");
         }
         return subject;
     }
@@ -36,7 +39,9 @@ record Subject(AddressRange network, @Nullable String worker) {
         AddressRange network = AddressRange.parse(text.substring(0, space));
         String worker = text.substring(space + 1);
         // Workers are tracked by IPv6 /64, not by address.
-        return network.prefixBits() > Long.SIZE ? Source.of(network.firstAddress()).subject(worker) : new Subject(network, worker);
+        return network.prefixBits() > Long.SIZE
+                ? Source.of(network.firstAddress()).subject(worker)
+                : new Subject(network, worker);
     }
 
     /** Returns the source that equals this network, or null if the network is not a single IPv4 address or IPv6 /64. */

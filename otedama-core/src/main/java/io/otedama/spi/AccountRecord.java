@@ -229,7 +229,13 @@ public final class AccountRecord extends RecordView {
                 (flags & HELD) != 0,
                 (flags & CLOSED) != 0);
         return new RegisteredAccount(
-                settings, (flags & ADDRESS) != 0, changes, watcherHash, (flags & SIGN_UP_HOLD) != 0, owner, earlierEqualVersions);
+                settings,
+                (flags & ADDRESS) != 0,
+                changes,
+                watcherHash,
+                (flags & SIGN_UP_HOLD) != 0,
+                owner,
+                earlierEqualVersions);
     }
 
     private static Map<String, AddressChange> readChanges(RecordBody.Reader in) {

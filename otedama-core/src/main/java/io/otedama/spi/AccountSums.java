@@ -57,13 +57,21 @@ public final class AccountSums {
     }
 
     /** Returns the account's row; empty if the report omits it. */
-    public Optional<PeriodReport.Row> toRow(String account, boolean isMiner, boolean isRegistered, boolean receivesTransfers, long closing) {
+    public Optional<PeriodReport.Row> toRow(
+            String account, boolean isMiner, boolean isRegistered, boolean receivesTransfers, long closing) {
         boolean isIdle = net == 0 && commission == 0 && adjustments == 0 && expected == 0;
         boolean isEmpty = isIdle && payments == 0 && closing == 0;
         if (account.equals("chain") || (isEmpty && !isRegistered && isMiner)) {
             return Optional.empty();
         }
-        return Optional.of(new PeriodReport.Row(account, receivesTransfers && isIdle, closing - change(), net,
-                isMiner && unknownFees > 0 ? null : commission, adjustments, payments, expected == 0 ? null : online * 10_000 / expected));
+        return Optional.of(new PeriodReport.Row(
+                account,
+                receivesTransfers && isIdle,
+                closing - change(),
+                net,
+                isMiner && unknownFees > 0 ? null : commission,
+                adjustments,
+                payments,
+                expected == 0 ? null : online * 10_000 / expected));
     }
 }

@@ -59,7 +59,8 @@ public final class OpeningBalancesRecord extends RecordView {
             long epochMillis, int part, int parts, long fromFees, List<Credit> credits) {
         ByteBuffer bytes = LittleEndian.bytes(CREDITS_OFFSET
                 + credits.stream()
-                        .mapToInt(credit -> Long.BYTES + Short.BYTES + credit.account().length())
+                        .mapToInt(credit ->
+                                Long.BYTES + Short.BYTES + credit.account().length())
                         .sum());
         OpeningBalancesRecord record = new OpeningBalancesRecord();
         record.begin(bytes, RecordType.OPENING_BALANCES, bytes.capacity(), epochMillis);

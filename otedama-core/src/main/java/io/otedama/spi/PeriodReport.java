@@ -31,8 +31,15 @@ public record PeriodReport(long fromMillis, long toMillis, boolean complete, Lis
      * @param uptimeBasisPoints {@link StoredUptime#online} per 10,000 {@link StoredUptime#expected}, rounded down, over the
      *     days that the period touches; null if it is unknown or the account had no workers
      */
-    public record Row(String account, boolean payoutAddress, long opening, long net, @Nullable Long commission,
-            long adjustments, long payments, @Nullable Long uptimeBasisPoints) {
+    public record Row(
+            String account,
+            boolean payoutAddress,
+            long opening,
+            long net,
+            @Nullable Long commission,
+            long adjustments,
+            long payments,
+            @Nullable Long uptimeBasisPoints) {
         /** Returns the earnings before the commission; null if that is unknown. */
         public @Nullable Long gross() {
             return commission == null ? null : Math.addExact(net, commission);

@@ -99,7 +99,13 @@ public interface PoolControl {
      */
     @Internal
     record WorkerAddress(
-            String address, int connections, long seenMillis, int otherWorkers, boolean banned, boolean bannable, boolean workerBanned) {}
+            String address,
+            int connections,
+            long seenMillis,
+            int otherWorkers,
+            boolean banned,
+            boolean bannable,
+            boolean workerBanned) {}
 
     /**
      * A ban of an IP address, a network, or one worker at an address.

@@ -12,7 +12,11 @@ import org.jspecify.annotations.Nullable;
  * @param fee what the pool withheld from a miner's {@linkplain EntryKind#isEarning earning}, in base units, so that the
  *     gross amount is {@code amount + fee}; null if that is unknown, and for other lines
  */
-public record StatementLine(EntryEvent event, long amount, List<Part> parts, @Nullable Long fee) {
+public record StatementLine(
+        EntryEvent event,
+        long amount,
+        List<Part> parts,
+        @Nullable Long fee) {
     /**
      * What one payout address received of a transfer, in base units.
      *

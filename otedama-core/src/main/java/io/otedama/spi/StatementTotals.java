@@ -17,7 +17,8 @@ final class StatementTotals {
         List<StoredAccount> page = query.accounts("", PoolQuery.MAX_PAGE);
         while (!page.isEmpty()) {
             for (StoredAccount account : page) {
-                Statement statement = query.statement(account.name(), fromMillis, toMillis).orElse(null);
+                Statement statement =
+                        query.statement(account.name(), fromMillis, toMillis).orElse(null);
                 if (statement == null) {
                     return Optional.empty();
                 }
@@ -25,7 +26,12 @@ final class StatementTotals {
                 boolean receivesTransfers =
                         statement.lines().stream().anyMatch(line -> line.event().kind() == EntryKind.TRANSFER_IN);
                 AccountSums.of(statement)
-                        .toRow(account.name(), account.miner(), account.registered(), receivesTransfers, statement.closing())
+                        .toRow(
+                                account.name(),
+                                account.miner(),
+                                account.registered(),
+                                receivesTransfers,
+                                statement.closing())
                         .ifPresent(rows::add);
             }
             page = query.accounts(page.get(page.size() - 1).name(), PoolQuery.MAX_PAGE);

@@ -53,10 +53,33 @@ public record StoreBatch(
     }
 
     /** Creates a batch without uptime. */
-    public StoreBatch(StorePosition after, StorePosition position, List<StoredAccount> accounts, List<StoredWorker> workers,
-            List<StoredBlock> blocks, List<StoredCredits> credits, List<StoredPayment> payments, List<StoredRound> rounds,
-            List<StoredWork> work, List<StoredEntry> entries, List<StoredTransfer> transfers, Map<Long, Long> cancellations) {
-        this(after, position, accounts, workers, blocks, credits, payments, rounds, work, entries, transfers, cancellations, List.of());
+    public StoreBatch(
+            StorePosition after,
+            StorePosition position,
+            List<StoredAccount> accounts,
+            List<StoredWorker> workers,
+            List<StoredBlock> blocks,
+            List<StoredCredits> credits,
+            List<StoredPayment> payments,
+            List<StoredRound> rounds,
+            List<StoredWork> work,
+            List<StoredEntry> entries,
+            List<StoredTransfer> transfers,
+            Map<Long, Long> cancellations) {
+        this(
+                after,
+                position,
+                accounts,
+                workers,
+                blocks,
+                credits,
+                payments,
+                rounds,
+                work,
+                entries,
+                transfers,
+                cancellations,
+                List.of());
     }
 
     /** Creates a batch without the rows of named accounts. */

@@ -11,7 +11,13 @@ import io.otedama.annotation.Internal;
  * @param usualHashrateBits its usual hashes per second as the bits of a double, which the ledger only stores; 0 if unknown
  */
 @Internal
-public record WorkerMark(String worker, boolean offline, boolean dismissed, long silentSinceMillis, long slowSinceMillis, long usualHashrateBits) {
+public record WorkerMark(
+        String worker,
+        boolean offline,
+        boolean dismissed,
+        long silentSinceMillis,
+        long slowSinceMillis,
+        long usualHashrateBits) {
     /** Returns whether this only removes an earlier mark. */
     public boolean isClear() {
         return isHealthy() && usualHashrateBits == 0;

@@ -37,7 +37,8 @@ public final class FleetWatch implements Fleet, AutoCloseable {
     /** After this long, a silent worker counts as retired and is forgotten, as the worker table may forget it. */
     static final long RETIRED_MS = TimeUnit.DAYS.toMillis(30);
 
-    static final long DEFAULT_SILENCE_MS = AccountPolicy.defaults().workerSilence().toMillis();
+    static final long DEFAULT_SILENCE_MS =
+            AccountPolicy.defaults().workerSilence().toMillis();
     static final long MAX_SCAN_MS = 10_000;
     private static final long MIN_SCAN_MS = 250;
     private static final long CLOSE_WAIT_MS = 5_000;
@@ -70,7 +71,8 @@ public final class FleetWatch implements Fleet, AutoCloseable {
      * @param silence how long a worker must be missing to be offline; zero publishes no events, and judges by the default
      * @param isServing whether miners can connect, get work and have shares accepted now
      */
-    public FleetWatch(WorkerTable workers, Duration silence, BooleanSupplier isServing, EventBus events, PoolClock clock) {
+    public FleetWatch(
+            WorkerTable workers, Duration silence, BooleanSupplier isServing, EventBus events, PoolClock clock) {
         this.workers = workers;
         this.publishesEvents = silence.toMillis() > 0;
         this.silenceMs = publishesEvents ? silence.toMillis() : DEFAULT_SILENCE_MS;
@@ -123,7 +125,11 @@ public final class FleetWatch implements Fleet, AutoCloseable {
         hostMillis = PoolClock.system().epochMillis();
         long intervalMs = Math.min(Math.max(silenceMs / 4, MIN_SCAN_MS), MAX_SCAN_MS);
         var unused = scheduler.scheduleWithFixedDelay(
-                () -> errors.guard("worker silence", () -> scanAt(PoolClock.system().epochMillis())), intervalMs, intervalMs, TimeUnit.MILLISECONDS);
+                () -> errors.guard(
+                        "worker silence", () -> scanAt(PoolClock.system().epochMillis())),
+                intervalMs,
+                intervalMs,
+                TimeUnit.MILLISECONDS);
     }
 
     /** @param nowOnHostMillis by the clock that drives the scheduler, which the pool's need not be */
@@ -182,7 +188,8 @@ public final class FleetWatch implements Fleet, AutoCloseable {
                 return;
             }
             WorkerTrack track = track(worker.name());
-            Finding finding = track.judge(worker, servedSinceByRegion.computeIfAbsent(worker.region(), this::servedSince), now);
+            Finding finding =
+                    track.judge(worker, servedSinceByRegion.computeIfAbsent(worker.region(), this::servedSince), now);
             State state = finding.condition().state();
             boolean isFinding = state != State.MINING || finding.silenceMs() > 0;
             if (isFinding && (state == State.DISMISSED || isClosed(worker.account()))) {
@@ -209,9 +216,12 @@ public final class FleetWatch implements Fleet, AutoCloseable {
                 return;
             }
             if (publishesEvents) {
-                events.publish(isAnnounced
-                        ? new PoolEvent.WorkerResumed(now, finding.worker(), finding.account(), track.announcedMillis)
-                        : new PoolEvent.WorkerSilent(now, finding.worker(), finding.account(), track.activeMillis()));
+                events.publish(
+                        isAnnounced
+                                ? new PoolEvent.WorkerResumed(
+                                        now, finding.worker(), finding.account(), track.announcedMillis)
+                                : new PoolEvent.WorkerSilent(
+                                        now, finding.worker(), finding.account(), track.activeMillis()));
             }
             track.announcedMillis = isAnnounced ? 0 : track.activeMillis();
         }
@@ -248,20 +258,24 @@ public final class FleetWatch implements Fleet, AutoCloseable {
 
     @Override
     public int dismissWorker(String worker) {
-        return dismiss(finding -> finding.worker().equals(worker) && finding.condition().state() != State.MINING);
+        return dismiss(finding ->
+                finding.worker().equals(worker) && finding.condition().state() != State.MINING);
     }
 
     @Override
     public int dismissAccount(String account) {
         Set<State> missing = EnumSet.of(State.STOPPED, State.OFFLINE);
-        return dismiss(finding -> (account.equals(ALL_ACCOUNTS) || finding.account().equals(account)) && missing.contains(finding.condition().state()));
+        return dismiss(
+                finding -> (account.equals(ALL_ACCOUNTS) || finding.account().equals(account))
+                        && missing.contains(finding.condition().state()));
     }
 
     private synchronized int dismiss(Predicate<Finding> isMeant) {
         var unused = checkService();
         judgeAll(); // Otherwise a share from before the dismissal would end it.
         List<Finding> meant = latest.findings().stream().filter(isMeant).toList();
-        meant.forEach(finding -> track(finding.worker()).dismiss(finding.condition().state()));
+        meant.forEach(
+                finding -> track(finding.worker()).dismiss(finding.condition().state()));
         judgeAll();
         saveMarks();
         return meant.size();

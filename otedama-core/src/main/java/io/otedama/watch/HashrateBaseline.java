@@ -1,6 +1,5 @@
 package io.otedama.watch;
 
-import io.otedama.watch.FleetWatch;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -60,7 +59,13 @@ final class HashrateBaseline {
      * @param pauseMs the part of {@code millis} in which scans saw no share
      * @param recentShareHashes the work of the worker's recent shares
      */
-    void add(double millis, double pauseMs, double hashes, double squaredHashes, double recentShareHashes, long nowMillis) {
+    void add(
+            double millis,
+            double pauseMs,
+            double hashes,
+            double squaredHashes,
+            double recentShareHashes,
+            long nowMillis) {
         if (recalledHashrate > 0) {
             double weight = BASELINE_SHARES * recentShareHashes;
             usual.add(1_000 * weight / recalledHashrate, weight, weight * recentShareHashes);

@@ -17,7 +17,13 @@ import java.util.function.Consumer;
  *
  * @param latest the login with the latest share
  */
-record WorkerLogins(List<Worker> all, Worker latest, boolean isConnected, long acceptedShares, long lastShareMillis, ShareTally tally) {
+record WorkerLogins(
+        List<Worker> all,
+        Worker latest,
+        boolean isConnected,
+        long acceptedShares,
+        long lastShareMillis,
+        ShareTally tally) {
     /** Visits each worker of the table once, except a proxy's own login, which would look like an idle miner. */
     static void forEach(WorkerTable workers, Consumer<WorkerLogins> visitor) {
         Map<String, WorkerLogins> withAddresses = new HashMap<>();
@@ -45,7 +51,13 @@ record WorkerLogins(List<Worker> all, Worker latest, boolean isConnected, long a
         long accepted = statistics.acceptedShares();
         long lastShare = statistics.lastShareMillis();
         ShareTally tally = statistics.tally();
-        return new WorkerLogins(new ArrayList<>(List.of(login)), login, login.isInUse(), accepted, Math.max(lastShare, tally.lastMillis()), tally);
+        return new WorkerLogins(
+                new ArrayList<>(List.of(login)),
+                login,
+                login.isInUse(),
+                accepted,
+                Math.max(lastShare, tally.lastMillis()),
+                tally);
     }
 
     /** Takes over this reading's list, so that a name with many logins costs no quadratic time. */
@@ -85,7 +97,12 @@ record WorkerLogins(List<Worker> all, Worker latest, boolean isConnected, long a
     double pinnedRise() {
         Difficulty pinned = latest.fixedDifficulty();
         Difficulty last = latest.lastDifficulty();
-        return pinned == null || last == null ? 1 : Math.max(1, pinned.toBigDecimal().doubleValue() / last.toBigDecimal().doubleValue());
+        return pinned == null || last == null
+                ? 1
+                : Math.max(
+                        1,
+                        pinned.toBigDecimal().doubleValue()
+                                / last.toBigDecimal().doubleValue());
     }
 
     void recallLastShare(long epochMillis) {

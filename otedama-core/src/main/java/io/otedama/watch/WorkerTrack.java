@@ -6,7 +6,6 @@ import io.otedama.metrics.WorkerCondition;
 import io.otedama.metrics.WorkerCondition.State;
 import io.otedama.session.Worker;
 import io.otedama.spi.WorkerMark;
-import io.otedama.watch.FleetWatch;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -50,7 +49,8 @@ final class WorkerTrack {
     long announcedMillis;
 
     /** What the journal has; null for no mark. */
-    @Nullable WorkerMark saved;
+    @Nullable
+    WorkerMark saved;
 
     WorkerTrack(String name, long offlineAfterMs) {
         this.name = name;
@@ -99,7 +99,8 @@ final class WorkerTrack {
         } else if (isInGrace && activeMillis < servedSinceMillis && !worker.isConnected()) {
             state = State.EXCUSED;
         }
-        return new Fleet.Finding(name, worker.account(), worker.isConnected(), condition(state), hasMined ? activeMillis : 0, silenceMs);
+        return new Fleet.Finding(
+                name, worker.account(), worker.isConnected(), condition(state), hasMined ? activeMillis : 0, silenceMs);
     }
 
     private double luckLimitMs(WorkerLogins worker, boolean hasMined) {
@@ -127,7 +128,8 @@ final class WorkerTrack {
             return; // The table has dropped one of its logins.
         }
         // The difference of two large sums can round to nothing.
-        double squares = Math.max(tally.squaredHashes() - before.squaredHashes(), hashes * hashes / (tally.shares() - before.shares()));
+        double squares = Math.max(
+                tally.squaredHashes() - before.squaredHashes(), hashes * hashes / (tally.shares() - before.shares()));
         if (before.shares() == 0) {
             double millis = firstSpanMs(worker.firstLoginMillis(), worker.acceptedShares() > tally.shares());
             gaps.add(millis, hashes, squares, tally.lastHashes());
@@ -161,7 +163,9 @@ final class WorkerTrack {
     private WorkerCondition condition(State state) {
         return switch (state) {
             case MINING -> WorkerCondition.MINING;
-            case UNDERPERFORMING -> new WorkerCondition(state, baseline.slowSinceMillis(), baseline.usualHashrate(), baseline.slowHashrate());
+            case UNDERPERFORMING ->
+                new WorkerCondition(
+                        state, baseline.slowSinceMillis(), baseline.usualHashrate(), baseline.slowHashrate());
             default -> new WorkerCondition(state, activeMillis, baseline.usualHashrate(), 0);
         };
     }
@@ -195,17 +199,27 @@ final class WorkerTrack {
     }
 
     /** Returns what a later run must know, or null. An outage is marked once it is announced, so that a restart loses no event. */
-    @Nullable WorkerMark mark() {
+    @Nullable
+    WorkerMark mark() {
         boolean isAnnounced = announcedMillis > 0;
         boolean isHealthy = !isAnnounced && !isDismissed && !baseline.isSlow();
         double usual = baseline.hashrateToRecall();
         if (isGone || (isHealthy && usual == 0)) {
             return null;
         }
-        if (isHealthy && saved != null && saved.isHealthy() && Math.abs(Double.longBitsToDouble(saved.usualHashrateBits()) - usual) < UNSAVED_DRIFT * usual) {
+        if (isHealthy
+                && saved != null
+                && saved.isHealthy()
+                && Math.abs(Double.longBitsToDouble(saved.usualHashrateBits()) - usual) < UNSAVED_DRIFT * usual) {
             return saved;
         }
         long dismissedSince = isDismissed ? activeMillis : 0;
-        return new WorkerMark(name, isAnnounced, isDismissed, isAnnounced ? announcedMillis : dismissedSince, baseline.slowSinceMillis(), Double.doubleToLongBits(usual));
+        return new WorkerMark(
+                name,
+                isAnnounced,
+                isDismissed,
+                isAnnounced ? announcedMillis : dismissedSince,
+                baseline.slowSinceMillis(),
+                Double.doubleToLongBits(usual));
     }
 }

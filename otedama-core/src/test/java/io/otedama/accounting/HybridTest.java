@@ -70,7 +70,8 @@ class HybridTest {
                 .containsExactly(53_400L, 38_800L, 6_800L, 11_000L, 990_000L);
 
         rig.block(Status.MATURE, BLOCK, "bob", SUBSIDY + FEES);
-        assertThat(ReplayedReport.of(rig.journal, null, 0, Long.MAX_VALUE, sequence -> {}).rows())
+        assertThat(ReplayedReport.of(rig.journal, null, 0, Long.MAX_VALUE, sequence -> {})
+                        .rows())
                 .extracting(PeriodReport.Row::commission)
                 .as("the commissions of alice, bob and the charity")
                 .startsWith(66_000L, 8_800L, 0L);

@@ -72,8 +72,14 @@ class PeriodReportTest {
     private record Event(int day, String miner, long gross, long fee, long adjustment, long payment) {}
 
     static Stream<Arguments> schemes() {
-        return Stream.of("upstream", "prop:", "pplns:window=1,", "tides:window=1,direct=no,", "solo:direct=no,",
-                        "pps:reserve=900000000000,", "fpps:reserve=900000000000,")
+        return Stream.of(
+                        "upstream",
+                        "prop:",
+                        "pplns:window=1,",
+                        "tides:window=1,direct=no,",
+                        "solo:direct=no,",
+                        "pps:reserve=900000000000,",
+                        "fpps:reserve=900000000000,")
                 .flatMap(scheme -> Stream.of(Arguments.of(scheme, true), Arguments.of(scheme, false)));
     }
 
@@ -103,7 +109,8 @@ class PeriodReportTest {
         for (int i = 0; i < 10; i++) {
             int first = i == 0 ? 0 : random.nextInt(DAYS);
             int end = i == 0 ? DAYS : first + 1 + random.nextInt(DAYS - first);
-            PeriodReport report = store.periodReport(startOf(first), startOf(end)).orElseThrow();
+            PeriodReport report =
+                    store.periodReport(startOf(first), startOf(end)).orElseThrow();
             MINERS.forEach(miner -> check(row(report, miner), first, end, isEven ? 0 : 4L * (end - first)));
             if (!scheme.contains("pps")) {
                 assertThat(report.rows().stream().mapToLong(Row::commission).sum())
@@ -127,7 +134,9 @@ class PeriodReportTest {
     private Map<String, Integer> drawWork() {
         Map<String, Integer> work = new TreeMap<>();
         MINERS.stream().skip(1).forEach(miner -> work.put(miner, 1 + random.nextInt(240)));
-        work.put("a", ROUND_WORK - work.values().stream().mapToInt(Integer::intValue).sum());
+        work.put(
+                "a",
+                ROUND_WORK - work.values().stream().mapToInt(Integer::intValue).sum());
         return work;
     }
 
@@ -145,8 +154,10 @@ class PeriodReportTest {
         work.forEach((miner, done) -> upstream.mine(24L * day, miner, done * (amount / ROUND_WORK)));
         changeAFee();
         Hash256 txid = AccountingRig.hash(day);
-        rig.append(ReceiptRecord.of(startOf(day),
-                new WalletReceipt(txid, EarningsRig.ADDRESS, amount, txid, 8, EarningsRig.millis(24L * day + 26), false, 100)));
+        rig.append(ReceiptRecord.of(
+                startOf(day),
+                new WalletReceipt(
+                        txid, EarningsRig.ADDRESS, amount, txid, 8, EarningsRig.millis(24L * day + 26), false, 100)));
         expect(work, amount);
     }
 
@@ -159,7 +170,9 @@ class PeriodReportTest {
             work.forEach((miner, done) -> rig.share(miner, done));
             work.forEach((miner, done) -> counted.merge(miner, done, Integer::sum));
             if (outcome == Status.MATURE || scheme.contains("pps")) {
-                expect(scheme.startsWith("solo") ? Map.of(finder, 1) : scheme.startsWith("prop") ? counted : work, reward);
+                expect(
+                        scheme.startsWith("solo") ? Map.of(finder, 1) : scheme.startsWith("prop") ? counted : work,
+                        reward);
             }
             Hash256 hash = AccountingRig.hash(rig.accounting.lastSequence());
             rig.block(Status.FOUND, hash, finder, reward);
@@ -175,9 +188,10 @@ class PeriodReportTest {
         rig.correct(rebate, "chain", miner);
         long amount = rig.balance(miner, Bucket.PAYABLE) / 2;
         long version = rig.accounting.customers().find(miner).version();
-        rig.append(random.nextBoolean()
-                ? TransferRecord.of(startOf(day), miner, version, Map.of("address", amount))
-                : SettlementRecord.of(startOf(day), miner, version, settled.merge(miner, amount, Long::sum)));
+        rig.append(
+                random.nextBoolean()
+                        ? TransferRecord.of(startOf(day), miner, version, Map.of("address", amount))
+                        : SettlementRecord.of(startOf(day), miner, version, settled.merge(miner, amount, Long::sum)));
         oracle.add(new Event(day, miner, 0, 0, rebate, amount));
     }
 
@@ -185,10 +199,15 @@ class PeriodReportTest {
         List<Event> events = oracle.stream()
                 .filter(event -> event.miner.equals(row.account()) && event.day >= first && event.day < end)
                 .toList();
-        assertThat(row.gross()).isCloseTo(events.stream().mapToLong(Event::gross).sum(), within(rounding));
-        assertThat(row.commission()).isNotNegative().isCloseTo(events.stream().mapToLong(Event::fee).sum(), within(rounding));
-        assertThat(row.adjustments()).isEqualTo(events.stream().mapToLong(Event::adjustment).sum());
-        assertThat(row.payments()).isEqualTo(events.stream().mapToLong(Event::payment).sum());
+        assertThat(row.gross())
+                .isCloseTo(events.stream().mapToLong(Event::gross).sum(), within(rounding));
+        assertThat(row.commission())
+                .isNotNegative()
+                .isCloseTo(events.stream().mapToLong(Event::fee).sum(), within(rounding));
+        assertThat(row.adjustments())
+                .isEqualTo(events.stream().mapToLong(Event::adjustment).sum());
+        assertThat(row.payments())
+                .isEqualTo(events.stream().mapToLong(Event::payment).sum());
         assertThat(row.opening()).isEqualTo(opening(first, row.account()));
         assertThat(row.closing()).isEqualTo(opening(end, row.account()));
     }
@@ -213,12 +232,17 @@ class PeriodReportTest {
                 }
             }
         }
-        assertThat(projection.accounting().state()).as("the ledger that has computed fees").isEqualTo(rig.accounting.state());
+        assertThat(projection.accounting().state())
+                .as("the ledger that has computed fees")
+                .isEqualTo(rig.accounting.state());
         return store;
     }
 
     private static Row row(PeriodReport report, String account) {
-        return report.rows().stream().filter(row -> row.account().equals(account)).findFirst().orElseThrow();
+        return report.rows().stream()
+                .filter(row -> row.account().equals(account))
+                .findFirst()
+                .orElseThrow();
     }
 
     private Row replayed(String account) {
@@ -251,7 +275,9 @@ class PeriodReportTest {
         rig.share("b", 400);
         rig.block(Status.MATURE, AccountingRig.hash(1), "b", 1_000_000);
 
-        assertThat(replayed("a").commission()).isEqualTo(30_000).isEqualTo(replayed("pool:fee").net());
+        assertThat(replayed("a").commission())
+                .isEqualTo(30_000)
+                .isEqualTo(replayed("pool:fee").net());
         assertThat(replayed("b").commission()).isEqualTo(20_000);
     }
 
@@ -264,7 +290,9 @@ class PeriodReportTest {
             rig.job(BITS, 1_000);
         }
 
-        assertThat(row(project().periodReport(0, Long.MAX_VALUE).orElseThrow(), "a").commission()).isEqualTo(12);
+        assertThat(row(project().periodReport(0, Long.MAX_VALUE).orElseThrow(), "a")
+                        .commission())
+                .isEqualTo(12);
     }
 
     @Test
@@ -310,7 +338,16 @@ class PeriodReportTest {
         ShareTarget target = ShareTarget.of(Difficulty.ONE, 1);
         for (int quarter = 1; quarter < 5; quarter++) {
             long millis = START + Duration.ofMinutes(15L * quarter).toMillis();
-            rig.append(new ShareRecord().encode(LittleEndian.bytes(ShareRecord.BYTES), millis, 1, 99, 0, new byte[Hash256.BYTES], target, BITS));
+            rig.append(new ShareRecord()
+                    .encode(
+                            LittleEndian.bytes(ShareRecord.BYTES),
+                            millis,
+                            1,
+                            99,
+                            0,
+                            new byte[Hash256.BYTES],
+                            target,
+                            BITS));
         }
 
         assertThat(replayed("a").uptimeBasisPoints()).isEqualTo(10_000);

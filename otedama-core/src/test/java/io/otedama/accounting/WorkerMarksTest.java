@@ -13,7 +13,8 @@ class WorkerMarksTest {
     void theOldestMarksOfEachKindMakeRoomAndTheRestSurviveASnapshot() {
         WorkerMarks marks = new WorkerMarks();
         for (int i = 0; i <= WorkerMarks.MAX_MARKS; i++) {
-            marks.apply(WorkerMarkRecord.of(1, new WorkerMark("gone" + i, false, true, 2, 3, 4)).mark());
+            marks.apply(WorkerMarkRecord.of(1, new WorkerMark("gone" + i, false, true, 2, 3, 4))
+                    .mark());
         }
         for (int i = 0; i <= WorkerMarks.MAX_HEALTHY; i++) {
             marks.apply(new WorkerMark("fine" + i, false, false, 0, 0, 4));

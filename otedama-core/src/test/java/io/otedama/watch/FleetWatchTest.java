@@ -95,7 +95,9 @@ class FleetWatchTest {
         long caughtUp = lastShare + SILENCE.multipliedBy(3).toMillis();
         watch.allowForRegions(server -> Math.min(caughtUp, clock.epochMillis()));
         scanAfter(SILENCE.multipliedBy(2));
-        assertThat(watch.latest().findings()).as("what notifications are made from").allMatch(finding -> finding.silenceMs() == 0);
+        assertThat(watch.latest().findings())
+                .as("what notifications are made from")
+                .allMatch(finding -> finding.silenceMs() == 0);
         scanAfter(SILENCE.multipliedBy(2).minus(MOMENT));
         long silent = scanAfter(MOMENT);
 

@@ -87,8 +87,10 @@ class FleetWeekMeasurement {
             } else if (state == State.OFFLINE
                     || state == State.UNDERPERFORMING
                     || (state == State.STOPPED && scan < faultScan && scan > rebootedScan + SCANS_PER_MINUTE)) {
-                boolean hasMined = fleet.watch.latest().findings().stream().anyMatch(finding -> finding.worker().equals(miner.name) && finding.lastShareMillis() > 0);
-                falseStates.merge(size.label + " " + state + (hasMined ? "" : " before its first share"), 1, Integer::sum);
+                boolean hasMined = fleet.watch.latest().findings().stream()
+                        .anyMatch(finding -> finding.worker().equals(miner.name) && finding.lastShareMillis() > 0);
+                falseStates.merge(
+                        size.label + " " + state + (hasMined ? "" : " before its first share"), 1, Integer::sum);
             }
         }
     }
@@ -117,21 +119,31 @@ class FleetWeekMeasurement {
                 .filter(each -> each.fault != Fault.LOSES_A_THIRD)
                 .collect(Collectors.toMap(each -> each.miner.name, each -> each.faultMillis));
         List<PoolEvent> falseAlerts = fleet.events().stream()
-                .filter(event -> event instanceof PoolEvent.WorkerSilent silent && silent.epochMillis() < deaths.getOrDefault(silent.worker(), Long.MAX_VALUE))
+                .filter(event -> event instanceof PoolEvent.WorkerSilent silent
+                        && silent.epochMillis() < deaths.getOrDefault(silent.worker(), Long.MAX_VALUE))
                 .toList();
-        System.out.printf("%d shares; false alerts: %s; false states on the overview: %s%n", fleet.shares, falseAlerts, falseStates);
+        System.out.printf(
+                "%d shares; false alerts: %s; false states on the overview: %s%n",
+                fleet.shares, falseAlerts, falseStates);
         cases.stream()
                 .filter(each -> each.fault != null)
-                .collect(Collectors.groupingBy(each -> each.size.label + " " + each.fault, TreeMap::new, Collectors.toList()))
+                .collect(Collectors.groupingBy(
+                        each -> each.size.label + " " + each.fault, TreeMap::new, Collectors.toList()))
                 .forEach(FleetWeekMeasurement::print);
         assertThat(falseAlerts).hasSizeLessThanOrEqualTo(3);
     }
 
     private static void print(String label, List<Case> cases) {
-        double[] minutes = cases.stream().mapToDouble(each -> each.noticedMinutes).filter(Double::isFinite).sorted().toArray();
+        double[] minutes = cases.stream()
+                .mapToDouble(each -> each.noticedMinutes)
+                .filter(Double::isFinite)
+                .sorted()
+                .toArray();
         System.out.printf("%-28s noticed %d of %d", label, minutes.length, cases.size());
         if (minutes.length > 0) {
-            System.out.printf(", after minutes: median %.1f, most %.1f", minutes[minutes.length / 2], minutes[minutes.length - 1]);
+            System.out.printf(
+                    ", after minutes: median %.1f, most %.1f",
+                    minutes[minutes.length / 2], minutes[minutes.length - 1]);
         }
         System.out.println();
     }

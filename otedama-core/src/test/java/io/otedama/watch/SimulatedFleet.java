@@ -53,7 +53,8 @@ final class SimulatedFleet implements AutoCloseable {
 
     private void startWatch() {
         watch = new FleetWatch(table, Duration.ofMinutes(10), () -> isServing, bus, clock);
-        watch.storeWith(changed -> changed.forEach(mark -> marks.compute(mark.worker(), (name, old) -> mark.isClear() ? null : mark)));
+        watch.storeWith(changed ->
+                changed.forEach(mark -> marks.compute(mark.worker(), (name, old) -> mark.isClear() ? null : mark)));
         watch.recall(List.copyOf(marks.values()), 0);
     }
 
@@ -69,7 +70,8 @@ final class SimulatedFleet implements AutoCloseable {
             miners.forEach(Miner::mine);
             clock.advance(SCAN);
             watch.scan();
-            while (!replayable.isEmpty() && replayable.element().millis < clock.epochMillis() - Worker.REMEMBER_MILLIS) {
+            while (!replayable.isEmpty()
+                    && replayable.element().millis < clock.epochMillis() - Worker.REMEMBER_MILLIS) {
                 replayable.remove();
             }
         }

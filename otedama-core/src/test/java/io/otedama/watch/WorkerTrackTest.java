@@ -175,7 +175,9 @@ class WorkerTrackTest {
         sold.hasPower = true;
         fleet.run(Duration.ofMinutes(3));
         assertStays(sold, Duration.ofHours(1), State.MINING);
-        assertThat(fleet.events()).hasExactlyElementsOfTypes(PoolEvent.WorkerSilent.class, PoolEvent.WorkerSilent.class, PoolEvent.WorkerResumed.class);
+        assertThat(fleet.events())
+                .hasExactlyElementsOfTypes(
+                        PoolEvent.WorkerSilent.class, PoolEvent.WorkerSilent.class, PoolEvent.WorkerResumed.class);
     }
 
     @Test

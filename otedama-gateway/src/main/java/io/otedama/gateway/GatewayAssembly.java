@@ -1,6 +1,5 @@
 package io.otedama.gateway;
 
-import io.otedama.gateway.route.ContactRoutes;
 import io.otedama.Pool;
 import io.otedama.activity.ActivityLog;
 import io.otedama.error.PoolException;
@@ -29,6 +28,7 @@ import io.otedama.gateway.route.AccountListRoutes;
 import io.otedama.gateway.route.AccountRoutes;
 import io.otedama.gateway.route.ActivityRecorder;
 import io.otedama.gateway.route.ActivityRoutes;
+import io.otedama.gateway.route.ContactRoutes;
 import io.otedama.gateway.route.ControlRoutes;
 import io.otedama.gateway.route.FleetRoutes;
 import io.otedama.gateway.route.FundsRoutes;

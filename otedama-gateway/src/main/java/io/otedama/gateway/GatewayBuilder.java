@@ -1,9 +1,9 @@
 package io.otedama.gateway;
 
-import io.otedama.gateway.alert.Subscriptions;
 import io.otedama.Pool;
 import io.otedama.annotation.Internal;
 import io.otedama.error.ConfigurationException;
+import io.otedama.gateway.alert.Subscriptions;
 import io.otedama.gateway.http.HttpLimits;
 import io.otedama.gateway.http.Logo;
 import io.otedama.gateway.http.PublicAccess;
@@ -155,7 +155,8 @@ public final class GatewayBuilder {
         if (source == null) {
             throw new ConfigurationException("http.pool", "is missing", "Call pool(...) on the builder");
         }
-        return new Gateway(config, new GatewayParts(source, card, clock, metrics, oneTimeKey, requestLimit, logo, subscriptions));
+        return new Gateway(
+                config, new GatewayParts(source, card, clock, metrics, oneTimeKey, requestLimit, logo, subscriptions));
     }
 
     /** The collaborators that a gateway was built with. */
@@ -166,5 +167,6 @@ public final class GatewayBuilder {
             Supplier<String> metrics,
             @Nullable Consumer<String> oneTimeKey,
             @Nullable RequestLimit requestLimit,
-            @Nullable Logo logo, @Nullable Subscriptions subscriptions) {}
+            @Nullable Logo logo,
+            @Nullable Subscriptions subscriptions) {}
 }

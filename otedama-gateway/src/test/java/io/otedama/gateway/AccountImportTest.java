@@ -301,15 +301,22 @@ class AccountImportTest {
 
         assertThat(account("acme").payout("BTC").threshold()).isEqualTo(500_000);
         assertThat(summary.at("/warnings/0").asText()).endsWith("ignored: Company, E-mail address, Notes");
-        for (String heading : List.of("Unpaid", "closing balance", "BTC address", "Commission", "treshold", "Due (BTC)")) {
-            assertThat(errors("name," + heading + "\nbob,1")).singleElement().asString().contains("unknown column");
+        for (String heading :
+                List.of("Unpaid", "closing balance", "BTC address", "Commission", "treshold", "Due (BTC)")) {
+            assertThat(errors("name," + heading + "\nbob,1"))
+                    .singleElement()
+                    .asString()
+                    .contains("unknown column");
         }
     }
 
     @Test
     void anUnknownColumnWithAmountsIsRejectedWhateverItsHeading() {
         for (String file : List.of(
-                "name;Guthaben\nbob;0,25", "name,Gebühr\nbob,3%", "name,BTC\nbob,1", "name,opening balance (BTC),Notes\nbob,1,25")) {
+                "name;Guthaben\nbob;0,25",
+                "name,Gebühr\nbob,3%",
+                "name,BTC\nbob,1",
+                "name,opening balance (BTC),Notes\nbob,1,25")) {
             assertThat(errors(file)).singleElement().asString().contains("looks like a setting or a balance");
         }
     }
@@ -318,13 +325,23 @@ class AccountImportTest {
     void openingBalancesNeedTheOperatorAndAreNoEarningsInStatementsAndTheFeed() {
         String file = "\ufeffName;Opening balance (BTC)\r\nacme;0,25\r\nberg;4E-02\r\nnil;\r\n";
         for (boolean isDryRun : List.of(true, false)) {
-            assertThat(rig.upload(rig.key("accounts:write"), file.getBytes(UTF_8), isDryRun).statusCode())
+            assertThat(rig.upload(rig.key("accounts:write"), file.getBytes(UTF_8), isDryRun)
+                            .statusCode())
                     .isEqualTo(403);
         }
-        assertThat(errors(file.replace("0,25", "301"))).singleElement().asString().contains("nobody else is owed");
+        assertThat(errors(file.replace("0,25", "301")))
+                .singleElement()
+                .asString()
+                .contains("nobody else is owed");
         assertThat(errors(file + "total;0,29")).singleElement().asString().contains("line 5: looks like the sum");
-        assertThat(errors(file.replace("BTC", "sats"))).singleElement().asString().contains("a coin that this pool mines");
-        assertThat(errors("name,fee,opening balance (DOGE)\nbob,,1")).singleElement().asString().contains("a file of their own");
+        assertThat(errors(file.replace("BTC", "sats")))
+                .singleElement()
+                .asString()
+                .contains("a coin that this pool mines");
+        assertThat(errors("name,fee,opening balance (DOGE)\nbob,,1"))
+                .singleElement()
+                .asString()
+                .contains("a file of their own");
 
         JsonNode summary = imported(file);
 
@@ -335,11 +352,14 @@ class AccountImportTest {
                 .singleElement()
                 .asString()
                 .contains("line 2, column Opening balance (BTC): is 0.26 BTC, but 'acme' already has");
-        assertThat(ok(rig.http.admin("GET", "/api/v1/admin/ledger/feed?after=start", null)).get("items"))
+        assertThat(ok(rig.http.admin("GET", "/api/v1/admin/ledger/feed?after=start", null))
+                        .get("items"))
                 .filteredOn(entry -> entry.path("reason").asText().equals("imported opening balance"))
                 .extracting(entry -> entry.get("payable").asLong())
                 .containsExactly(-29_000_000L, 25_000_000L, 4_000_000L);
-        await().untilAsserted(() -> assertThat(rig.http.admin("GET", "/api/v1/miners/acme/statement", null).body())
+        await().untilAsserted(() -> assertThat(rig.http
+                        .admin("GET", "/api/v1/miners/acme/statement", null)
+                        .body())
                 .contains("IMPORTED_BALANCE", "\"credits\":0", "\"corrections\":25000000"));
     }
 

@@ -70,8 +70,9 @@ class ActivityRoutesTest {
 
     @Test
     void everyRouteThatIsNotAReadIsRecordedOnceWithATitle() {
-        List<ApiRoute> changes =
-                rig.gateway.routes().stream().filter(route -> !route.isRead() && route.permission() != Permission.OWNER).toList();
+        List<ApiRoute> changes = rig.gateway.routes().stream()
+                .filter(route -> !route.isRead() && route.permission() != Permission.OWNER)
+                .toList();
         changes.forEach(route -> rig.admin(route.method(), route.path().replaceAll("\\{[a-z]+}", "nobody"), null));
 
         assertThat(lines("?limit=500", "source", "actor", "action"))
@@ -120,8 +121,9 @@ class ActivityRoutesTest {
         assertThat(stored()).doesNotContain(accounts, wrongFile);
         assertThat(lines("", "outcome")).containsExactly("DONE", "FAILED");
         assertThat(lines("?search=dave", "details", "note"))
-                .containsExactly("POST /api/v1/admin/accounts/import|"
-                        + "dave: account none → open, fee pool → 2%. 2 accounts created, 0 changed, 0 with other payout addresses: carol, dave");
+                .containsExactly(
+                        "POST /api/v1/admin/accounts/import|"
+                                + "dave: account none → open, fee pool → 2%. 2 accounts created, 0 changed, 0 with other payout addresses: carol, dave");
     }
 
     @Test

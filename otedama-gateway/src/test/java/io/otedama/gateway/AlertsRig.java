@@ -1,5 +1,8 @@
 package io.otedama.gateway;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
 import com.icegreen.greenmail.util.GreenMail;
 import com.icegreen.greenmail.util.ServerSetup;
 import io.otedama.Accounts;
@@ -18,8 +21,6 @@ import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 /** A pool with the customers alice and bob, which alerts them through a real SMTP server and a mock of Telegram. */
 final class AlertsRig implements AutoCloseable {
@@ -37,19 +38,31 @@ final class AlertsRig implements AutoCloseable {
         mail.start();
         telegram = new HttpReceiver();
         FaultyJournal journal = new FaultyJournal();
-        pool = RigPool.withWallet(builder -> builder.journal(journal).accounts(AccountPolicy.defaults().withLogins(Logins.BOTH).withSelfService(true)));
+        pool = RigPool.withWallet(builder -> builder.journal(journal)
+                .accounts(AccountPolicy.defaults().withLogins(Logins.BOTH).withSelfService(true)));
         accounts = pool.pool.accounts();
-        accounts.putAll(List.of(Account.named("alice").withPayout("BTC", Payout.to(RigPool.ALICE)), Account.named("bob"))).join();
+        accounts.putAll(List.of(
+                        Account.named("alice").withPayout("BTC", Payout.to(RigPool.ALICE)), Account.named("bob")))
+                .join();
         List<NotifyTarget> targets = List.of(
-                target(NotifyTarget.Form.EMAIL, "operator@pool.example", "", "smtp://127.0.0.1:" + mail.getSmtp().getPort()),
+                target(
+                        NotifyTarget.Form.EMAIL,
+                        "operator@pool.example",
+                        "",
+                        "smtp://127.0.0.1:" + mail.getSmtp().getPort()),
                 target(NotifyTarget.Form.TELEGRAM, "1", "1:token", telegram.url()));
         notifier = new Notifier(pool.pool, journal, targets, data.resolve("notify.json"));
         notifier.start();
-        http = new GatewayRig(pool, builder -> builder.dataDirectory(data).limits(GatewayRig.LIMITS.withRefusedCredentials(1_000)).subscriptions(notifier.subscriptions().orElseThrow()));
+        http = new GatewayRig(
+                pool,
+                builder -> builder.dataDirectory(data)
+                        .limits(GatewayRig.LIMITS.withRefusedCredentials(1_000))
+                        .subscriptions(notifier.subscriptions().orElseThrow()));
     }
 
     private static NotifyTarget target(NotifyTarget.Form form, String to, String secret, String server) {
-        return new NotifyTarget(form, to, secret, server, "pool@pool.example", List.of("alarms"), Duration.ZERO, "", true);
+        return new NotifyTarget(
+                form, to, secret, server, "pool@pool.example", List.of("alarms"), Duration.ZERO, "", true);
     }
 
     String newLink(String name) {

@@ -1,5 +1,9 @@
 package io.otedama.gateway;
 
+import static io.otedama.gateway.AlertsRig.CONTACTS;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
@@ -25,9 +29,6 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.slf4j.LoggerFactory;
-import static io.otedama.gateway.AlertsRig.CONTACTS;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 class ContactRoutesIT {
     private static final String MAILBOX = "o'hara+rigs@home.example";
@@ -66,7 +67,13 @@ class ContactRoutesIT {
     }
 
     private String awaitChat(String text) {
-        return await().until(() -> rig.telegram.posts().stream().map(post -> post.body()).filter(body -> body.contains(text)).findAny(), Optional::isPresent).orElseThrow();
+        return await().until(
+                        () -> rig.telegram.posts().stream()
+                                .map(post -> post.body())
+                                .filter(body -> body.contains(text))
+                                .findAny(),
+                        Optional::isPresent)
+                .orElseThrow();
     }
 
     @Test
@@ -77,7 +84,11 @@ class ContactRoutesIT {
         rig.pool.pool.payouts().orElseThrow().runNow().join();
         assertThat(rig.awaitMail(MAILBOX, "alice: payout started")).contains(" BTC to " + RigPool.ALICE);
 
-        rig.accounts.putAsOwner(link.substring("oto_".length()), rig.accounts.find("alice").orElseThrow().withPayout("BTC", Payout.to(RigPool.BOB))).join();
+        rig.accounts
+                .putAsOwner(
+                        link.substring("oto_".length()),
+                        rig.accounts.find("alice").orElseThrow().withPayout("BTC", Payout.to(RigPool.BOB)))
+                .join();
 
         assertThat(rig.awaitMail(MAILBOX, "alice: check your payout address")).contains("will go to " + RigPool.BOB);
         assertThat(awaitChat("will go to")).contains("\"chat_id\":\"" + CHAT).doesNotContain("parse_mode");
@@ -93,7 +104,11 @@ class ContactRoutesIT {
 
         assertThat(statuses(null, id)).containsOnly(401);
         assertThat(statuses(revoked, id)).containsOnly(401);
-        for (String other : List.of("otw_" + rig.accounts.newWatcherSecret("alice").join(), key("miner"), key("read"), key("accounts:write"))) {
+        for (String other : List.of(
+                "otw_" + rig.accounts.newWatcherSecret("alice").join(),
+                key("miner"),
+                key("read"),
+                key("accounts:write"))) {
             assertThat(statuses(other, id)).containsOnly(403);
         }
         assertThat(statuses(bobs, id)).containsExactly(200, 204, 400, 400, 403, 403);
@@ -106,21 +121,32 @@ class ContactRoutesIT {
 
     private String key(String scope) {
         String subject = scope.equals("miner") ? "\"subject\":\"alice\"," : "";
-        return GatewayRig.json(rig.http.admin("POST", "/api/v1/admin/keys", "{" + subject + "\"name\":\"x\",\"scopes\":[\"" + scope + "\"]}")).get("key").asText();
+        return GatewayRig.json(rig.http.admin(
+                        "POST", "/api/v1/admin/keys", "{" + subject + "\"name\":\"x\",\"scopes\":[\"" + scope + "\"]}"))
+                .get("key")
+                .asText();
     }
 
     private List<Integer> statuses(String credential, String id) {
-        return Stream.of(rig.http.getAs(credential, CONTACTS), subscribe(credential, "other@else.example"),
-                        rig.http.send("POST", CONTACTS + "/" + id + "/unsubscribe", credential, null), confirm(credential, "1"),
-                        rig.http.getAs(credential, ADMIN), rig.http.send("DELETE", ADMIN + "/" + id, credential, null))
-                .map(HttpResponse::statusCode).toList();
+        return Stream.of(
+                        rig.http.getAs(credential, CONTACTS),
+                        subscribe(credential, "other@else.example"),
+                        rig.http.send("POST", CONTACTS + "/" + id + "/unsubscribe", credential, null),
+                        confirm(credential, "1"),
+                        rig.http.getAs(credential, ADMIN),
+                        rig.http.send("DELETE", ADMIN + "/" + id, credential, null))
+                .map(HttpResponse::statusCode)
+                .toList();
     }
 
     @Test
     void anAddressIsOnlyInItsOwnRouteAndFileUntilItIsErased() throws IOException {
-        assertThat(rig.http.gateway.routes()).filteredOn(ApiRoute::isRead)
+        assertThat(rig.http.gateway.routes())
+                .filteredOn(ApiRoute::isRead)
                 .map(route -> route.path().replaceAll("\\{\\w+}", "alice"))
-                .filteredOn(path -> (rig.http.admin("GET", path, null).body() + rig.http.getAs(link, path).body()).contains("home.example"))
+                .filteredOn(path -> (rig.http.admin("GET", path, null).body()
+                                + rig.http.getAs(link, path).body())
+                        .contains("home.example"))
                 .containsExactly(ADMIN);
         assertThat(filesWithTheAddress()).containsExactly(data.resolve("contacts.json"));
 
@@ -142,21 +168,23 @@ class ContactRoutesIT {
 
     @Test
     void aUrlIsRejectedCodesAreLimitedAndNoLogLevelShowsAnAddress() {
-        assertThat(subscribe(link, rig.telegram.url()).body()).contains("Enter an e-mail address or a numeric Telegram chat ID");
+        assertThat(subscribe(link, rig.telegram.url()).body())
+                .contains("Enter an e-mail address or a numeric Telegram chat ID");
         Logger root = (Logger) LoggerFactory.getLogger("io.otedama");
         ListAppender<ILoggingEvent> log = new ListAppender<>();
         log.list = new CopyOnWriteArrayList<>();
         log.start();
         root.addAppender(log);
-Level before = root.getLevel();
-root.setLevel(Level.TRACE);
+        Level before = root.getLevel();
+        root.setLevel(Level.TRACE);
         try {
             rig.mail.stop();
-            assertThat(IntStream.range(0, 10).map(i -> subscribe(link, MAILBOX).statusCode())).endsWith(204, 429);
+            assertThat(IntStream.range(0, 10).map(i -> subscribe(link, MAILBOX).statusCode()))
+                    .endsWith(204, 429);
             await().until(() -> log.list.toString().contains("Failed to send 'confirmation code'"));
             assertThat(log.list.toString()).doesNotContain("home.example");
         } finally {
-root.setLevel(before);
+            root.setLevel(before);
             root.detachAppender(log);
         }
     }

@@ -1,11 +1,12 @@
 package io.otedama.gateway;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import static org.assertj.core.api.Assertions.assertThat;
 
 /** A customer subscribes to alerts in a browser, and the operator erases her contact. */
 class ContactsPageIT extends BrowserSession {
@@ -17,10 +18,13 @@ class ContactsPageIT extends BrowserSession {
             page.open(rig.http.uri("/") + rig.newLink("alice").replace("oto_", "#/owner/"));
             page.awaitText("main", "nobody is warned");
             DashboardDialog dialog = DashboardDialog.open(page, "add-contact");
-            assertThat(dialog.type(Map.of("address", "<img src=x>")).submitForError()).contains("Enter an e-mail address");
+            assertThat(dialog.type(Map.of("address", "<img src=x>")).submitForError())
+                    .contains("Enter an e-mail address");
             page.checkBothWidths("contacts-add");
             dialog.type(Map.of("address", MAILBOX)).submit().back();
-            DashboardDialog.open(page, "confirm-contact").type(Map.of("code", rig.awaitCode(MAILBOX))).finish();
+            DashboardDialog.open(page, "confirm-contact")
+                    .type(Map.of("code", rig.awaitCode(MAILBOX)))
+                    .finish();
             page.awaitText("main", "Address changes, offline workers, payouts");
             page.checkBothWidths("contacts-owner");
 

@@ -90,7 +90,8 @@ class CustomersPageIT extends BrowserSession {
     @Test
     void openingBalancesArePreviewedWithTheirTotal(@TempDir Path directory) throws IOException {
         Path file = Files.writeString(
-                directory.resolve("moving.csv"), "name,<i>Company</i>,opening balance\nberg,Berg AG,0.25\nacme,Acme,0.04\n");
+                directory.resolve("moving.csv"),
+                "name,<i>Company</i>,opening balance\nberg,Berg AG,0.25\nacme,Acme,0.04\n");
         signIn(rig.http.adminKey);
         DashboardDialog dialog = DashboardDialog.open(page, "import-accounts");
         page.find(".ask [name=file]").sendKeys(file.toString());

@@ -43,8 +43,8 @@ final class CustomersRig implements AutoCloseable {
     }
 
     private static RigPool start(FaultyJournal journal) {
-        return RigPool.withWallet(builder ->
-                builder.journal(journal).accounts(AccountPolicy.defaults().withLogins(Logins.BOTH).withSelfService(true)));
+        return RigPool.withWallet(builder -> builder.journal(journal)
+                .accounts(AccountPolicy.defaults().withLogins(Logins.BOTH).withSelfService(true)));
     }
 
     /** Returns an account's workers, the online ones at 200 TH/s each. */

@@ -42,12 +42,16 @@ class FleetPageIT extends BrowserSession {
         for (int step = 0; step < 4; step++) {
             hash(slow, 120e12, Duration.ofMinutes(10));
         }
-        assertThat(rig.read("/api/v1/admin/workers/berg.rack2-01").get("problem").asText()).isEqualTo("UNDERPERFORMING");
+        assertThat(rig.read("/api/v1/admin/workers/berg.rack2-01")
+                        .get("problem")
+                        .asText())
+                .isEqualTo("UNDERPERFORMING");
 
         page.signIn(rig.http.uri("/").toString(), rig.http.adminKey);
         page.awaitText(".verdict[data-tone=bad]", "24 workers offline · 1 worker underperforming");
         page.find(".fleet details:nth-child(2) summary").click();
-        assertThat(page.text(".fleet")).containsSubsequence("acme", "21 offline", "berg", "instead of", HOSTILE, "zeller");
+        assertThat(page.text(".fleet"))
+                .containsSubsequence("acme", "21 offline", "berg", "instead of", HOSTILE, "zeller");
         assertThat(page.count(".fleet details:first-child li")).isEqualTo(20);
         page.checkBothWidths("fleet");
 

@@ -25,7 +25,8 @@ final class FleetRig implements AutoCloseable {
     static final Duration SILENCE = Duration.ofSeconds(1);
 
     /** Starts early, so that it stays behind the clocks of the gateway and the browser. */
-    final VirtualClock clock = new VirtualClock(Instant.now().minus(Duration.ofMinutes(101)).getEpochSecond());
+    final VirtualClock clock =
+            new VirtualClock(Instant.now().minus(Duration.ofMinutes(101)).getEpochSecond());
 
     RigPool pool;
     GatewayRig http;
@@ -34,11 +35,19 @@ final class FleetRig implements AutoCloseable {
     FleetRig() {
         start();
         clock.advance(SILENCE); // The grace period of the start ends.
-        pool.pool.accounts().putAll(Stream.of("acme", "berg", "zeller").map(Account::named).toList()).join();
+        pool.pool
+                .accounts()
+                .putAll(Stream.of("acme", "berg", "zeller").map(Account::named).toList())
+                .join();
     }
 
     private void start() {
-        pool = RigPool.withWallet(builder -> builder.journal(journal).clock(clock).accounts(AccountPolicy.defaults().withLogins(Logins.BOTH).withSelfService(true).withWorkerSilence(SILENCE)));
+        pool = RigPool.withWallet(builder -> builder.journal(journal)
+                .clock(clock)
+                .accounts(AccountPolicy.defaults()
+                        .withLogins(Logins.BOTH)
+                        .withSelfService(true)
+                        .withWorkerSilence(SILENCE)));
         http = new GatewayRig(pool, builder -> builder.pool(PoolSource.of(pool.pool)));
     }
 
@@ -53,8 +62,10 @@ final class FleetRig implements AutoCloseable {
         FakeMiner miner = pool.connect(worker);
         MiningJob job = pool.frontEnd.ingress().currentJob();
         long before = miner.worker.statistics().acceptedShares();
-        assertThat(miner.submit(miner.solve(job, 1, Target.MAX, job.networkTarget()))).isEqualTo(ShareVerdict.ACCEPTED);
-        await().pollInterval(Duration.ofMillis(1)).until(() -> miner.worker.statistics().acceptedShares() > before);
+        assertThat(miner.submit(miner.solve(job, 1, Target.MAX, job.networkTarget())))
+                .isEqualTo(ShareVerdict.ACCEPTED);
+        await().pollInterval(Duration.ofMillis(1))
+                .until(() -> miner.worker.statistics().acceptedShares() > before);
         return miner;
     }
 

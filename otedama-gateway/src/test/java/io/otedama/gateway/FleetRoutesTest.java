@@ -29,7 +29,9 @@ class FleetRoutesTest {
     }
 
     private int dismiss(String field, String name) {
-        return CustomersRig.ok(rig.http.admin("POST", DISMISS, "{\"" + field + "\":\"" + name + "\"}")).get("dismissed").asInt();
+        return CustomersRig.ok(rig.http.admin("POST", DISMISS, "{\"" + field + "\":\"" + name + "\"}"))
+                .get("dismissed")
+                .asInt();
     }
 
     @Test
@@ -44,7 +46,8 @@ class FleetRoutesTest {
 
         assertThat(rig.read(FLEET).findValuesAsText("name")).containsExactly("acme.1", "berg.1");
         assertThat(rig.read(FLEET).get("excused").asInt()).isOne();
-        assertThat(rig.read("/api/v1/miners/berg").get("silent").findValuesAsText("name")).containsExactly("berg.1");
+        assertThat(rig.read("/api/v1/miners/berg").get("silent").findValuesAsText("name"))
+                .containsExactly("berg.1");
 
         rig.mine("berg.stray").session.close();
         rig.awaitCount("excused", 2);
@@ -57,8 +60,18 @@ class FleetRoutesTest {
     @Test
     void aWebhookLearnsOfAnOutageByCustomer(@TempDir Path directory) throws Exception {
         try (HttpReceiver receiver = new HttpReceiver();
-                Notifier notifier = new Notifier(rig.pool.pool, rig.journal,
-                        List.of(new NotifyTarget(NotifyTarget.Form.WEBHOOK, receiver.url(), "", "", "", List.of("workers"), FleetRig.SILENCE)), directory.resolve("notify.json"))) {
+                Notifier notifier = new Notifier(
+                        rig.pool.pool,
+                        rig.journal,
+                        List.of(new NotifyTarget(
+                                NotifyTarget.Form.WEBHOOK,
+                                receiver.url(),
+                                "",
+                                "",
+                                "",
+                                List.of("workers"),
+                                FleetRig.SILENCE)),
+                        directory.resolve("notify.json"))) {
             notifier.start();
             rig.lose(List.of("acme.1", "berg.1", "berg.2"));
             await().until(() -> {
@@ -80,7 +93,8 @@ class FleetRoutesTest {
         assertAccess(key("admin:write"), 403, 200);
         for (String account : List.of("acme", "berg")) {
             String watcher = "otw_" + accounts.newWatcherSecret(account).join();
-            String owner = "oto_" + accounts.newOwnerSecrets(List.of(account)).join().get(account);
+            String owner =
+                    "oto_" + accounts.newOwnerSecrets(List.of(account)).join().get(account);
             assertAccess(watcher, 403, 403);
             assertAccess(owner, 403, 403);
             accounts.revokeWatcher(account).join();
@@ -93,11 +107,16 @@ class FleetRoutesTest {
     private String key(String scope) {
         String subject = scope.equals("miner") ? ",\"subject\":\"acme\"" : "";
         String body = "{\"name\":\"x\",\"scopes\":[\"" + scope + "\"]" + subject + "}";
-        return GatewayRig.json(rig.http.admin("POST", "/api/v1/admin/keys", body)).get("key").asText();
+        return GatewayRig.json(rig.http.admin("POST", "/api/v1/admin/keys", body))
+                .get("key")
+                .asText();
     }
 
     private void assertAccess(String credential, int read, int write) {
         assertThat(rig.http.send("GET", FLEET, credential, null).statusCode()).isEqualTo(read);
-        assertThat(rig.http.send("POST", DISMISS, credential, "{\"account\":\"acme\"}").statusCode()).isEqualTo(write);
+        assertThat(rig.http
+                        .send("POST", DISMISS, credential, "{\"account\":\"acme\"}")
+                        .statusCode())
+                .isEqualTo(write);
     }
 }

@@ -1,14 +1,8 @@
 package io.otedama.gateway;
 
-import java.util.function.BiConsumer;
-import org.junit.jupiter.api.io.TempDir;
-import java.nio.file.Path;
-import java.io.IOException;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.otedama.account.Account;
-import io.otedama.account.Payout;
 import io.otedama.chain.Hash256;
 import io.otedama.event.PoolEvent;
 import io.otedama.gateway.http.ApiRoute;
@@ -19,7 +13,9 @@ import io.otedama.spi.FundsRecord;
 import io.otedama.spi.InMemoryJournal;
 import io.otedama.spi.TxOutPoint;
 import io.otedama.testkit.Tags;
+import java.io.IOException;
 import java.net.http.HttpResponse;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -27,12 +23,13 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.stream.Collectors;
+import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Every operation is documented, and every response matches its documentation. An operation without a test case fails.
@@ -329,8 +326,11 @@ class OpenApiTest {
         try (AlertsRig customers = new AlertsRig(data)) {
             String owner = customers.newLink("alice");
             BiConsumer<String, String> check = (operation, body) -> {
-                String id = GatewayRig.json(customers.http.getAs(owner, AlertsRig.CONTACTS)).at("/items/0/id").asText();
-                String[] request = operation.replace("{name}", "alice").replace("{id}", id).split(" ", 2);
+                String id = GatewayRig.json(customers.http.getAs(owner, AlertsRig.CONTACTS))
+                        .at("/items/0/id")
+                        .asText();
+                String[] request =
+                        operation.replace("{name}", "alice").replace("{id}", id).split(" ", 2);
                 String credential = isOwners(operation) ? owner : customers.http.adminKey;
                 HttpResponse<String> response = customers.http.send(request[0], request[1], credential, body);
                 assertThat(DOCUMENT.errors(operation, response)).isEmpty();
@@ -339,7 +339,9 @@ class OpenApiTest {
             check.accept("GET /api/v1/owner", null);
             check.accept("PUT /api/v1/owner", "{\"version\":2,\"schedule\":\"DAILY\"}");
             check.accept("POST /api/v1/owner/contacts", "{\"address\":\"a@home.example\"}");
-            check.accept("POST /api/v1/owner/contacts/confirm", "{\"code\":\"" + customers.awaitCode("a@home.example") + "\"}");
+            check.accept(
+                    "POST /api/v1/owner/contacts/confirm",
+                    "{\"code\":\"" + customers.awaitCode("a@home.example") + "\"}");
             check.accept("GET /api/v1/owner/contacts", null);
             check.accept("POST /api/v1/owner/contacts/{id}/unsubscribe", null);
             check.accept("GET /api/v1/admin/accounts/{name}/contacts", null);
@@ -411,7 +413,8 @@ class OpenApiTest {
             String id = GatewayRig.json(gatewayRig.admin("GET", path, null))
                     .at("/preview/id")
                     .asText();
-            for (String operation : List.of("GET ", "GET /{id}/payees", "GET /{id}/transfers", "GET /{id}/skipped", "POST /{id}/approve")) {
+            for (String operation : List.of(
+                    "GET ", "GET /{id}/payees", "GET /{id}/transfers", "GET /{id}/skipped", "POST /{id}/approve")) {
                 String template = operation.replace(" ", " " + path);
                 check(gatewayRig, template, template.split(" ", 2)[1].replace("{id}", id), null, 200);
                 seen.put(template, Set.of("200"));
@@ -536,15 +539,20 @@ class OpenApiTest {
     void rejectsBodyWithUnknownKey(@TempDir Path data) throws IOException {
         try (AlertsRig customers = new AlertsRig(data)) {
             String owner = customers.newLink("alice");
-            assertThat(DOCUMENT.operations()).filteredOn(operation -> !DOCUMENT.bodyKeys(operation).isEmpty()).isNotEmpty().allSatisfy(operation -> {
-                String[] request = operation.replaceAll("\\{\\w+}", "alice").split(" ", 2);
-                String credential = isOwners(operation) ? owner : customers.http.adminKey;
-                HttpResponse<String> response = customers.http.send(request[0], request[1], credential, "{\"dry-run\":true}");
-                assertThat(response.statusCode()).isEqualTo(400);
-                assertThat(GatewayRig.json(response).get("detail").textValue())
-                        .startsWith("The body has 'dry-run', which this route does not know. It takes ")
-                        .contains(DOCUMENT.bodyKeys(operation));
-            });
+            assertThat(DOCUMENT.operations())
+                    .filteredOn(operation -> !DOCUMENT.bodyKeys(operation).isEmpty())
+                    .isNotEmpty()
+                    .allSatisfy(operation -> {
+                        String[] request =
+                                operation.replaceAll("\\{\\w+}", "alice").split(" ", 2);
+                        String credential = isOwners(operation) ? owner : customers.http.adminKey;
+                        HttpResponse<String> response =
+                                customers.http.send(request[0], request[1], credential, "{\"dry-run\":true}");
+                        assertThat(response.statusCode()).isEqualTo(400);
+                        assertThat(GatewayRig.json(response).get("detail").textValue())
+                                .startsWith("The body has 'dry-run', which this route does not know. It takes ")
+                                .contains(DOCUMENT.bodyKeys(operation));
+                    });
         }
     }
 

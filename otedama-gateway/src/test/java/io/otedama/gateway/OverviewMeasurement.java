@@ -35,14 +35,16 @@ class OverviewMeasurement {
     private static final int WARMUP_ROUNDS = 5;
     private static final int ROUNDS = 21;
     private static final long SHARE_INTERVAL_NS = 1_000_000;
-    private static final List<String> PATHS = List.of("admin/fleet", "admin/alarms", "/health/live", "hashrate?range=day", "pool");
+    private static final List<String> PATHS =
+            List.of("admin/fleet", "admin/alarms", "/health/live", "hashrate?range=day", "pool");
 
     private final VirtualClock gatewayClock = new VirtualClock(Instant.now().getEpochSecond());
     private final AtomicBoolean isDone = new AtomicBoolean();
 
     @Test
     void responseTimesWhileSharesAreAnswered() throws Exception {
-        try (CustomersRig rig = new CustomersRig(AccountListMeasurement::register, Map.of(), gateway -> gateway.clock(gatewayClock))) {
+        try (CustomersRig rig =
+                new CustomersRig(AccountListMeasurement::register, Map.of(), gateway -> gateway.clock(gatewayClock))) {
             for (int number = 0; number < ACCOUNTS; number++) {
                 FakeMiner miner = rig.pool.connect(AccountListMeasurement.name(number) + ".rig");
                 miner.worker.markJournaled(true);
@@ -82,7 +84,10 @@ class OverviewMeasurement {
             gatewayClock.advance(Duration.ofSeconds(10));
             long cpuBefore = cpuNanos("otedama-gateway.*");
             long start = System.nanoTime();
-            assertThat(rig.http.admin("GET", path.startsWith("/") ? path : "/api/v1/" + path, null).statusCode()).isEqualTo(200);
+            assertThat(rig.http
+                            .admin("GET", path.startsWith("/") ? path : "/api/v1/" + path, null)
+                            .statusCode())
+                    .isEqualTo(200);
             if (round >= 0) {
                 times.add((System.nanoTime() - start) / 1e6);
                 cpuTimes.add((cpuNanos("otedama-gateway.*") - cpuBefore) / 1e6);
@@ -109,6 +114,8 @@ class OverviewMeasurement {
 
     private static void print(String label, List<Double> millis) {
         List<Double> sorted = millis.stream().sorted().toList();
-        System.out.printf("%-20s %6d times: median %.1f ms, p99 %.1f ms%n", label, sorted.size(), sorted.get(sorted.size() / 2), sorted.get(sorted.size() * 99 / 100));
+        System.out.printf(
+                "%-20s %6d times: median %.1f ms, p99 %.1f ms%n",
+                label, sorted.size(), sorted.get(sorted.size() / 2), sorted.get(sorted.size() * 99 / 100));
     }
 }

@@ -23,7 +23,8 @@ class OwnerPageIT extends BrowserSession {
     @BeforeEach
     void start() {
         rig = new CustomersRig(
-                accounts -> accounts.put(Account.named("acme").withFee(350).withPayout("BTC", Payout.to(RigPool.ALICE))).join(),
+                accounts -> accounts.put(Account.named("acme").withFee(350).withPayout("BTC", Payout.to(RigPool.ALICE)))
+                        .join(),
                 Map.of("acme", 750_000L),
                 UnaryOperator.identity());
         rig.http.source.extraWorkers = CustomersRig.workers("acme", 3, 0);
@@ -46,7 +47,12 @@ class OwnerPageIT extends BrowserSession {
         assertThat(rig.accounts.addressChanges("acme")).isEmpty();
         requestAddress();
 
-        rig.pool.pool.activityLog().attributing(Actor.command("<img src=x>"), () -> rig.accounts.newWatcherSecret("acme").join());
+        rig.pool
+                .pool
+                .activityLog()
+                .attributing(
+                        Actor.command("<img src=x>"),
+                        () -> rig.accounts.newWatcherSecret("acme").join());
         page.signIn(rig.http.uri("/").toString(), rig.http.adminKey, "customers");
         page.find("td[data-label=Account] a").click();
         page.awaitText(".activity", "every-run → weekly");
@@ -56,27 +62,32 @@ class OwnerPageIT extends BrowserSession {
         page.awaitText("main", text -> !text.contains("take effect on"));
         DashboardDialog.open(page, "revoke-owner").finish();
         page.awaitText(".activity", "active → revoked");
-        assertThat(rig.accounts.find("acme").orElseThrow().payout("BTC")).isEqualTo(Payout.to(RigPool.BOB).withThreshold(500_000));
-        assertThat(DashboardDialog.open(page, "create-owner").submit().summary()).contains(rig.http.uri("/") + "#/owner/");
+        assertThat(rig.accounts.find("acme").orElseThrow().payout("BTC"))
+                .isEqualTo(Payout.to(RigPool.BOB).withThreshold(500_000));
+        assertThat(DashboardDialog.open(page, "create-owner").submit().summary())
+                .contains(rig.http.uri("/") + "#/owner/");
 
         page.open(link);
         page.awaitText("main", "has been revoked");
     }
 
     private String issueLinks(Path downloads) throws IOException {
-        browser.executeCdpCommand("Browser.setDownloadBehavior", Map.of("behavior", "allow", "downloadPath", downloads.toString()));
+        browser.executeCdpCommand(
+                "Browser.setDownloadBehavior", Map.of("behavior", "allow", "downloadPath", downloads.toString()));
         page.signIn(rig.http.uri("/").toString(), rig.http.adminKey, "customers");
         DashboardDialog dialog = DashboardDialog.open(page, "issue-links").click("[name=kind] option:last-child");
         page.checkBothWidths("owner-links");
         dialog.submit().submit().click("#save-links");
         Path file = downloads.resolve("links.csv");
-        await().atMost(DashboardPage.TIMEOUT).untilAsserted(() -> assertThat(file).content().hasLineCount(2));
+        await().atMost(DashboardPage.TIMEOUT)
+                .untilAsserted(() -> assertThat(file).content().hasLineCount(2));
         dialog.back();
         return Files.readAllLines(file).get(1).substring("acme,".length());
     }
 
     private void changeThreshold() {
-        DashboardDialog dialog = DashboardDialog.open(page, "edit-payouts").click("[name=schedule] option:nth-child(3)");
+        DashboardDialog dialog =
+                DashboardDialog.open(page, "edit-payouts").click("[name=schedule] option:nth-child(3)");
         assertThat(dialog.type(Map.of("threshold", "500000")).submitForError()).contains("Use 0.0001 BTC to 0.01 BTC");
         page.checkBothWidths("owner-threshold");
         dialog.type(Map.of("threshold", "0.005")).finish();
@@ -85,8 +96,10 @@ class OwnerPageIT extends BrowserSession {
 
     private void requestAddress() {
         DashboardDialog dialog = DashboardDialog.open(page, "request-address");
-        assertThat(dialog.type(Map.of("address", "<img src=x>")).submitForError()).contains("Use an address of");
-        assertThat(dialog.type(Map.of("address", RigPool.BOB)).submit().summary()).contains("take effect on");
+        assertThat(dialog.type(Map.of("address", "<img src=x>")).submitForError())
+                .contains("Use an address of");
+        assertThat(dialog.type(Map.of("address", RigPool.BOB)).submit().summary())
+                .contains("take effect on");
         dialog.finish();
         page.awaitText("main .address-change", RigPool.BOB);
     }

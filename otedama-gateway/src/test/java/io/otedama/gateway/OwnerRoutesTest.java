@@ -68,7 +68,11 @@ class OwnerRoutesTest {
     }
 
     private HttpResponse<String> change(String fields) {
-        return send(alices, "PUT", OWNER, "{'version':" + rig.accounts.find("alice").orElseThrow().version() + "," + fields + "}");
+        return send(
+                alices,
+                "PUT",
+                OWNER,
+                "{'version':" + rig.accounts.find("alice").orElseThrow().version() + "," + fields + "}");
     }
 
     private static String payTo(String address) {
@@ -80,7 +84,11 @@ class OwnerRoutesTest {
         String revoked = ownerOf("bob");
         String bobs = ownerOf("bob");
         String watcher = rig.accounts.newWatcherSecret("alice").join();
-        String miner = GatewayRig.json(send(rig.http.adminKey, "POST", "/api/v1/admin/keys", "{'name':'x','subject':'alice','scopes':['miner']}"))
+        String miner = GatewayRig.json(send(
+                        rig.http.adminKey,
+                        "POST",
+                        "/api/v1/admin/keys",
+                        "{'name':'x','subject':'alice','scopes':['miner']}"))
                 .get("key")
                 .asText();
 
@@ -112,7 +120,8 @@ class OwnerRoutesTest {
 
     @Test
     void aLinkFloodsNeitherTheJournalNorTheActivityLog() {
-        for (String invalid : List.of("'feeBasisPoints':0", "'held':false", "'closed':true", "'name':'bob'", payTo("<b>"))) {
+        for (String invalid :
+                List.of("'feeBasisPoints':0", "'held':false", "'closed':true", "'name':'bob'", payTo("<b>"))) {
             assertThat(change(invalid).statusCode()).as(invalid).isEqualTo(400);
         }
         for (int i = 0; i < 2 * OwnerChangeAction.MAX_CHANGES_PER_DAY; i++) { // Every second one changes nothing.
@@ -122,7 +131,10 @@ class OwnerRoutesTest {
 
         assertThat(limited.statusCode()).isEqualTo(429);
         assertThat(limited.headers().firstValue("Retry-After")).isPresent();
-        assertThat(rig.pool.pool.activityLog().list(Position.END, entry -> entry.actor().equals(Actor.owner("alice")), 100))
+        assertThat(rig.pool
+                        .pool
+                        .activityLog()
+                        .list(Position.END, entry -> entry.actor().equals(Actor.owner("alice")), 100))
                 .hasSize(OwnerChangeAction.MAX_CHANGES_PER_DAY);
     }
 
@@ -132,11 +144,17 @@ class OwnerRoutesTest {
         assertThat(links("'kind':'OWNER','url':'=1+1'").body()).contains("not the URL of a dashboard");
         assertThat(links("'kind':'x'").body()).contains("OWNER or WATCHER");
         assertThat(links("'kind':'OWNER','accounts':['bob','nobody']").body()).contains("no named account 'nobody'");
-        assertThat(GatewayRig.json(links("'kind':'OWNER','revoke':true,'accounts':[]")).path("changed").asInt()).isZero();
+        assertThat(GatewayRig.json(links("'kind':'OWNER','revoke':true,'accounts':[]"))
+                        .path("changed")
+                        .asInt())
+                .isZero();
         assertThat(ok(links("'kind':'OWNER','dryRun':true")).get("links")).isEmpty();
 
         String url = rig.http.uri("/").toString();
-        assertThat(ok(links("'kind':'OWNER','csv':true,'url':'" + url + "'")).get("csv").asText().lines())
+        assertThat(ok(links("'kind':'OWNER','csv':true,'url':'" + url + "'"))
+                        .get("csv")
+                        .asText()
+                        .lines())
                 .map(line -> line.replaceFirst("[\\w-]{32}$", ""))
                 .containsExactly("name,link", "'-1," + url + "#/owner/", "bob," + url + "#/owner/");
         assertThat(ok(links("'kind':'WATCHER'")).get("links")).hasSize(3);
@@ -153,11 +171,16 @@ class OwnerRoutesTest {
 
     @Test
     void theSearchFindsEachCustomerOfAnImportWithItsValues() {
-        rig.accounts.putAll(IntStream.range(10, 50).mapToObj(i -> Account.named("farm" + i).withFee(300)).toList()).join();
+        rig.accounts
+                .putAll(IntStream.range(10, 50)
+                        .mapToObj(i -> Account.named("farm" + i).withFee(300))
+                        .toList())
+                .join();
         upload(rig.export().replace("3%", "40%"));
 
         for (int i = 10; i < 50; i++) {
-            JsonNode found = ok(rig.http.admin("GET", "/api/v1/admin/activity?search=Farm" + i, null)).at("/items/0");
+            JsonNode found = ok(rig.http.admin("GET", "/api/v1/admin/activity?search=Farm" + i, null))
+                    .at("/items/0");
             assertThat(found.path("note").asText()).startsWith("farm" + i + ": fee 3% → 40%");
             assertThat(found.path("actor").asText()).isEqualTo("first admin key");
         }
@@ -167,24 +190,37 @@ class OwnerRoutesTest {
     void theHistoryPagesThroughEveryChangeWithItsAuthor() {
         ok(send(rig.key("accounts:write"), "PUT", ACCOUNTS + "/alice", "{'version':1,'feeBasisPoints':250}"));
         ok(change("'schedule':'WEEKLY'"));
-        rig.pool.pool.activityLog().attributing(Actor.command("jürgen"), () -> rig.accounts.newWatcherSecret("alice").join());
+        rig.pool
+                .pool
+                .activityLog()
+                .attributing(
+                        Actor.command("jürgen"),
+                        () -> rig.accounts.newWatcherSecret("alice").join());
 
         List<String> lines = new ArrayList<>();
         for (String query = ""; query != null; ) {
             JsonNode page = rig.get("/alice/history?limit=2" + query);
-            page.get("items").forEach(item -> lines.add(
-                    Stream.of("/source", "/changes/0/setting", "/changes/0/before", "/changes/0/after", "/actor")
+            page.get("items")
+                    .forEach(item -> lines.add(Stream.of(
+                                    "/source", "/changes/0/setting", "/changes/0/before", "/changes/0/after", "/actor")
                             .map(field -> item.at(field).asText())
                             .collect(Collectors.joining("|"))));
-            query = page.get("next").isNull() ? null : "&cursor=" + page.get("next").asText();
+            query = page.get("next").isNull()
+                    ? null
+                    : "&cursor=" + page.get("next").asText();
         }
 
-        assertThat(lines).hasSize(5).startsWith(
-                "COMMAND|watcher link|none|new|jürgen",
-                "OWNER|schedule|every-run|weekly|alice",
-                "KEY|fee|3%|2.5%|x",
-                "KEY|owner's link|none|new|first admin key");
+        assertThat(lines)
+                .hasSize(5)
+                .startsWith(
+                        "COMMAND|watcher link|none|new|jürgen",
+                        "OWNER|schedule|every-run|weekly|alice",
+                        "KEY|fee|3%|2.5%|x",
+                        "KEY|owner's link|none|new|first admin key");
         assertThat(lines.get(4)).startsWith("JAVA|account|none|open|");
-        assertThat(rig.http.admin("GET", ACCOUNTS + "/alice/history?cursor=x", null).statusCode()).isEqualTo(400);
+        assertThat(rig.http
+                        .admin("GET", ACCOUNTS + "/alice/history?cursor=x", null)
+                        .statusCode())
+                .isEqualTo(400);
     }
 }

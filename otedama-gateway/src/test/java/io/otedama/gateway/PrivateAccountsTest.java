@@ -68,9 +68,9 @@ class PrivateAccountsTest {
 
     @BeforeAll
     static void open() {
-        pool = RigPool.withWallet(
-                builder -> builder.accounts(AccountPolicy.defaults().withLogins(Logins.BOTH).withSelfService(true))
-                        .metrics(METRICS.metrics()));
+        pool = RigPool.withWallet(builder -> builder.accounts(
+                        AccountPolicy.defaults().withLogins(Logins.BOTH).withSelfService(true))
+                .metrics(METRICS.metrics()));
         METRICS.watch(pool.pool::health);
         local = gateway(PublicAccess.MINERS);
         MemoryReports reports = new MemoryReports();
@@ -143,7 +143,9 @@ class PrivateAccountsTest {
         boolean isMerging = !rig.pool.pool.merged().isEmpty();
         List<String> requests = new ArrayList<>();
         for (String operation : DOCUMENT.operations()) {
-            if (operation.contains("/admin/") || operation.contains("/v1/owner") || operation.equals("GET " + LiveRoute.PATH)) {
+            if (operation.contains("/admin/")
+                    || operation.contains("/v1/owner")
+                    || operation.equals("GET " + LiveRoute.PATH)) {
                 continue;
             }
             String path = operation
@@ -390,14 +392,18 @@ class PrivateAccountsTest {
     @Test
     void anOwnersLinkOnlyReadsOnASeparateGatewayUntilItIsRevoked() {
         Accounts accounts = pool.pool.accounts();
-        String owner = Watchers.OWNER_PREFIX + accounts.newOwnerSecrets(List.of(CUSTOMER)).join().get(CUSTOMER);
+        String owner = Watchers.OWNER_PREFIX
+                + accounts.newOwnerSecrets(List.of(CUSTOMER)).join().get(CUSTOMER);
         String hash = WatcherAction.hash(owner.substring(Watchers.OWNER_PREFIX.length()));
         await().atMost(TIMEOUT).until(() -> reported.knownAccounts().directory().findByOwner(hash) != null);
 
-        assertThat(remote.getAs(owner, "/api/v1/miners/" + CUSTOMER).statusCode()).isEqualTo(200);
-        assertThat(remote.send("PUT", "/api/v1/owner", owner, "{}").statusCode()).isEqualTo(405);
+        assertThat(remote.getAs(owner, "/api/v1/miners/" + CUSTOMER).statusCode())
+                .isEqualTo(200);
+        assertThat(remote.send("PUT", "/api/v1/owner", owner, "{}").statusCode())
+                .isEqualTo(405);
         accounts.revokeOwner(CUSTOMER).join();
-        await().atMost(TIMEOUT).until(() -> remote.getAs(owner, "/api/v1/watcher").statusCode() == 401);
+        await().atMost(TIMEOUT)
+                .until(() -> remote.getAs(owner, "/api/v1/watcher").statusCode() == 401);
     }
 
     @Test

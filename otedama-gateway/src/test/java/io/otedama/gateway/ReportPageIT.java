@@ -13,7 +13,8 @@ class ReportPageIT extends BrowserSession {
     @Test
     void reportShowsTheCommissionAtBothWidths(@TempDir Path downloads) {
         try (CustomersRig rig = ReportRouteTest.poolWithACommission()) {
-            browser.executeCdpCommand("Browser.setDownloadBehavior", Map.of("behavior", "allow", "downloadPath", downloads.toString()));
+            browser.executeCdpCommand(
+                    "Browser.setDownloadBehavior", Map.of("behavior", "allow", "downloadPath", downloads.toString()));
             page.signIn(rig.http.uri("/").toString(), rig.http.adminKey, "report");
             page.awaitText(".report", "=1+1<img src=x>");
             showPeriod("2020-01-01", "2020-01-31");
@@ -24,8 +25,10 @@ class ReportPageIT extends BrowserSession {
             page.checkBothWidths("report");
 
             page.find("#report-csv").click();
-            await().atMost(DashboardPage.TIMEOUT).untilAsserted(() ->
-                    assertThat(downloads.resolve("report-BTC-2020-01-01-2099-12-31.csv")).content().contains("CUSTOMER,acme"));
+            await().atMost(DashboardPage.TIMEOUT)
+                    .untilAsserted(() -> assertThat(downloads.resolve("report-BTC-2020-01-01-2099-12-31.csv"))
+                            .content()
+                            .contains("CUSTOMER,acme"));
             page.type("#report-search", "acme");
             page.awaitText(".report .paged", text -> !text.contains("berg"));
             page.find(".report .paged a").click();
@@ -35,7 +38,10 @@ class ReportPageIT extends BrowserSession {
     }
 
     private void showPeriod(String from, String to) {
-        page.script("const { from, to } = document.querySelector('[aria-label=Period]').elements; [from.value, to.value] = arguments", from, to);
+        page.script(
+                "const { from, to } = document.querySelector('[aria-label=Period]').elements; [from.value, to.value] = arguments",
+                from,
+                to);
         page.find("[aria-label=Period] [type=submit]").click();
     }
 }

@@ -29,11 +29,17 @@ class ReportRouteTest {
     /** Returns a pool in which acme has earned a block of 50 coins at a fee of 3.5%. */
     static CustomersRig poolWithACommission() {
         CustomersRig customers = new CustomersRig(
-                accounts -> accounts.putAll(List.of(Account.named("acme").withFee(350), Account.named("berg"))).join(),
+                accounts -> accounts.putAll(List.of(Account.named("acme").withFee(350), Account.named("berg")))
+                        .join(),
                 Map.of("berg", 1_234_567L, "=1+1<img src=x>", 5L),
                 gateway -> gateway);
         customers.pool.mineMature("acme.rig");
-        await().until(() -> customers.pool.store.account("acme").filter(account -> account.payable() > 0).isPresent());
+        await().until(() -> customers
+                .pool
+                .store
+                .account("acme")
+                .filter(account -> account.payable() > 0)
+                .isPresent());
         return customers;
     }
 
@@ -51,7 +57,9 @@ class ReportRouteTest {
         JsonNode first = get(REPORT + "&limit=2");
         JsonNode second = get(REPORT + "&cursor=" + first.get("next").asText());
 
-        assertThat(first.at("/total/commission").asLong()).isEqualTo(175_000_000).isEqualTo(first.at("/pool/0/net").asLong());
+        assertThat(first.at("/total/commission").asLong())
+                .isEqualTo(175_000_000)
+                .isEqualTo(first.at("/pool/0/net").asLong());
         assertThat(second.get("items").findValuesAsText("account")).containsExactly("berg");
         assertThat(second.get("total")).isEqualTo(first.get("total"));
         assertThat(get(REPORT + "&search=BER").get("items")).isEqualTo(second.get("items"));
@@ -61,7 +69,8 @@ class ReportRouteTest {
     void csvHasCoinsAndKeepsNamesAsText() {
         assertThat(rig.http.admin("GET", REPORT + "&format=csv", null).body().lines())
                 .startsWith("kind,account,coin,opening,gross,commission,net,adjustments,payments,closing,uptime,note")
-                .contains("CUSTOMER,acme,BTC,0.00000000,50.00000000,1.75000000,48.25000000,0.00000000,0.00000000,48.25000000,,")
+                .contains(
+                        "CUSTOMER,acme,BTC,0.00000000,50.00000000,1.75000000,48.25000000,0.00000000,0.00000000,48.25000000,,")
                 .anyMatch(line -> line.startsWith("CUSTOMER,'=1+1"));
     }
 
@@ -75,10 +84,20 @@ class ReportRouteTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"month=2026-13", "month=202601", "month=2026-01&to=2026-02-01", "from=2026-02-30",
-        "from=2026-02-02&to=2026-02-01", "format=csv&search=a", "cursor=!", "limit=0"})
+    @ValueSource(
+            strings = {
+                "month=2026-13",
+                "month=202601",
+                "month=2026-01&to=2026-02-01",
+                "from=2026-02-30",
+                "from=2026-02-02&to=2026-02-01",
+                "format=csv&search=a",
+                "cursor=!",
+                "limit=0"
+            })
     void invalidQueryIsRejected(String query) {
-        assertThat(rig.http.admin("GET", "/api/v1/admin/report?" + query, null).statusCode()).isEqualTo(400);
+        assertThat(rig.http.admin("GET", "/api/v1/admin/report?" + query, null).statusCode())
+                .isEqualTo(400);
     }
 
     @Test
@@ -108,6 +127,7 @@ class ReportRouteTest {
         rig.accounts.revokeOwner(account).join();
         return List.of(
                 Watchers.PREFIX + rig.accounts.newWatcherSecret(account).join(),
-                Watchers.OWNER_PREFIX + rig.accounts.newOwnerSecrets(List.of(account)).join().get(account));
+                Watchers.OWNER_PREFIX
+                        + rig.accounts.newOwnerSecrets(List.of(account)).join().get(account));
     }
 }

@@ -56,10 +56,13 @@ class AccountMemoryMeasurement {
     }
 
     private static void issueLinks(Otedama pool) {
-        List<String> names = pool.accounts().list("", ACCOUNTS).stream().map(Account::name).toList();
+        List<String> names =
+                pool.accounts().list("", ACCOUNTS).stream().map(Account::name).toList();
         long startNs = System.nanoTime();
         assertThat(pool.accounts().newOwnerSecrets(names).join()).hasSize(ACCOUNTS);
-        System.out.printf("%d ms to issue all owner's links%n", Duration.ofNanos(System.nanoTime() - startNs).toMillis());
+        System.out.printf(
+                "%d ms to issue all owner's links%n",
+                Duration.ofNanos(System.nanoTime() - startNs).toMillis());
     }
 
     private static void register(Otedama pool, int first) {

@@ -38,7 +38,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** {@code account import} with opening balances, against the wallets of running, stopped and killed pools. */
 class OpeningBalancesIT {
-    private final RegtestServer node = RegtestServer.start(RegtestChain.builder().transactionsPerBlock(0).build());
+    private final RegtestServer node =
+            RegtestServer.start(RegtestChain.builder().transactionsPerBlock(0).build());
     private final ApiClient api = new ApiClient(FreePort.find());
 
     @TempDir
@@ -52,9 +53,15 @@ class OpeningBalancesIT {
     @Test
     void coinsAtAnUpstreamsAddressCoverNothingUntilTheOperatorMovesThem() throws IOException {
         String paysTo = newAddress(node);
-        try (Otedama hub = Otedama.builder().node(node.url()).address(FakeAddresses.of(1)).listen("127.0.0.1:0").noDashboard().start()) {
-            Path settings = settings("upstreams: [{name: hub, url: 'stratum+tcp://127.0.0.1:%d', user: farm, paysTo: %s}]"
-                    .formatted(hub.stratumAddress().getPort(), paysTo));
+        try (Otedama hub = Otedama.builder()
+                .node(node.url())
+                .address(FakeAddresses.of(1))
+                .listen("127.0.0.1:0")
+                .noDashboard()
+                .start()) {
+            Path settings =
+                    settings("upstreams: [{name: hub, url: 'stratum+tcp://127.0.0.1:%d', user: farm, paysTo: %s}]"
+                            .formatted(hub.stratumAddress().getPort(), paysTo));
             String file = save("name,opening balance\nacme,0.25\n");
             Otedama.builder(settings).start().close();
             fund(node, paysTo);
@@ -63,7 +70,17 @@ class OpeningBalancesIT {
             try (Otedama pool = Otedama.builder(settings).start()) {
                 pool.payouts().runNow().join();
                 assertThat(run("account", "import", file).err()).contains("50 BTC in pool:unassigned");
-                succeed("ledger", "correct", "--from", "pool:unassigned", "--to", "pool:fee", "--amount", "5000000000", "--reason", "funding");
+                succeed(
+                        "ledger",
+                        "correct",
+                        "--from",
+                        "pool:unassigned",
+                        "--to",
+                        "pool:fee",
+                        "--amount",
+                        "5000000000",
+                        "--reason",
+                        "funding");
 
                 assertThat(succeed("account", "import", file))
                         .contains("total=0.25000000 fromFees=0.25000000", "Set accounts.logins");
@@ -86,15 +103,20 @@ class OpeningBalancesIT {
             Otedama.builder(settings).start().close();
             String balances = save("name,opening balance (NMC)\nacme,7\n");
             assertThat(run("account", "import", balances).err()).contains("add --coin NMC");
-            assertThat(run("account", "import", balances, "--coin", "NMC").err()).contains("Import the accounts first");
+            assertThat(run("account", "import", balances, "--coin", "NMC").err())
+                    .contains("Import the accounts first");
             succeed("account", "import", save("name,opening balance (BTC)\nacme,1\nberg,\ncole,\n"));
-            assertThat(run("account", "import", save("name,opening balance (NMC)\nacme,51\n"), "--coin", "NMC").err()).contains("has only 50 NMC");
+            assertThat(run("account", "import", save("name,opening balance (NMC)\nacme,51\n"), "--coin", "NMC")
+                            .err())
+                    .contains("has only 50 NMC");
 
             assertThat(succeed("account", "import", balances, "--coin", "NMC")).contains("credited=1");
 
             try (Otedama pool = Otedama.builder(settings).start()) {
-                String key = Files.readString(directory.resolve("data/first-admin-key.txt")).strip();
-                assertThat(upload("name,opening balance (NMC)\nacme,7\nberg,2\n", key)).contains("\"credited\":1,\"repeated\":1");
+                String key = Files.readString(directory.resolve("data/first-admin-key.txt"))
+                        .strip();
+                assertThat(upload("name,opening balance (NMC)\nacme,7\nberg,2\n", key))
+                        .contains("\"credited\":1,\"repeated\":1");
                 succeed("account", "import", save("name,opening balance (NMC)\ncole,3\n"), "--coin", "NMC");
                 assertThat(pool.pool().coins())
                         .extracting(coin -> coin.treasury().finances().join().payable())
@@ -115,7 +137,8 @@ class OpeningBalancesIT {
         try (PoolProcess pool = start(settings)) {
             pool.awaitErr("otk_");
             key = pool.err().replaceFirst("(?s).*(otk_\\S+).*", "$1");
-            rows = Integer.parseInt(upload("name\n" + "a\n".repeat(100_001), key).replaceFirst("(?s).*more than (\\d+) rows.*", "$1"));
+            rows = Integer.parseInt(
+                    upload("name\n" + "a\n".repeat(100_001), key).replaceFirst("(?s).*more than (\\d+) rows.*", "$1"));
             FutureTask<String> request = new FutureTask<>(() -> upload(sheet(rows), key));
             new Thread(request).start();
             await().pollInterval(Duration.ofMillis(5)).until(() -> parts() > 0 || request.isDone());
@@ -128,7 +151,9 @@ class OpeningBalancesIT {
             assertThat(succeed("account", "import", save(sheet(rows))))
                     .containsAnyOf("credited=" + rows + " repeated=0", "credited=0 repeated=" + rows);
             assertThat(upload(sheet(rows), key)).contains("\"credited\":0,\"repeated\":" + rows);
-            await().until(() -> api.request("GET", "miners/customer-" + rows + "/statement", "", key).body().contains("IMPORTED_BALANCE"));
+            await().until(() -> api.request("GET", "miners/customer-" + rows + "/statement", "", key)
+                    .body()
+                    .contains("IMPORTED_BALANCE"));
             pool.terminate();
             assertThat(pool.awaitExit()).as(pool.err()).isZero();
         }
@@ -143,7 +168,12 @@ class OpeningBalancesIT {
 
     private static PoolProcess start(Path settings) throws Exception {
         PoolProcess pool = PoolProcess.startProgram(QuickJvm.onTestClassPath(
-                "-Xmx128m", "-XX:+ExitOnOutOfMemoryError", PoolMain.class.getName(), "run", "--config", settings.toString()));
+                "-Xmx128m",
+                "-XX:+ExitOnOutOfMemoryError",
+                PoolMain.class.getName(),
+                "run",
+                "--config",
+                settings.toString()));
         pool.awaitLine(line -> line.startsWith("http: listening"));
         return pool;
     }
@@ -161,7 +191,8 @@ class OpeningBalancesIT {
 
     private String upload(String file, String key) throws IOException, InterruptedException {
         String content = Base64.getEncoder().encodeToString(file.getBytes(StandardCharsets.UTF_8));
-        return api.request("POST", "admin/accounts/import", "{'file':'" + content + "'}", key).body();
+        return api.request("POST", "admin/accounts/import", "{'file':'" + content + "'}", key)
+                .body();
     }
 
     private Path settings(String more) throws IOException {
@@ -174,15 +205,19 @@ class OpeningBalancesIT {
                 http: 127.0.0.1:%d
                 data: %s
                 %s
-                """.formatted(node.url(), newAddress(node), api.port(), directory.resolve("data"), more));
+                """.formatted(
+                        node.url(), newAddress(node), api.port(), directory.resolve("data"), more));
     }
 
     private String save(String content) throws IOException {
-        return Files.writeString(Files.createTempFile(directory, "accounts", ".csv"), content).toString();
+        return Files.writeString(Files.createTempFile(directory, "accounts", ".csv"), content)
+                .toString();
     }
 
     private CommandRun run(String... arguments) {
-        return CommandRun.of(Stream.concat(Stream.of(arguments), Stream.of("--config", directory.resolve("pool.yaml").toString()))
+        return CommandRun.of(Stream.concat(
+                        Stream.of(arguments),
+                        Stream.of("--config", directory.resolve("pool.yaml").toString()))
                 .toArray(String[]::new));
     }
 

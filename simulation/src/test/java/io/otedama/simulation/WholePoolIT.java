@@ -445,7 +445,8 @@ class WholePoolIT {
                 "scheme=pplns,direct=false,merged=true,backups=true,backupHours=12,accounts=true,names=true,selfService=true,"
                         + "miners=2,miner-1=name,miner-2=name,lastSignUpHour=0,addressDelayHours=2,stepsBehindRestore=0,routineAccountChanges=false",
                 "6:stolen-link,14:stolen-link,20:approved-request,28:stolen-link,30:kill,36:owner-request,47:stolen-link,62:restore,84:approved-request");
-        for (String event : List.of("approves the address", "revokes the link", "cancels a thief's", "the operator resumes")) {
+        for (String event :
+                List.of("approves the address", "revokes the link", "cancels a thief's", "the operator resumes")) {
             assertThat(result.notes()).anyMatch(note -> note.contains(event));
         }
     }

@@ -74,7 +74,8 @@ class HostCustomersGuideIT extends GuideRunner {
             assertThat(new BigDecimal(wallet.awaitOutput("^(\\d+\\.\\d{8})$")))
                     .isEqualByComparingTo(earned.add(OPENING_BALANCE));
         });
-        assertThat(laptop.run("bitcoin-cli -datadir=node -rpcwallet=berg getbalance").output())
+        assertThat(laptop.run("bitcoin-cli -datadir=node -rpcwallet=berg getbalance")
+                        .output())
                 .contains("0.04000000");
 
         assertThat(laptop.run(issueLinks.text()).output()).containsPattern("(?s)acme,http\\S+/#/owner/.*berg,http");
@@ -95,7 +96,8 @@ class HostCustomersGuideIT extends GuideRunner {
     /** Returns the customer's part of the upstream's blocks by the node's wallet, which is independent of both ledgers. */
     private static BigDecimal earnings(Host host) {
         return Pattern.compile("\"category\": \"(?:generate|immature)\",\\s+\"amount\": ([\\d.]+)")
-                .matcher(host.run("bitcoin-cli -datadir=node -rpcwallet=pool listtransactions '*' 1000").output())
+                .matcher(host.run("bitcoin-cli -datadir=node -rpcwallet=pool listtransactions '*' 1000")
+                        .output())
                 .results()
                 .map(block -> new BigDecimal(block.group(1)))
                 .map(reward -> reward.subtract(reward.multiply(COMMISSION).setScale(8, RoundingMode.DOWN)))

@@ -67,7 +67,8 @@ public final class PaymentJournal {
     }
 
     private static boolean mayCreateDebts(RecordView record) {
-        return record.type() == RecordType.CONFIG || record.type() == RecordType.CORRECTION
+        return record.type() == RecordType.CONFIG
+                || record.type() == RecordType.CORRECTION
                 || record.type() == RecordType.OPENING_BALANCES;
     }
 
@@ -183,7 +184,8 @@ public final class PaymentJournal {
                         }
                     }
                     case OPENING_BALANCES -> {
-                        for (OpeningBalancesRecord.Credit credit : OpeningBalancesRecord.of(record).credits()) {
+                        for (OpeningBalancesRecord.Credit credit :
+                                OpeningBalancesRecord.of(record).credits()) {
                             heights.merge(credit.account(), miningHeight, Math::min);
                         }
                     }

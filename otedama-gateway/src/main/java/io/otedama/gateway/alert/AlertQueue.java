@@ -52,14 +52,16 @@ final class AlertQueue {
             slot.dueNs = gatheredNs;
         }
         slot.count += message.count();
-        slot.lines = AlertTexts.latest(Stream.concat(slot.lines.stream(), message.lines().stream()).toList());
+        slot.lines = AlertTexts.latest(
+                Stream.concat(slot.lines.stream(), message.lines().stream()).toList());
     }
 
     /** Takes an alert back, unless its message is due and so may be on its way. */
     synchronized void withdraw(Recipient to, String line) {
         Slot slot = slots.get(to);
         if (slot != null && clock.nanoTime() - slot.dueNs < 0) {
-            List<String> others = slot.lines.stream().filter(other -> !other.equals(line)).toList();
+            List<String> others =
+                    slot.lines.stream().filter(other -> !other.equals(line)).toList();
             slot.count -= slot.lines.size() - others.size();
             slot.lines = others;
         }
@@ -71,7 +73,8 @@ final class AlertQueue {
         slots.values().removeIf(slot -> slot.count == 0 && now - slot.dueNs >= 0);
         return slots.entrySet().stream()
                 .filter(entry -> now - entry.getValue().dueNs >= 0 && isReachable.test(entry.getKey()))
-                .min(Comparator.<Map.Entry<Recipient, Slot>, Topic>comparing(entry -> entry.getKey().topic())
+                .min(Comparator.<Map.Entry<Recipient, Slot>, Topic>comparing(
+                                entry -> entry.getKey().topic())
                         .thenComparingLong(entry -> entry.getValue().dueNs - now))
                 .map(AlertQueue::messageOf);
     }
@@ -81,7 +84,9 @@ final class AlertQueue {
         Slot slot = slots.get(message.to());
         if (slot != null) {
             slot.count = Math.max(0, slot.count - message.count());
-            slot.lines = slot.lines.stream().skip(Math.max(0, slot.lines.size() - slot.count)).toList();
+            slot.lines = slot.lines.stream()
+                    .skip(Math.max(0, slot.lines.size() - slot.count))
+                    .toList();
             slot.failures = 0;
             slot.dueNs = clock.nanoTime() + message.to().topic().interval.toNanos();
         }
@@ -102,11 +107,16 @@ final class AlertQueue {
     synchronized List<String> unreachedAccounts(Predicate<Recipient> hasNoSender) {
         return slots.entrySet().stream()
                 .filter(entry -> entry.getValue().failures >= LASTING_FAILURES || hasNoSender.test(entry.getKey()))
-                .map(entry -> entry.getKey().account()).distinct().toList();
+                .map(entry -> entry.getKey().account())
+                .distinct()
+                .toList();
     }
 
     synchronized List<Message> content() {
-        return slots.entrySet().stream().filter(entry -> entry.getValue().count > 0).map(AlertQueue::messageOf).toList();
+        return slots.entrySet().stream()
+                .filter(entry -> entry.getValue().count > 0)
+                .map(AlertQueue::messageOf)
+                .toList();
     }
 
     private static Message messageOf(Map.Entry<Recipient, Slot> entry) {

@@ -1,8 +1,8 @@
 package io.otedama.gateway.alert;
 
-import io.otedama.spi.PoolClock;
 import io.otedama.account.Contacts;
 import io.otedama.security.RepeatLog;
+import io.otedama.spi.PoolClock;
 import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -19,13 +19,17 @@ final class AlertSender {
     private final Channel.Server server;
     private final ContactBook book;
     private final AlertQueue alerts;
-private final PoolClock clock;
-private long resumeNs;
+    private final PoolClock clock;
+    private long resumeNs;
 
     /** The latest code of each account, oldest first. Guarded by this. */
     private final Map<String, CodeMessage> codes = new LinkedHashMap<>();
 
-    private enum Outcome { SENT, UNWANTED, FAILED }
+    private enum Outcome {
+        SENT,
+        UNWANTED,
+        FAILED
+    }
 
     private record CodeMessage(String account, String address, String text) {}
 
@@ -34,8 +38,8 @@ private long resumeNs;
         this.server = server;
         this.book = book;
         this.alerts = alerts;
-this.clock = clock;
-this.resumeNs = clock.nanoTime();
+        this.clock = clock;
+        this.resumeNs = clock.nanoTime();
     }
 
     /** Queues a code. It is tried only once, because nobody has confirmed that its address wants messages. */
@@ -49,9 +53,9 @@ this.resumeNs = clock.nanoTime();
 
     /** Tries one message. A customer is waiting for a code, so only a warning about a payout address goes before it. */
     void sendNext() {
-if (clock.nanoTime() - resumeNs < 0) {
-return;
-}
+        if (clock.nanoTime() - resumeNs < 0) {
+            return;
+        }
         Optional<AlertQueue.Message> alert = alerts.next(to -> addressOf(to).isPresent());
         boolean isWarning = alert.isPresent() && alert.get().to().topic() == Topic.ADDRESS;
         Optional<CodeMessage> code = isWarning ? Optional.empty() : takeCode();
@@ -76,7 +80,8 @@ return;
 
     /** Returns empty if the contact is not on this channel. */
     Optional<String> addressOf(AlertQueue.Recipient to) {
-        return book.find(to.account(), to.contactId()).map(Contacts.Contact::address)
+        return book.find(to.account(), to.contactId())
+                .map(Contacts.Contact::address)
                 .filter(address -> Channel.of(address).equals(Optional.of(channel)));
     }
 

@@ -19,8 +19,10 @@ final class AlertTexts {
     /** Telegram accepts 4,096 characters, including the title and the advice. */
     private static final int MAX_LINES_CHARS = 3_500;
 
-    private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm 'UTC'", Locale.ROOT).withZone(ZoneOffset.UTC);
-    private static final String IF_STOLEN = "If you did not ask for this, contact the pool's operator at once: somebody else may have your link.";
+    private static final DateTimeFormatter TIME =
+            DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm 'UTC'", Locale.ROOT).withZone(ZoneOffset.UTC);
+    private static final String IF_STOLEN =
+            "If you did not ask for this, contact the pool's operator at once: somebody else may have your link.";
 
     private AlertTexts() {}
 
@@ -36,17 +38,24 @@ final class AlertTexts {
 
     static String addressChange(RegisteredAccount account, String ticker, long atMillis) {
         List<Payout.Part> parts = account.settings().payout(ticker).payTo();
-        String addresses = parts.isEmpty() ? "no address" : parts.stream()
-                .map(part -> parts.size() == 1 ? part.address() : part.address() + " (" + BigDecimal.valueOf(part.basisPoints(), 2) + "%)")
-                .collect(Collectors.joining(", "));
-        return ticker + " payouts " + account.pendingChange(ticker, atMillis)
-                .map(change -> "will go to " + addresses + " from " + time(change.effectiveMillis()) + ", or once the operator approves.")
-                .orElse("go to " + addresses + " as of " + time(atMillis) + ". No change is pending.");
+        String addresses = parts.isEmpty()
+                ? "no address"
+                : parts.stream()
+                        .map(part -> parts.size() == 1
+                                ? part.address()
+                                : part.address() + " (" + BigDecimal.valueOf(part.basisPoints(), 2) + "%)")
+                        .collect(Collectors.joining(", "));
+        return ticker + " payouts "
+                + account.pendingChange(ticker, atMillis)
+                        .map(change -> "will go to " + addresses + " from " + time(change.effectiveMillis())
+                                + ", or once the operator approves.")
+                        .orElse("go to " + addresses + " as of " + time(atMillis) + ". No change is pending.");
     }
 
     static String payout(TransferRecord transfer, Network coin) {
-        return time(transfer.epochMillis()) + ": " + CoinUnit.of(coin).format(transfer.total()) + " " + coin.rules().ticker()
-                + " to " + String.join(", ", transfer.amounts().keySet());
+        return time(transfer.epochMillis()) + ": " + CoinUnit.of(coin).format(transfer.total()) + " "
+                + coin.rules().ticker() + " to "
+                + String.join(", ", transfer.amounts().keySet());
     }
 
     /** Anybody can log in under an account, so the name is reduced to characters that form no link and no sentence. */
@@ -72,7 +81,8 @@ final class AlertTexts {
             case WORKERS -> "Your account's page shows which workers are still offline.";
             case PAYOUTS -> "Your account's page shows the transaction and its network fee once it is sent.";
         };
-        return (count > lines.size() ? "The latest " + lines.size() + " of " + count + ":\n" : "") + String.join("\n", lines) + "\n\n" + advice;
+        return (count > lines.size() ? "The latest " + lines.size() + " of " + count + ":\n" : "")
+                + String.join("\n", lines) + "\n\n" + advice;
     }
 
     private static String time(long epochMillis) {

@@ -1,7 +1,7 @@
 package io.otedama.gateway.alert;
 
-import java.time.Duration;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -49,7 +49,8 @@ public enum Channel {
 
     static Optional<Channel> of(String address) {
         return Stream.of(values())
-                .filter(channel -> address.length() <= MAX_ADDRESS_CHARS && channel.addresses.matcher(address).matches())
+                .filter(channel -> address.length() <= MAX_ADDRESS_CHARS
+                        && channel.addresses.matcher(address).matches())
                 .findAny();
     }
 

@@ -70,7 +70,8 @@ final class ConfirmationCodes {
     private void requireFewerThan(int limit, Predicate<Code> counts) {
         List<Code> counted = lastDay.stream().filter(counts).toList();
         if (counted.size() >= limit) {
-            throw new TooManyCodesException(Duration.ofNanos(DAY_NS - counted.get(0).ageNs()));
+            throw new TooManyCodesException(
+                    Duration.ofNanos(DAY_NS - counted.get(0).ageNs()));
         }
     }
 

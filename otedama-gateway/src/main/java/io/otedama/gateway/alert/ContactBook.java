@@ -57,16 +57,24 @@ final class ContactBook {
         Map<String, Contact> details = new HashMap<>();
         Map<String, Entry> latest = new TreeMap<>(journaled);
         Stream.concat(stored.stream(), byAccount.values().stream()).forEach(entry -> {
-            entry.contacts().stream().filter(contact -> !contact.address().isEmpty()).forEach(contact -> details.put(contact.id(), contact));
+            entry.contacts().stream()
+                    .filter(contact -> !contact.address().isEmpty())
+                    .forEach(contact -> details.put(contact.id(), contact));
             latest.merge(entry.account(), entry, BinaryOperator.maxBy(Comparator.comparingLong(Entry::changedAt)));
         });
-        latest.replaceAll((account, entry) -> new Entry(account, entry.changedAt(),
-                entry.contacts().stream().map(contact -> details.getOrDefault(contact.id(), contact)).toList()));
+        latest.replaceAll((account, entry) -> new Entry(
+                account,
+                entry.changedAt(),
+                entry.contacts().stream()
+                        .map(contact -> details.getOrDefault(contact.id(), contact))
+                        .toList()));
         byAccount.putAll(latest);
         if (!Set.copyOf(stored).equals(Set.copyOf(latest.values()))) {
             file.write(List.copyOf(latest.values()));
         }
-        writeIds(latest.values().stream().filter(entry -> isNewer(entry, journaled.get(entry.account()))).toList());
+        writeIds(latest.values().stream()
+                .filter(entry -> isNewer(entry, journaled.get(entry.account())))
+                .toList());
         isLoaded = true;
     }
 
@@ -80,7 +88,10 @@ final class ContactBook {
             if (shared.listsContacts() && !shared.isRevoked()) {
                 String account = shared.id().substring(SharedCredentials.CONTACTS_PREFIX.length());
                 String[] words = shared.content().split(" ", -1);
-                List<Contact> contacts = Stream.of(words).skip(1).map(id -> new Contact(id, "", true, true)).toList();
+                List<Contact> contacts = Stream.of(words)
+                        .skip(1)
+                        .map(id -> new Contact(id, "", true, true))
+                        .toList();
                 entries.put(account, new Entry(account, Long.parseLong(words[0]), contacts));
             }
         }
@@ -88,12 +99,14 @@ final class ContactBook {
     }
 
     private void writeIds(List<Entry> entries) {
-journal.get().write(entries.stream().map(ContactBook::withoutDetails).toList());
+        journal.get().write(entries.stream().map(ContactBook::withoutDetails).toList());
     }
 
     private static SharedCredentials.Entry withoutDetails(Entry entry) {
-        String ids = entry.contacts().stream().map(contact -> " " + contact.id()).collect(Collectors.joining());
-        return new SharedCredentials.Entry(SharedCredentials.CONTACTS_PREFIX + entry.account(), entry.changedAt() + ids, Long.MAX_VALUE);
+        String ids =
+                entry.contacts().stream().map(contact -> " " + contact.id()).collect(Collectors.joining());
+        return new SharedCredentials.Entry(
+                SharedCredentials.CONTACTS_PREFIX + entry.account(), entry.changedAt() + ids, Long.MAX_VALUE);
     }
 
     boolean isLoaded() {
@@ -116,8 +129,11 @@ journal.get().write(entries.stream().map(ContactBook::withoutDetails).toList());
     /** Returns the accounts with a contact whose address is missing. */
     List<String> incompleteAccounts() {
         return byAccount.values().stream()
-                .filter(entry -> entry.contacts().stream().anyMatch(contact -> contact.address().isEmpty()))
-                .map(Entry::account).sorted().toList();
+                .filter(entry -> entry.contacts().stream()
+                        .anyMatch(contact -> contact.address().isEmpty()))
+                .map(Entry::account)
+                .sorted()
+                .toList();
     }
 
     void requireRoom(String account, Contact contact) {
@@ -125,10 +141,17 @@ journal.get().write(entries.stream().map(ContactBook::withoutDetails).toList());
             return;
         }
         if (of(account).size() >= MAX_PER_ACCOUNT) {
-            throw new ConfigurationException("address", "an account has at most " + MAX_PER_ACCOUNT + " contacts", "Erase one first");
+            throw new ConfigurationException(
+                    "address", "an account has at most " + MAX_PER_ACCOUNT + " contacts", "Erase one first");
         }
-        if (byAccount.values().stream().mapToInt(entry -> entry.contacts().size()).sum() >= MAX_CONTACTS) {
-            throw new ConfigurationException("address", "the pool has reached its limit of " + MAX_CONTACTS + " contacts", "Ask the operator to erase unused ones");
+        if (byAccount.values().stream()
+                        .mapToInt(entry -> entry.contacts().size())
+                        .sum()
+                >= MAX_CONTACTS) {
+            throw new ConfigurationException(
+                    "address",
+                    "the pool has reached its limit of " + MAX_CONTACTS + " contacts",
+                    "Ask the operator to erase unused ones");
         }
     }
 
@@ -144,8 +167,14 @@ journal.get().write(entries.stream().map(ContactBook::withoutDetails).toList());
     private void replace(String account, String id, List<Contact> replacement, long nowMillis) {
         load(); // A file that was just copied here must not be overwritten.
         Entry old = byAccount.getOrDefault(account, new Entry(account, 0, List.of()));
-        Entry changed = new Entry(account, Math.max(nowMillis, old.changedAt() + 1),
-                Stream.concat(old.contacts().stream().filter(contact -> !contact.id().equals(id)), replacement.stream()).toList());
+        Entry changed = new Entry(
+                account,
+                Math.max(nowMillis, old.changedAt() + 1),
+                Stream.concat(
+                                old.contacts().stream()
+                                        .filter(contact -> !contact.id().equals(id)),
+                                replacement.stream())
+                        .toList());
         Map<String, Entry> all = new TreeMap<>(byAccount);
         all.put(account, changed);
         writeIds(List.of(changed));

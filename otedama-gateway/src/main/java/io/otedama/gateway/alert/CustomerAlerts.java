@@ -1,8 +1,5 @@
 package io.otedama.gateway.alert;
 
-import java.util.function.Function;
-import java.util.Optional;
-import java.util.Collection;
 import io.otedama.account.Contacts;
 import io.otedama.account.RegisteredAccount;
 import io.otedama.chain.Network;
@@ -19,15 +16,17 @@ import io.otedama.spi.SharedCredentials;
 import io.otedama.spi.TransferRecord;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.Predicate;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -65,17 +64,25 @@ public final class CustomerAlerts implements PoolListener, AutoCloseable {
 
     /** What the queue's file holds; null until it is read. Guarded by this. */
     private @Nullable List<AlertQueue.Message> saved;
+
     private long savedNs;
     private boolean hasRepeatedWarnings;
 
-    public CustomerAlerts(Path data, Map<Channel, Channel.Server> servers, Function<String, Optional<RegisteredAccount>> namedAccounts, Supplier<SharedCredentials> journal, PoolClock clock) {
+    public CustomerAlerts(
+            Path data,
+            Map<Channel, Channel.Server> servers,
+            Function<String, Optional<RegisteredAccount>> namedAccounts,
+            Supplier<SharedCredentials> journal,
+            PoolClock clock) {
         this.book = new ContactBook(data.resolve(CONTACTS_FILE), journal);
         this.queue = new AlertQueue(clock);
         this.queueFile = new ListFile<>(data.resolve(QUEUE_FILE), AlertQueue.Message.class);
         this.namedAccounts = namedAccounts;
         this.clock = clock;
-        servers.forEach((channel, server) -> senders.put(channel, new AlertSender(channel, server, book, queue, clock)));
-        this.subscriptions = new Subscriptions(book, senders, name -> namedAccounts.apply(name).isPresent(), clock);
+        servers.forEach(
+                (channel, server) -> senders.put(channel, new AlertSender(channel, server, book, queue, clock)));
+        this.subscriptions = new Subscriptions(
+                book, senders, name -> namedAccounts.apply(name).isPresent(), clock);
     }
 
     public Subscriptions subscriptions() {
@@ -86,7 +93,8 @@ public final class CustomerAlerts implements PoolListener, AutoCloseable {
         for (Channel channel : senders.keySet()) {
             ScheduledExecutorService thread = Threads.scheduler("otedama-alerts");
             threads.add(thread);
-            var unused = thread.scheduleWithFixedDelay(() -> sendNext(channel), SEND_INTERVAL_MS, SEND_INTERVAL_MS, TimeUnit.MILLISECONDS);
+            var unused = thread.scheduleWithFixedDelay(
+                    () -> sendNext(channel), SEND_INTERVAL_MS, SEND_INTERVAL_MS, TimeUnit.MILLISECONDS);
         }
     }
 
@@ -102,7 +110,9 @@ public final class CustomerAlerts implements PoolListener, AutoCloseable {
         }
         try {
             book.load();
-            queue.retain(to -> book.find(to.account(), to.contactId()).filter(to.topic()::isWantedBy).isPresent());
+            queue.retain(to -> book.find(to.account(), to.contactId())
+                    .filter(to.topic()::isWantedBy)
+                    .isPresent());
             if (!hasRepeatedWarnings) {
                 book.accounts().forEach(name -> namedAccounts.apply(name).ifPresent(this::repeatWarnings));
                 hasRepeatedWarnings = true;
@@ -120,7 +130,8 @@ public final class CustomerAlerts implements PoolListener, AutoCloseable {
     }
 
     private void warn(RegisteredAccount account, Collection<String> tickers, long atMillis) {
-        tickers.forEach(ticker -> alert(account.name(), Topic.ADDRESS, () -> AlertTexts.addressChange(account, ticker, atMillis)));
+        tickers.forEach(ticker ->
+                alert(account.name(), Topic.ADDRESS, () -> AlertTexts.addressChange(account, ticker, atMillis)));
     }
 
     private List<AlertQueue.Message> readQueue() {
@@ -136,7 +147,7 @@ public final class CustomerAlerts implements PoolListener, AutoCloseable {
     public void onRecord(RecordView record, Network coin) {
         if (record.type() == RecordType.ACCOUNT) {
             AccountRecord change = AccountRecord.of(record);
-warn(change.account(), change.changedPayTo(), record.epochMillis());
+            warn(change.account(), change.changedPayTo(), record.epochMillis());
         } else if (record.type() == RecordType.TRANSFER) {
             TransferRecord transfer = TransferRecord.of(record);
             if (!transfer.isCharge() && transfer.total() > 0) {
@@ -151,7 +162,9 @@ warn(change.account(), change.changedPayTo(), record.epochMillis());
             alert(silent.account(), Topic.WORKERS, () -> AlertTexts.offline(silent, silent.lastShareMillis()));
         } else if (event instanceof PoolEvent.WorkerResumed resumed) {
             for (Contacts.Contact contact : book.of(resumed.account())) {
-                queue.withdraw(new AlertQueue.Recipient(resumed.account(), contact.id(), Topic.WORKERS), AlertTexts.offline(resumed, resumed.silentSinceMillis()));
+                queue.withdraw(
+                        new AlertQueue.Recipient(resumed.account(), contact.id(), Topic.WORKERS),
+                        AlertTexts.offline(resumed, resumed.silentSinceMillis()));
             }
         }
     }
@@ -159,7 +172,8 @@ warn(change.account(), change.changedPayTo(), record.epochMillis());
     void alert(String account, Topic topic, Supplier<String> line) {
         for (Contacts.Contact contact : book.of(account)) {
             if (topic.isWantedBy(contact)) {
-                queue.add(new AlertQueue.Message(new AlertQueue.Recipient(account, contact.id(), topic), 1, List.of(line.get())));
+                queue.add(new AlertQueue.Message(
+                        new AlertQueue.Recipient(account, contact.id(), topic), 1, List.of(line.get())));
                 hasNewAlerts.set(true);
             }
         }
@@ -190,24 +204,32 @@ warn(change.account(), change.changedPayTo(), record.epochMillis());
         String failure = loadFailure != null ? loadFailure : saveFailure;
         List<String> incomplete = book.incompleteAccounts();
         if (failure != null || !incomplete.isEmpty()) {
-            return ComponentHealth.degraded(NAME, failure != null ? failure : "This host lacks contacts of " + names(incomplete))
-                    .because("CONTACTS_UNAVAILABLE", "customers' contacts or alerts cannot be read or saved, so they may miss a warning",
+            return ComponentHealth.degraded(
+                            NAME, failure != null ? failure : "This host lacks contacts of " + names(incomplete))
+                    .because(
+                            "CONTACTS_UNAVAILABLE",
+                            "customers' contacts or alerts cannot be read or saved, so they may miss a warning",
                             "Check that the data directory is writable, and copy contacts.json into it from the previous leader or a backup."
-                            + " If there is no copy, delete a damaged file, and erase missing contacts on their accounts' pages so that the customers can add them again.");
+                                    + " If there is no copy, delete a damaged file, and erase missing contacts on their accounts' pages so that the customers can add them again.");
         }
-        List<String> unreached = queue.unreachedAccounts(to -> book.find(to.account(), to.contactId()).isPresent()
-                && senders.values().stream().allMatch(sender -> sender.addressOf(to).isEmpty()));
+        List<String> unreached = queue.unreachedAccounts(
+                to -> book.find(to.account(), to.contactId()).isPresent()
+                        && senders.values().stream()
+                                .allMatch(sender -> sender.addressOf(to).isEmpty()));
         return unreached.isEmpty()
                 ? ComponentHealth.up(NAME, "no alert is overdue")
                 : ComponentHealth.degraded(NAME, "Alerts cannot be delivered for " + names(unreached))
-                        .because("ALERTS_UNDELIVERED", "a customer's alerts cannot be delivered",
+                        .because(
+                                "ALERTS_UNDELIVERED",
+                                "a customer's alerts cannot be delivered",
                                 "Run 'notify test', and check that the server may send to other domains. If a contact no longer"
-                                + " exists, erase it on its account's page.");
+                                        + " exists, erase it on its account's page.");
     }
 
     private static String names(List<String> accounts) {
         int more = accounts.size() - MAX_NAMED_ACCOUNTS;
-        return accounts.stream().limit(MAX_NAMED_ACCOUNTS).collect(Collectors.joining(", ")) + (more > 0 ? " and " + more + " more" : "");
+        return accounts.stream().limit(MAX_NAMED_ACCOUNTS).collect(Collectors.joining(", "))
+                + (more > 0 ? " and " + more + " more" : "");
     }
 
     @Override

@@ -13,7 +13,10 @@ import java.util.List;
 final class ListFile<T> {
     private static final int FORMAT = 1;
     private static final ObjectMapper JSON = new ObjectMapper()
-            .enable(DeserializationFeature.FAIL_ON_MISSING_CREATOR_PROPERTIES, DeserializationFeature.FAIL_ON_NULL_CREATOR_PROPERTIES, DeserializationFeature.FAIL_ON_TRAILING_TOKENS);
+            .enable(
+                    DeserializationFeature.FAIL_ON_MISSING_CREATOR_PROPERTIES,
+                    DeserializationFeature.FAIL_ON_NULL_CREATOR_PROPERTIES,
+                    DeserializationFeature.FAIL_ON_TRAILING_TOKENS);
 
     private final Path path;
     private final Class<T> type;
@@ -35,7 +38,8 @@ final class ListFile<T> {
             return List.of();
         }
         try {
-            Content<T> content = JSON.readValue(path.toFile(), JSON.getTypeFactory().constructParametricType(Content.class, type));
+            Content<T> content =
+                    JSON.readValue(path.toFile(), JSON.getTypeFactory().constructParametricType(Content.class, type));
             if (content == null || content.format() != FORMAT) {
                 throw new PoolException(path.getFileName() + " has an unknown format");
             }

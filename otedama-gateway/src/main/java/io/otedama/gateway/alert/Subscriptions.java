@@ -18,7 +18,8 @@ public final class Subscriptions implements Contacts {
     private final ConfirmationCodes codes;
     private final PoolClock clock;
 
-    Subscriptions(ContactBook book, Map<Channel, AlertSender> senders, Predicate<String> isNamedAccount, PoolClock clock) {
+    Subscriptions(
+            ContactBook book, Map<Channel, AlertSender> senders, Predicate<String> isNamedAccount, PoolClock clock) {
         this.book = book;
         this.senders = senders;
         this.isNamedAccount = isNamedAccount;
@@ -33,7 +34,8 @@ public final class Subscriptions implements Contacts {
     @Override
     public List<Contact> list(String account) {
         if (!isNamedAccount.test(account)) {
-            throw new ConfigurationException("account", "is not a named account", "Use a registered name, in lower case");
+            throw new ConfigurationException(
+                    "account", "is not a named account", "Use a registered name, in lower case");
         }
         if (!book.isLoaded()) {
             book.load();
@@ -44,12 +46,15 @@ public final class Subscriptions implements Contacts {
     @Override
     public synchronized void subscribe(String account, String address, boolean workers, boolean payouts) {
         String typed = address.strip();
-        AlertSender sender = senderTo(typed).orElseThrow(() -> new ConfigurationException(
-                "address", "is not one that this pool can send to",
-                "Enter " + channels().stream().map(Channel::description).collect(Collectors.joining(" or "))));
+        AlertSender sender = senderTo(typed)
+                .orElseThrow(() -> new ConfigurationException(
+                        "address",
+                        "is not one that this pool can send to",
+                        "Enter " + channels().stream().map(Channel::description).collect(Collectors.joining(" or "))));
         // An existing contact keeps its spelling, because another one may be somebody else's mailbox.
         Contact contact = list(account).stream()
-                .filter(existing -> existing.address().equalsIgnoreCase(typed)).findAny()
+                .filter(existing -> existing.address().equalsIgnoreCase(typed))
+                .findAny()
                 .map(existing -> new Contact(existing.id(), existing.address(), workers, payouts))
                 .orElseGet(() -> new Contact(UUID.randomUUID().toString(), typed, workers, payouts));
         book.requireRoom(account, contact);
@@ -60,9 +65,11 @@ public final class Subscriptions implements Contacts {
     @Override
     public synchronized void unsubscribe(String account, String contactId) {
         Contact contact = existing(account, contactId);
-        AlertSender sender = senderTo(contact.address()).orElseThrow(() -> new ConfigurationException(
-                "id", "is a contact that the pool cannot reach", "Ask the operator to erase it"));
-        String code = codes.issue(account, contact.address(), () -> book.erase(account, contactId, clock.epochMillis()));
+        AlertSender sender = senderTo(contact.address())
+                .orElseThrow(() -> new ConfigurationException(
+                        "id", "is a contact that the pool cannot reach", "Ask the operator to erase it"));
+        String code =
+                codes.issue(account, contact.address(), () -> book.erase(account, contactId, clock.epochMillis()));
         sender.sendCode(account, contact.address(), AlertTexts.erasure(account, code));
     }
 
@@ -77,8 +84,11 @@ public final class Subscriptions implements Contacts {
     }
 
     private Contact existing(String account, String id) {
-        return list(account).stream().filter(contact -> contact.id().equals(id)).findAny()
-                .orElseThrow(() -> new ConfigurationException("id", "is not a contact of this account", "List the contacts again"));
+        return list(account).stream()
+                .filter(contact -> contact.id().equals(id))
+                .findAny()
+                .orElseThrow(() -> new ConfigurationException(
+                        "id", "is not a contact of this account", "List the contacts again"));
     }
 
     private Optional<AlertSender> senderTo(String address) {

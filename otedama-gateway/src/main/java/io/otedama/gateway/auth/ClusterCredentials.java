@@ -112,8 +112,7 @@ final class ClusterCredentials {
                 .filter(entry -> !entry.shared() && entry.key().isValidAt(nowMillis))
                 .forEach(entry -> changes.add(encode(entry)));
         merged.values().stream()
-                .filter(stored ->
-                        isValid(stored, nowMillis) && !local.containsKey(stored.id()))
+                .filter(stored -> isValid(stored, nowMillis) && !local.containsKey(stored.id()))
                 .forEach(stored -> changes.add(SharedCredentials.Entry.revoked(stored.id(), stored.untilMillis())));
         write(changes);
     }
@@ -124,7 +123,9 @@ final class ClusterCredentials {
 
     /** @throws PoolException if this host shares its credentials, but cannot write to the journal */
     void requireWritable(Collection<Entry> local) {
-        if (!is(Role.LEADER) && (!journal().values().stream().allMatch(SharedCredentials.Entry::listsContacts) || local.stream().anyMatch(Entry::shared))) {
+        if (!is(Role.LEADER)
+                && (!journal().values().stream().allMatch(SharedCredentials.Entry::listsContacts)
+                        || local.stream().anyMatch(Entry::shared))) {
             throw new PoolException(
                     "Nothing was changed, because the cluster shares its keys and tokens. Send this request to the leader, once its pool has started");
         }

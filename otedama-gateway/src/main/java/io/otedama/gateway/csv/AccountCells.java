@@ -145,7 +145,10 @@ record AccountCells(boolean usesDecimalComma) {
         if (number.signum() <= 0 || number.stripTrailingZeros().scale() > 0) {
             return false;
         }
-        long dust = chainOf(ticker).map(chain -> chain.rules().fees()).orElse(ChainRules.Fees.USUAL).dust();
+        long dust = chainOf(ticker)
+                .map(chain -> chain.rules().fees())
+                .orElse(ChainRules.Fees.USUAL)
+                .dust();
         return !isCoinInHeading || number.compareTo(BigDecimal.valueOf(dust)) >= 0;
     }
 

@@ -23,7 +23,7 @@ enum AccountField {
     /** Words of a heading whose column would cost somebody money if it were ignored. */
     private static final Pattern ABOUT_MONEY = Pattern.compile(
             "(?i)balance|saldo|unpaid|outstanding|pending|amount|credit|\\b(owed|owing|due|fees?|rate|sats?|satoshis?|frozen)\\b"
- + "|commission|\\bpay|wallet|threshold|minimum|\\bhold\\b|add?r");
+                    + "|commission|\\bpay|wallet|threshold|minimum|\\bhold\\b|add?r");
 
     private static final Pattern CONTACT_ADDRESS =
             Pattern.compile("(?i)(e ?mail|mail|mailing|postal|street|billing|ip) ?address");
@@ -47,7 +47,8 @@ enum AccountField {
         String words = heading.replaceAll("[\\h_-]+", " ");
         List<String> known = Stream.of(values()).map(AccountField::heading).toList();
         return !CONTACT_ADDRESS.matcher(words).matches()
-                && (ABOUT_MONEY.matcher(words).find() || NearestKey.of(words, known).isPresent());
+                && (ABOUT_MONEY.matcher(words).find()
+                        || NearestKey.of(words, known).isPresent());
     }
 
     /** Returns whether each coin has a column of its own. */

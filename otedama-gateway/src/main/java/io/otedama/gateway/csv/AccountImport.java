@@ -120,14 +120,17 @@ public final class AccountImport {
     /** The cells give away a heading in another language, and the decimals that an unquoted comma has split off. */
     private boolean mayBeAboutMoney(Column column) {
         Optional<Column> amountBefore = columns.entrySet().stream()
-                .filter(known -> known.getKey().field().hasDecimals() && known.getValue().index() == column.index() - 1)
+                .filter(known ->
+                        known.getKey().field().hasDecimals() && known.getValue().index() == column.index() - 1)
                 .map(Map.Entry::getValue)
                 .findAny();
         return AccountField.resemblesField(csv.heading(column))
                 || primaryTicker.equalsIgnoreCase(column.name())
                 || primaryTicker.equalsIgnoreCase(column.unit())
                 || csv.hasRow(row -> isAmount(row.cell(column))
-                        || amountBefore.filter(before -> isAmount(row.cell(before) + "," + row.cell(column))).isPresent());
+                        || amountBefore
+                                .filter(before -> isAmount(row.cell(before) + "," + row.cell(column)))
+                                .isPresent());
     }
 
     private static boolean isAmount(String cell) {
@@ -137,13 +140,15 @@ public final class AccountImport {
     /** Each coin has a ledger of its own, and a file must take effect in one of them to be all or nothing. */
     private String balancesTicker() {
         Optional<String> other = columns.keySet().stream()
-                .filter(key -> key.field() == AccountField.OPENING_BALANCE && !key.ticker().equals(primaryTicker))
+                .filter(key -> key.field() == AccountField.OPENING_BALANCE
+                        && !key.ticker().equals(primaryTicker))
                 .map(Key::ticker)
                 .min(Comparator.naturalOrder());
         if (other.isPresent() && columns.size() > 2) {
             throw csv.headingProblem(
                     "has opening balances in " + other.get() + ", which is not the pool's primary coin",
-                    "Write them in " + primaryTicker + ". Those of a merge-mined coin need a file of their own, with only"
+                    "Write them in " + primaryTicker
+                            + ". Those of a merge-mined coin need a file of their own, with only"
                             + " the names and that column");
         }
         return other.orElse(primaryTicker);
@@ -165,7 +170,8 @@ public final class AccountImport {
                 report,
                 ignoredHeadings.isEmpty()
                         ? List.of()
-                        : List.of("These columns are ignored: " + Details.list(ignoredHeadings, ignoredHeadings.size())));
+                        : List.of(
+                                "These columns are ignored: " + Details.list(ignoredHeadings, ignoredHeadings.size())));
     }
 
     /** Returns the action whose report lists up to {@link #MAX_LISTED} changes. */
@@ -225,7 +231,10 @@ public final class AccountImport {
                 }
             });
             Long balance = cell(AccountField.OPENING_BALANCE, ledgerTicker, this::openingBalance);
-            if (balance != null && version == null && name != null && SUM_ROW.matcher(name).matches()) {
+            if (balance != null
+                    && version == null
+                    && name != null
+                    && SUM_ROW.matcher(name).matches()) {
                 problems.add(new ConfigProblem(
                         "",
                         "looks like the sum of the other rows",
@@ -235,7 +244,10 @@ public final class AccountImport {
                 throw new ConfigurationException(problems);
             }
             return new ImportAccountsAction.Row(
-                    row.line(), name, version == null ? 0 : version, adopt != null && adopt,
+                    row.line(),
+                    name,
+                    version == null ? 0 : version,
+                    adopt != null && adopt,
                     ledgerTicker.equals(primaryTicker) ? edits : List.of(),
                     balance);
         }

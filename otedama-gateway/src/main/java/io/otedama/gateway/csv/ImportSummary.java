@@ -19,8 +19,14 @@ import org.jspecify.annotations.Nullable;
  *
  * @see ImportAccountsAction.Report
  */
-public record ImportSummary(int created, int changed, int unchanged, int addressChanges, List<Change> changes,
-        ImportAccountsAction.Balances openingBalances, List<String> warnings) {
+public record ImportSummary(
+        int created,
+        int changed,
+        int unchanged,
+        int addressChanges,
+        List<Change> changes,
+        ImportAccountsAction.Balances openingBalances,
+        List<String> warnings) {
     /**
      * The change of one account.
      *
@@ -41,13 +47,17 @@ public record ImportSummary(int created, int changed, int unchanged, int address
                 report.unchanged(),
                 report.addressChanges(),
                 report.changes().stream()
-                        .map(change -> describe(change, report.openingBalances().ticker(), ticker -> units.computeIfAbsent(ticker, AccountCells::unitOf)))
+                        .map(change -> describe(
+                                change,
+                                report.openingBalances().ticker(),
+                                ticker -> units.computeIfAbsent(ticker, AccountCells::unitOf)))
                         .toList(),
                 report.openingBalances(),
                 Stream.concat(fileWarnings.stream(), report.warnings().stream()).toList());
     }
 
-    private static Change describe(ImportAccountsAction.Change change, String balanceTicker, Function<String, CoinUnit> units) {
+    private static Change describe(
+            ImportAccountsAction.Change change, String balanceTicker, Function<String, CoinUnit> units) {
         RegisteredAccount account = change.after().account();
         boolean isNew = change.before() == null;
         Account before = Objects.requireNonNullElse(change.before(), Account.named(account.name()));

@@ -56,7 +56,10 @@ public final class ReplyWriter {
 
     static Rendered render(ApiRoute route, Reply reply, Caller caller) {
         byte[] body = reply.body();
-        boolean cacheable = route.isRead() && !route.permission().isAdmin() && route.permission() != Permission.OWNER && reply.status() == 200;
+        boolean cacheable = route.isRead()
+                && !route.permission().isAdmin()
+                && route.permission() != Permission.OWNER
+                && reply.status() == 200;
         String cacheControl = !cacheable ? "no-store" : caller.isAnonymous() ? "no-cache" : "private, no-cache";
         String etag = route.isRead() && reply.status() == 200 ? etag(body) : null;
         return new Rendered(reply.status(), body, reply.contentType(), cacheControl, etag, 0);

@@ -66,15 +66,20 @@ record Digest(Kind kind, long count, List<Notification> newest, Map<String, Long
         String latest = count > newest.size() ? "the latest:\n" + lines : lines;
         if (accounts.isEmpty() || (count == newest.size() && fits.test(latest))) {
             int length = latest.codePointCount(0, latest.length());
-            return longest(length, kept -> kept == length ? latest : latest.substring(0, latest.offsetByCodePoints(0, kept)) + "…", fits);
+            return longest(
+                    length,
+                    kept -> kept == length ? latest : latest.substring(0, latest.offsetByCodePoints(0, kept)) + "…",
+                    fits);
         }
         List<String> names = accounts.entrySet().stream()
                 .sorted(Map.Entry.<String, Long>comparingByValue().reversed().thenComparing(Map.Entry::getKey))
                 .map(Map.Entry::getKey)
                 .toList();
-        long unnamed = count - accounts.values().stream().mapToLong(Long::longValue).sum();
+        long unnamed =
+                count - accounts.values().stream().mapToLong(Long::longValue).sum();
         String others = unnamed > 0 ? "\nother workers: " + unnamed : "";
-        String counts = names.stream().map(name -> name + ": " + accounts.get(name)).collect(Collectors.joining("\n")) + others;
+        String counts =
+                names.stream().map(name -> name + ": " + accounts.get(name)).collect(Collectors.joining("\n")) + others;
         return Stream.of(counts + "\n\n" + latest, counts)
                 .filter(fits)
                 .findFirst()

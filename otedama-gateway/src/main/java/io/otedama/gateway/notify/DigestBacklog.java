@@ -48,7 +48,9 @@ final class DigestBacklog implements Backlog {
     public void remove(Digest message) {
         digests.computeIfPresent(
                 message.kind(), (kind, current) -> current.count() == message.count() ? null : current.since(message));
-        message.accounts().forEach((account, sent) -> offlineByAccount.computeIfPresent(account, (name, all) -> all > sent ? Long.valueOf(all - sent) : null));
+        message.accounts()
+                .forEach((account, sent) -> offlineByAccount.computeIfPresent(
+                        account, (name, all) -> all > sent ? Long.valueOf(all - sent) : null));
     }
 
     @Override

@@ -1,10 +1,10 @@
 package io.otedama.gateway.notify;
 
-import io.otedama.gateway.alert.Channel;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.MissingNode;
+import io.otedama.gateway.alert.Channel;
 import io.otedama.gateway.notify.Delivery.DeliveryRejectedException;
 import io.otedama.gateway.notify.Delivery.DeliveryRejectedException.Scope;
 import io.otedama.gateway.notify.NotifyTarget.Form;
@@ -107,7 +107,10 @@ final class HttpDelivery implements Delivery {
         if (rejection.isPresent()) {
             int status = rejection.get().response().statusCode();
             boolean isUnknownOrBlocked = status == 400 || status == 403;
-            throw new Channel.RejectedException(status, isUnknownOrBlocked, rejection.get().toException(clock.epochMillis()).retryAfter());
+            throw new Channel.RejectedException(
+                    status,
+                    isUnknownOrBlocked,
+                    rejection.get().toException(clock.epochMillis()).retryAfter());
         }
     }
 
@@ -166,26 +169,31 @@ final class HttpDelivery implements Delivery {
             case NTFY ->
                 newAuthorizedRequest(target.to())
                         .header("Title", digest.title())
-                        .POST(BodyPublishers.ofString(digest.text(text -> text.getBytes(StandardCharsets.UTF_8).length <= MAX_NTFY_BYTES)))
+                        .POST(BodyPublishers.ofString(
+                                digest.text(text -> text.getBytes(StandardCharsets.UTF_8).length <= MAX_NTFY_BYTES)))
                         .build();
             case DISCORD ->
                 json(
                         withWaitParameter(target.to()),
                         Map.of(
                                 "content",
-                                fitted(digest, text -> "**" + digest.title() + "**\n" + escapeMarkdown(text), MAX_DISCORD_CHARS),
+                                fitted(
+                                        digest,
+                                        text -> "**" + digest.title() + "**\n" + escapeMarkdown(text),
+                                        MAX_DISCORD_CHARS),
                                 "flags",
                                 SUPPRESS_EMBEDS,
                                 "allowed_mentions",
                                 Map.of("parse", List.of())));
-case TELEGRAM -> telegram(chat, fitted(digest, text -> digest.title() + "\n" + text, MAX_TELEGRAM_CHARS));
+            case TELEGRAM -> telegram(chat, fitted(digest, text -> digest.title() + "\n" + text, MAX_TELEGRAM_CHARS));
             case EVENTS -> json(target.to(), eventPayload(digest));
             default -> json(target.to(), webhookPayload(digest));
         };
     }
 
     private HttpRequest telegram(String chatId, String text) throws IOException {
-        return json((target.server().isEmpty() ? TELEGRAM : target.server()) + "/bot" + target.secret() + "/sendMessage",
+        return json(
+                (target.server().isEmpty() ? TELEGRAM : target.server()) + "/bot" + target.secret() + "/sendMessage",
                 Map.of("chat_id", chatId, "text", text, "link_preview_options", Map.of("is_disabled", true)));
     }
 

@@ -1,6 +1,5 @@
 package io.otedama.gateway.notify;
 
-import java.util.function.BiConsumer;
 import io.otedama.Pool;
 import io.otedama.PoolCoin;
 import io.otedama.WorkerSnapshot;
@@ -24,6 +23,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /** Reads the journal and produces notifications for blocks, payments and changed payout addresses. Not thread-safe. */

@@ -1,6 +1,5 @@
 package io.otedama.gateway.notify;
 
-import org.eclipse.angus.mail.smtp.SMTPAddressFailedException;
 import io.otedama.gateway.alert.Channel;
 import io.otedama.gateway.notify.Delivery.DeliveryRejectedException;
 import io.otedama.gateway.notify.Delivery.DeliveryRejectedException.Scope;
@@ -19,6 +18,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Properties;
 import javax.net.SocketFactory;
+import org.eclipse.angus.mail.smtp.SMTPAddressFailedException;
 import org.eclipse.angus.mail.smtp.SMTPSendFailedException;
 
 /**
@@ -84,8 +84,11 @@ final class MailDelivery implements Delivery {
         try {
             sendTo(to, subject, text, CUSTOMER_TIMEOUT_MS);
         } catch (IOException e) {
-            if (e.getCause() != null && e.getCause().getCause() instanceof SMTPAddressFailedException rejected && rejected.getReturnCode() > 0) {
-                throw new Channel.RejectedException(rejected.getReturnCode(), rejected.getReturnCode() >= 500, Duration.ZERO);
+            if (e.getCause() != null
+                    && e.getCause().getCause() instanceof SMTPAddressFailedException rejected
+                    && rejected.getReturnCode() > 0) {
+                throw new Channel.RejectedException(
+                        rejected.getReturnCode(), rejected.getReturnCode() >= 500, Duration.ZERO);
             }
             throw e;
         }

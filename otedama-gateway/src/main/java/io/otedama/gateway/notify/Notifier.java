@@ -1,14 +1,12 @@
 package io.otedama.gateway.notify;
 
-import java.util.Optional;
-import java.util.EnumMap;
-import io.otedama.gateway.alert.CustomerAlerts;
-import io.otedama.gateway.alert.Subscriptions;
-import io.otedama.gateway.alert.Channel;
 import io.otedama.Pool;
 import io.otedama.PoolState;
 import io.otedama.annotation.Internal;
 import io.otedama.error.PoolException;
+import io.otedama.gateway.alert.Channel;
+import io.otedama.gateway.alert.CustomerAlerts;
+import io.otedama.gateway.alert.Subscriptions;
 import io.otedama.internal.SafeClose;
 import io.otedama.internal.Threads;
 import io.otedama.security.RepeatLog;
@@ -19,8 +17,10 @@ import io.otedama.spi.ShareJournal;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -66,9 +66,14 @@ public final class Notifier implements AutoCloseable {
         this.targets = List.copyOf(targets);
         this.file = file;
         Map<Channel, Channel.Server> servers = serversForCustomers(targets);
-        this.customerAlerts = servers.isEmpty() ? null : new CustomerAlerts(file.resolveSibling(""), servers,
-                name -> pool.accounts().registered(name).filter(account -> !account.isAddress()),
-                () -> pool.accounts().credentials(), PoolClock.system());
+        this.customerAlerts = servers.isEmpty()
+                ? null
+                : new CustomerAlerts(
+                        file.resolveSibling(""),
+                        servers,
+                        name -> pool.accounts().registered(name).filter(account -> !account.isAddress()),
+                        () -> pool.accounts().credentials(),
+                        PoolClock.system());
     }
 
     private static Map<Channel, Channel.Server> serversForCustomers(List<NotifyTarget> targets) {
@@ -200,7 +205,8 @@ public final class Notifier implements AutoCloseable {
             LOG.warn("The notification thread did not stop in time");
         }
         Optional.ofNullable(customerAlerts).ifPresent(pool::removeListener);
-        Stream.of(poolNotifications, journalNotifications, customerAlerts, outbox).forEach(SafeClose::close);
+        Stream.of(poolNotifications, journalNotifications, customerAlerts, outbox)
+                .forEach(SafeClose::close);
     }
 
     /**

@@ -31,7 +31,7 @@ public record NotifyTarget(
         List<String> only,
         Duration workerSilence,
         String user,
- boolean customers) {
+        boolean customers) {
     /** The values that {@code only} accepts. */
     public static final List<String> TOPICS =
             List.of("blocks", "payments", "alarms", "components", "workers", "accounts");
@@ -93,7 +93,11 @@ public record NotifyTarget(
                 "workerSilence",
                 "does not apply to the form events",
                 "Set accounts.workerSilence instead");
-        checks.require(!customers || form == Form.EMAIL || form == Form.TELEGRAM, "customers", "applies only to the forms email and telegram", "Move it to such a recipient");
+        checks.require(
+                !customers || form == Form.EMAIL || form == Form.TELEGRAM,
+                "customers",
+                "applies only to the forms email and telegram",
+                "Move it to such a recipient");
         for (String topic : only) {
             String topics = String.join(", ", TOPICS);
             checks.require(
@@ -103,7 +107,15 @@ public record NotifyTarget(
     }
 
     /** Creates a target that sends nothing to customers. */
-    public NotifyTarget(Form form, String to, String secret, String server, String from, List<String> only, Duration workerSilence, String user) {
+    public NotifyTarget(
+            Form form,
+            String to,
+            String secret,
+            String server,
+            String from,
+            List<String> only,
+            Duration workerSilence,
+            String user) {
         this(form, to, secret, server, from, only, workerSilence, user, false);
     }
 

@@ -92,7 +92,13 @@ final class OfflineNotifications {
     private Notification notification(Outage outage, long now) {
         Duration silence = Duration.ofMillis(now - outage.lastShareMillis());
         String time = silence.toMinutes() < 2 ? silence.toSeconds() + " seconds" : silence.toMinutes() + " minutes";
-        Map<String, Object> facts = Map.of("worker", outage.worker(), "account", outage.account(), PoolNotifications.SECONDS, threshold.toSeconds());
+        Map<String, Object> facts = Map.of(
+                "worker",
+                outage.worker(),
+                "account",
+                outage.account(),
+                PoolNotifications.SECONDS,
+                threshold.toSeconds());
         return new Notification(Kind.WORKER_SILENT, now, outage.worker() + " has sent no share for " + time, facts);
     }
 }

@@ -69,7 +69,9 @@ final class PoolNotifications implements PoolListener, AutoCloseable {
         if (health.live() || health.started()) { // A failed start has closed every component.
             notifications.addAll(healthNotifications.check(health, nowMillis));
         }
-        pool.fleet().map(Fleet::latest).ifPresent(scan -> offline.forEach(workers -> notifications.addAll(workers.check(scan))));
+        pool.fleet()
+                .map(Fleet::latest)
+                .ifPresent(scan -> offline.forEach(workers -> notifications.addAll(workers.check(scan))));
         return notifications;
     }
 

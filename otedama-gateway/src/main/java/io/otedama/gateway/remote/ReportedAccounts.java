@@ -29,7 +29,10 @@ final class ReportedAccounts implements KnownAccounts, AccountDirectory {
     private final List<Part> parts;
 
     private record Part(
-            long revision, Map<String, RegisteredAccount> byName, Map<String, RegisteredAccount> byWatcher, Map<String, RegisteredAccount> byOwner) {
+            long revision,
+            Map<String, RegisteredAccount> byName,
+            Map<String, RegisteredAccount> byWatcher,
+            Map<String, RegisteredAccount> byOwner) {
         static final Part EMPTY = new Part(0, Map.of(), Map.of(), Map.of());
 
         static Part of(long revision, List<RegisteredAccount> accounts) {
@@ -40,7 +43,8 @@ final class ReportedAccounts implements KnownAccounts, AccountDirectory {
                     index(accounts, account -> account.owner().linkHash()));
         }
 
-        private static Map<String, RegisteredAccount> index(List<RegisteredAccount> accounts, Function<RegisteredAccount, String> key) {
+        private static Map<String, RegisteredAccount> index(
+                List<RegisteredAccount> accounts, Function<RegisteredAccount, String> key) {
             return accounts.stream()
                     .filter(account -> !key.apply(account).isEmpty())
                     .collect(Collectors.toMap(key, account -> account));

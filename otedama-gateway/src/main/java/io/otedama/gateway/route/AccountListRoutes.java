@@ -134,12 +134,17 @@ public final class AccountListRoutes {
         AccountSelection.Result result =
                 ApiRequest.page(() -> selection.page(accounts.customers().all(), stats, request.cursor(), limit));
         Map<String, Long> unsettled = mayReadStats(request)
-                ? unsettled(request, result.page().map(row -> row.account().name()).items())
+                ? unsettled(
+                        request, result.page().map(row -> row.account().name()).items())
                 : Map.of();
         Page<Listed> page = result.page()
                 .map(row -> new Listed(
                         AccountView.of(row.account(), selection.nowMillis()),
-                        mayReadStats(request) ? new Stats(row.stats(), unsettled.getOrDefault(row.account().name(), 0L)) : null));
+                        mayReadStats(request)
+                                ? new Stats(
+                                        row.stats(),
+                                        unsettled.getOrDefault(row.account().name(), 0L))
+                                : null));
         boolean isSuspended = AccountRoutes.ledger(pool).preview(new ResumeTransfersAction());
         return Reply.ok(new AccountPage(page.items(), page.next(), accounts.count(), result.matched(), isSuspended));
     }
@@ -197,7 +202,10 @@ public final class AccountListRoutes {
         UnpaidBalance balance =
                 UnpaidBalance.of(coin.treasury().operatorLedger().preview(new AccountPayoutQuery(account.name())));
         long unsettled = unsettled(request, List.of(account.name())).getOrDefault(account.name(), 0L);
-        return new Listed(view, new Stats(AccountStats.of(account.name(), balance, request.coin().picture()), unsettled));
+        return new Listed(
+                view,
+                new Stats(
+                        AccountStats.of(account.name(), balance, request.coin().picture()), unsettled));
     }
 
     private Map<String, Long> unsettled(ApiRequest request, List<String> accounts) {

@@ -10,7 +10,6 @@ import io.otedama.error.StaleVersionException;
 import io.otedama.gateway.auth.Scope;
 import io.otedama.gateway.auth.Watchers;
 import io.otedama.gateway.csv.AccountImport;
-import io.otedama.gateway.csv.ImportSummary;
 import io.otedama.gateway.http.ApiRequest;
 import io.otedama.gateway.http.ApiRoute;
 import io.otedama.gateway.http.Parameter;
@@ -137,7 +136,8 @@ public final class AccountRoutes {
 
     private Reply put(ApiRequest request) {
         String name = request.param("name");
-        List<Account> accounts = List.of(patched(request, accounts(pool).find(name).orElse(Account.named(name))));
+        List<Account> accounts =
+                List.of(patched(request, accounts(pool).find(name).orElse(Account.named(name))));
         try {
             boolean isOperator = request.caller().has(Scope.ADMIN_WRITE);
             PutAccountsAction action = new PutAccountsAction(

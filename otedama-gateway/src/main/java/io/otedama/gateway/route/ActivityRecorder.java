@@ -36,7 +36,8 @@ public final class ActivityRecorder {
 
     /** Returns the route with a handler that records. It runs only for a caller who has the route's permission. */
     public ApiRoute recording(ApiRoute route) {
-        // An owner's requests may hold contact details, and must not flood the log. The ledger records what they change.
+        // An owner's requests may hold contact details, and must not flood the log. The ledger records what they
+        // change.
         return route.isRead() || route.permission() == Permission.OWNER
                 ? route
                 : route.withHandler(

@@ -39,21 +39,23 @@ public final class ActivityRoutes {
     }
 
     public List<ApiRoute> routes() {
-        return List.of(ApiRoute.get("/api/v1/admin/activity", Permission.ADMIN_READ, this::list)
-                .withSummary("Lists the administrative changes that were requested of this host.")
-                .withParameters(
-                        Parameter.text(
-                                "search", "A case-insensitive part of the actor, credential, action, details or note. "
-                                + "An account's whole name also finds the imports that changed it."),
-                        Parameter.text("source", "Only changes from this source.")
-                                .oneOf("KEY", "TOKEN", "COMMAND", "JAVA", "OWNER"),
-                        Parameter.text("outcome", "Only changes with this outcome.")
-                                .oneOf("DONE", "STARTED", "FAILED", "UNKNOWN"),
-                        Parameter.integer("from", "The earliest time, in milliseconds since 1970."),
-                        Parameter.integer("to", "The end of the period, exclusive."))
-                .paginated()
-                .returning("Activity", "Changes, newest first.")
-                .failingWith(404, 409),
+        return List.of(
+                ApiRoute.get("/api/v1/admin/activity", Permission.ADMIN_READ, this::list)
+                        .withSummary("Lists the administrative changes that were requested of this host.")
+                        .withParameters(
+                                Parameter.text(
+                                        "search",
+                                        "A case-insensitive part of the actor, credential, action, details or note. "
+                                                + "An account's whole name also finds the imports that changed it."),
+                                Parameter.text("source", "Only changes from this source.")
+                                        .oneOf("KEY", "TOKEN", "COMMAND", "JAVA", "OWNER"),
+                                Parameter.text("outcome", "Only changes with this outcome.")
+                                        .oneOf("DONE", "STARTED", "FAILED", "UNKNOWN"),
+                                Parameter.integer("from", "The earliest time, in milliseconds since 1970."),
+                                Parameter.integer("to", "The end of the period, exclusive."))
+                        .paginated()
+                        .returning("Activity", "Changes, newest first.")
+                        .failingWith(404, 409),
                 ApiRoute.get(AccountRoutes.ACCOUNT + "/history", Permission.ADMIN_READ, this::history)
                         .withSummary("Lists an account's changes with their old and new values, newest first.")
                         .paginated()
@@ -62,10 +64,22 @@ public final class ActivityRoutes {
     }
 
     /** One version of an account. */
-    record Version(long version, long at, String source, String actor, String credential, List<AccountHistory.Difference> changes) {
+    record Version(
+            long version,
+            long at,
+            String source,
+            String actor,
+            String credential,
+            List<AccountHistory.Difference> changes) {
         static Version of(AccountHistory.Entry entry) {
             AccountRecord.Origin origin = entry.origin();
-            return new Version(entry.version(), entry.epochMillis(), origin.source(), origin.actor(), origin.credential(), entry.differences());
+            return new Version(
+                    entry.version(),
+                    entry.epochMillis(),
+                    origin.source(),
+                    origin.actor(),
+                    origin.credential(),
+                    entry.differences());
         }
     }
 
@@ -76,8 +90,15 @@ public final class ActivityRoutes {
         int limit = Math.min(request.limit(), MAX_ACCOUNT_CHANGES);
         List<AccountHistory.Entry> entries = cursor == null
                 ? history.latest(name, limit + 1)
-                : history.from(name, ApiRequest.page(() -> Long.valueOf(Cursor.parts(cursor, 1).get(0))), limit + 1);
-        return Page.first(entries.stream(), limit, entry -> Cursor.of(Long.toString(entry.origin().previousSequence())))
+                : history.from(
+                        name,
+                        ApiRequest.page(
+                                () -> Long.valueOf(Cursor.parts(cursor, 1).get(0))),
+                        limit + 1);
+        return Page.first(
+                        entries.stream(),
+                        limit,
+                        entry -> Cursor.of(Long.toString(entry.origin().previousSequence())))
                 .map(Version::of);
     }
 
@@ -131,7 +152,8 @@ public final class ActivityRoutes {
                 ? Position.END
                 : ApiRequest.page(() -> Position.parse(Cursor.parts(cursor, 1).get(0)));
         int limit = request.limit();
-        Map<String, String> effects = effectsOn(request.text("search").orElse("").strip());
+        Map<String, String> effects =
+                effectsOn(request.text("search").orElse("").strip());
         List<ActivityEntry> entries = log.get().list(before, filter(request, effects.keySet()), limit + 1);
         return Page.first(
                         entries.stream(),
@@ -150,7 +172,9 @@ public final class ActivityRoutes {
                 && entry.epochMillis() < to
                 && source.stream().allMatch(entry.actor().kind().name()::equals)
                 && outcome.stream().allMatch(entry.outcome().name()::equals)
-                && (foundIds.contains(entry.position().toString()) || textsOf(entry).anyMatch(text -> text.toLowerCase(Locale.ROOT).contains(search)));
+                && (foundIds.contains(entry.position().toString())
+                        || textsOf(entry)
+                                .anyMatch(text -> text.toLowerCase(Locale.ROOT).contains(search)));
     }
 
     private static Optional<String> choice(ApiRequest request, String name, Enum<?>[] values) {

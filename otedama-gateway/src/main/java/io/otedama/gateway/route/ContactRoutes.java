@@ -39,17 +39,37 @@ public final class ContactRoutes {
     public List<ApiRoute> routes() {
         return List.of(
                 ApiRoute.get(OWN, Permission.OWNER, request -> list(owner(request), ContactRoutes::masked))
-                        .withSummary("The account's contacts, with masked addresses.").returning("Contacts").failingWith(409),
-                ownerRoute(OWN, (contacts, request) -> contacts.subscribe(owner(request), request.bodyText("address", Channel.MAX_ADDRESS_CHARS), request.bodyFlag("workers"), request.bodyFlag("payouts")))
-                        .withSummary("Sends a code that adds a contact, or changes its alerts.").withBody("NewContact"),
-                ownerRoute(OWN + "/{id}/unsubscribe", (contacts, request) -> contacts.unsubscribe(owner(request), request.param("id")))
+                        .withSummary("The account's contacts, with masked addresses.")
+                        .returning("Contacts")
+                        .failingWith(409),
+                ownerRoute(
+                                OWN,
+                                (contacts, request) -> contacts.subscribe(
+                                        owner(request),
+                                        request.bodyText("address", Channel.MAX_ADDRESS_CHARS),
+                                        request.bodyFlag("workers"),
+                                        request.bodyFlag("payouts")))
+                        .withSummary("Sends a code that adds a contact, or changes its alerts.")
+                        .withBody("NewContact"),
+                ownerRoute(
+                                OWN + "/{id}/unsubscribe",
+                                (contacts, request) -> contacts.unsubscribe(owner(request), request.param("id")))
                         .withSummary("Sends a code that erases a contact."),
-                ownerRoute(OWN + "/confirm", (contacts, request) -> contacts.confirm(owner(request), request.bodyText("code", MAX_CODE_CHARS)))
-                        .withSummary("Makes the change for which the latest code was sent.").withBody("ContactCode"),
+                ownerRoute(
+                                OWN + "/confirm",
+                                (contacts, request) ->
+                                        contacts.confirm(owner(request), request.bodyText("code", MAX_CODE_CHARS)))
+                        .withSummary("Makes the change for which the latest code was sent.")
+                        .withBody("ContactCode"),
                 ApiRoute.get(OF_ACCOUNT, Permission.ADMIN_READ, request -> list(named(request), contact -> contact))
-                        .withSummary("The contacts at which a customer gets alerts.").returning("Contacts").failingWith(409),
-                ApiRoute.delete(OF_ACCOUNT + "/{id}", changing((contacts, request) -> contacts.erase(named(request), request.param("id"))))
-                        .withSummary("Erases a customer's contact.").returning(Response.NO_CONTENT));
+                        .withSummary("The contacts at which a customer gets alerts.")
+                        .returning("Contacts")
+                        .failingWith(409),
+                ApiRoute.delete(
+                                OF_ACCOUNT + "/{id}",
+                                changing((contacts, request) -> contacts.erase(named(request), request.param("id"))))
+                        .withSummary("Erases a customer's contact.")
+                        .returning(Response.NO_CONTENT));
     }
 
     private ApiRoute ownerRoute(String path, BiConsumer<Contacts, ApiRequest> change) {
@@ -68,25 +88,36 @@ public final class ContactRoutes {
         Subscriptions contacts = subscriptions;
         return contacts == null
                 ? new ContactList(List.of(), List.of())
-                : new ContactList(contacts.channels(), AccountRoutes.translated(() -> contacts.list(account)).stream().map(view).toList());
+                : new ContactList(
+                        contacts.channels(),
+                        AccountRoutes.translated(() -> contacts.list(account)).stream()
+                                .map(view)
+                                .toList());
     }
 
     /** Shows enough for the customer to recognise an address, but not enough for a thief of the link to write to it. */
     private static Contacts.Contact masked(Contacts.Contact contact) {
-        String address = contact.address().replaceFirst("^(.).*@(.).*(\\.[^.]+)$", "$1…@$2…$3").replaceFirst("^-?\\d+(\\d{3})$", "…$1");
+        String address = contact.address()
+                .replaceFirst("^(.).*@(.).*(\\.[^.]+)$", "$1…@$2…$3")
+                .replaceFirst("^-?\\d+(\\d{3})$", "…$1");
         return new Contacts.Contact(contact.id(), address, contact.workers(), contact.payouts());
     }
 
     private ApiRoute.Handler changing(BiConsumer<Contacts, ApiRequest> change) {
         return request -> AccountRoutes.translated(() -> {
             if (subscriptions == null) {
-                throw new ProblemException(ProblemType.CONFLICT, "This pool sends no alerts to customers. Its operator can set notify[].customers");
+                throw new ProblemException(
+                        ProblemType.CONFLICT,
+                        "This pool sends no alerts to customers. Its operator can set notify[].customers");
             }
             try {
                 change.accept(subscriptions, request);
                 return Reply.noContent();
             } catch (TooManyCodesException e) {
-                throw new ProblemException(ProblemType.TOO_MANY_REQUESTS, String.valueOf(e.getMessage()), e.retryAfter().toSeconds() + 1);
+                throw new ProblemException(
+                        ProblemType.TOO_MANY_REQUESTS,
+                        String.valueOf(e.getMessage()),
+                        e.retryAfter().toSeconds() + 1);
             }
         });
     }

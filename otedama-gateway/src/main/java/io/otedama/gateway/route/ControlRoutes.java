@@ -138,7 +138,13 @@ public final class ControlRoutes {
             int unlistedConnections,
             WorkerCondition.@Nullable State problem) {
         record Address(
-                String address, int connections, long seenAt, int otherWorkers, boolean banned, boolean bannable, boolean workerBanned) {
+                String address,
+                int connections,
+                long seenAt,
+                int otherWorkers,
+                boolean banned,
+                boolean bannable,
+                boolean workerBanned) {
             static Address of(PoolControl.WorkerAddress seen) {
                 return new Address(
                         seen.address(),

@@ -38,10 +38,13 @@ public final class FleetRoutes {
     private Reply dismiss(ApiRequest request) {
         boolean isWorker = request.hasBodyField("worker");
         if (isWorker == request.hasBodyField("account")) {
-            throw ApiRequest.badRequest("Give either worker, such as alice.rig1, or account, which is * for all accounts");
+            throw ApiRequest.badRequest(
+                    "Give either worker, such as alice.rig1, or account, which is * for all accounts");
         }
-        String name = request.access().canonicalName(request.bodyText(isWorker ? "worker" : "account", ApiRequest.MAX_TEXT_CHARS));
-        return Reply.ok(new Dismissal(isWorker ? fleet().dismissWorker(MergedName.worker(name)) : fleet().dismissAccount(name)));
+        String name = request.access()
+                .canonicalName(request.bodyText(isWorker ? "worker" : "account", ApiRequest.MAX_TEXT_CHARS));
+        return Reply.ok(new Dismissal(
+                isWorker ? fleet().dismissWorker(MergedName.worker(name)) : fleet().dismissAccount(name)));
     }
 
     /** A repeated request dismisses 0 workers. */

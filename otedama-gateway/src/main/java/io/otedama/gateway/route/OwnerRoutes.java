@@ -53,13 +53,15 @@ public final class OwnerRoutes {
                         .failingWith(404, 405, 409),
                 ApiRoute.put(OWNER, this::change)
                         .requiring(Permission.OWNER)
-                        .withSummary("Changes the account of an owner's link, or previews that. A new address waits for "
-                                + "the address delay, and sending the previous one cancels it.")
+                        .withSummary(
+                                "Changes the account of an owner's link, or previews that. A new address waits for "
+                                        + "the address delay, and sending the previous one cancels it.")
                         .withBody("OwnerChange")
                         .returning("StoredAccount")
                         .failingWith(404, 405),
                 ApiRoute.post(AccountRoutes.ACCOUNT + "/approve", this::approve)
-                        .withSummary("Approves the payout address that an account's owner has requested, or previews that.")
+                        .withSummary(
+                                "Approves the payout address that an account's owner has requested, or previews that.")
                         .withBody("AddressApproval")
                         .withCoins()
                         .returning("StoredAccount"),
@@ -78,7 +80,8 @@ public final class OwnerRoutes {
         return route.withHandler(request -> {
             if (pool.elsewhere().isPresent()) {
                 throw new ProblemException(
-                        ProblemType.METHOD_NOT_ALLOWED, "This gateway is read-only. Ask the operator for a link to the pool's own");
+                        ProblemType.METHOD_NOT_ALLOWED,
+                        "This gateway is read-only. Ask the operator for a link to the pool's own");
             }
             var unused = AccountRoutes.ledger(pool).preview(new OwnerLimitsQuery());
             return route.handler().handle(request);
@@ -86,19 +89,23 @@ public final class OwnerRoutes {
     }
 
     /** An account as its owner sees it. */
-    record Owned(AccountRoutes.Stored account, @JsonUnwrapped OwnerLimitsQuery.Report limits) {}
+    record Owned(
+            AccountRoutes.Stored account, @JsonUnwrapped OwnerLimitsQuery.Report limits) {}
 
     private Owned show(ApiRequest request) {
         return new Owned(view(owned(request), false), AccountRoutes.ledger(pool).preview(new OwnerLimitsQuery()));
     }
 
     private RegisteredAccount owned(ApiRequest request) {
-        return AccountRoutes.accounts(pool).registered(Objects.requireNonNull(request.caller().subject())).orElseThrow();
+        return AccountRoutes.accounts(pool)
+                .registered(Objects.requireNonNull(request.caller().subject()))
+                .orElseThrow();
     }
 
     private Reply change(ApiRequest request) {
         OwnerChangeAction action = new OwnerChangeAction(
-                Watchers.linkHash(request.caller()), AccountRoutes.patched(request, owned(request).settings()));
+                Watchers.linkHash(request.caller()),
+                AccountRoutes.patched(request, owned(request).settings()));
         OperatorLedger ledger = AccountRoutes.ledger(pool);
         try {
             // Only a real change may occupy a thread until it is backed up, because only those are limited.
@@ -110,7 +117,8 @@ public final class OwnerRoutes {
         } catch (OwnerLimitException e) {
             throw new ProblemException(ProblemType.TOO_MANY_REQUESTS, String.valueOf(e.getMessage()), e.waitSeconds());
         } catch (CompletionException backupPending) { // Its message names the backup's location.
-            throw new ProblemException(ProblemType.UNAVAILABLE, "The change is saved, but not yet backed up. Check your settings later");
+            throw new ProblemException(
+                    ProblemType.UNAVAILABLE, "The change is saved, but not yet backed up. Check your settings later");
         }
     }
 
@@ -128,15 +136,20 @@ public final class OwnerRoutes {
     }
 
     /** New links, in one of two forms. Their secrets are shown only once. */
-    record Issued(int changed, int revoked, int cancelledRequests, Map<String, String> links, @Nullable String csv) {}
+    record Issued(
+            int changed,
+            int revoked,
+            int cancelledRequests,
+            Map<String, String> links,
+            @Nullable String csv) {}
 
     /** One at a time, because the links of all customers take much memory. */
     private synchronized Reply links(ApiRequest request) {
         String word = request.bodyText("kind", ApiRequest.MAX_TEXT_CHARS);
         LinkKind kind = Calls.parsed(() -> LinkKind.valueOf(word))
                 .orElseThrow(() -> BodyFields.invalid("kind", "must be OWNER or WATCHER"));
-        LinkExport export = AccountRoutes.translated(
-                () -> new LinkExport(kind, request.optionalBodyText("url", ApiRequest.MAX_TEXT_CHARS).orElse("")));
+        LinkExport export = AccountRoutes.translated(() -> new LinkExport(
+                kind, request.optionalBodyText("url", ApiRequest.MAX_TEXT_CHARS).orElse("")));
         boolean isCsv = request.bodyFlag("csv");
         LinkRequest links = new LinkRequest(kind, request.bodyFlag("replace"), request.bodyFlag("revoke"));
         LinksAction action = Objects.requireNonNull(request.body()).has("accounts")

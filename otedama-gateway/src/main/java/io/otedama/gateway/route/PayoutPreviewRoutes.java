@@ -174,9 +174,13 @@ public final class PayoutPreviewRoutes {
         Predicate<String> matches = search(request);
         return page(
                 request,
-                PayoutRoutes.payoutRun(request).findSkipped(request.param("id")).orElseThrow(PayoutPreviewRoutes::outdated).stream()
+                PayoutRoutes.payoutRun(request)
+                        .findSkipped(request.param("id"))
+                        .orElseThrow(PayoutPreviewRoutes::outdated)
+                        .stream()
                         .filter(entry -> matches.test(entry.account()))
-                        .sorted(Comparator.comparingLong(PayoutPlan.Skipped::payable).reversed()));
+                        .sorted(Comparator.comparingLong(PayoutPlan.Skipped::payable)
+                                .reversed()));
     }
 
     private static PayoutPlan planOf(ApiRequest request) {

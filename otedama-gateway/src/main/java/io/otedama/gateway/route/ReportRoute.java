@@ -52,11 +52,17 @@ public final class ReportRoute {
         return List.of(ApiRoute.read("/api/v1/admin/report", Permission.ADMIN_READ, this::report)
                 .withSummary("Each customer's earnings, commission, payments, balances and uptime in a period.")
                 .withParameters(
-                        Parameter.text("month", "A UTC month such as 2026-01, instead of from and to. Default: the current one."),
+                        Parameter.text(
+                                "month",
+                                "A UTC month such as 2026-01, instead of from and to. Default: the current one."),
                         Parameter.text("from", "The first UTC day, an ISO 8601 time, or milliseconds since 1970."),
                         Parameter.text("to", "The last day, in the same forms."),
-                        Parameter.text("search", "A case-insensitive part of a name. The totals remain those of all customers."),
-                        Parameter.text("format", "csv has all customers, and takes no search, limit or cursor. Default: json.")
+                        Parameter.text(
+                                "search",
+                                "A case-insensitive part of a name. The totals remain those of all customers."),
+                        Parameter.text(
+                                        "format",
+                                        "csv has all customers, and takes no search, limit or cursor. Default: json.")
                                 .oneOf("json", "csv"))
                 .paginated()
                 .withCoins()
@@ -64,8 +70,11 @@ public final class ReportRoute {
     }
 
     private Reply report(ApiRequest request) {
-        ReportPeriod period = ApiRequest.validated(() -> ReportPeriod.parse(request.text("month").orElse(null),
-                request.text("from").orElse(null), request.text("to").orElse(null), clock.epochMillis()));
+        ReportPeriod period = ApiRequest.validated(() -> ReportPeriod.parse(
+                request.text("month").orElse(null),
+                request.text("from").orElse(null),
+                request.text("to").orElse(null),
+                clock.epochMillis()));
         boolean isCsv = request.choice("format", List.of("json", "csv")).equals("csv");
         String search = request.text("search").orElse("").strip().toLowerCase(Locale.ROOT);
         String cursor = request.cursor();
@@ -74,7 +83,9 @@ public final class ReportRoute {
             throw ApiRequest.badRequest("A CSV report has all customers: leave search, limit and cursor out");
         }
         int limit = request.limit();
-        String after = cursor == null ? "" : ApiRequest.page(() -> Cursor.parts(cursor, 1).get(0));
+        String after = cursor == null
+                ? ""
+                : ApiRequest.page(() -> Cursor.parts(cursor, 1).get(0));
         awaitTurn();
         try {
             ReportView view = view(request, period, isFollowUp);
@@ -82,7 +93,8 @@ public final class ReportRoute {
                 return Reply.text(ReportCsv.of(view), "text/csv; charset=utf-8");
             }
             Stream<ReportView.Line> lines = view.items().stream()
-                    .filter(line -> line.account().compareTo(after) > 0 && line.account().toLowerCase(Locale.ROOT).contains(search));
+                    .filter(line -> line.account().compareTo(after) > 0
+                            && line.account().toLowerCase(Locale.ROOT).contains(search));
             return Reply.ok(view.with(Page.first(lines, limit, last -> Cursor.of(last.account()))));
         } finally {
             lock.unlock();
@@ -97,12 +109,16 @@ public final class ReportRoute {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
-        throw new ProblemException(ProblemType.UNAVAILABLE, "Another report is being made. Try again when it has finished");
+        throw new ProblemException(
+                ProblemType.UNAVAILABLE, "Another report is being made. Try again when it has finished");
     }
 
     private ReportView view(ApiRequest request, ReportPeriod period, boolean mayReuse) {
         String ticker = request.coin().name().ticker();
-        ReportView view = mayReuse && latest != null && latest.ticker.equals(ticker) && latest.period.equals(period)
+        ReportView view = mayReuse
+                        && latest != null
+                        && latest.ticker.equals(ticker)
+                        && latest.period.equals(period)
                         && clock.nanoTime() - latest.madeNs < MAX_AGE_NS
                 ? latest.view.get()
                 : null;
@@ -111,10 +127,17 @@ public final class ReportRoute {
             boolean wasBehind = isStoreBehind(request);
             PeriodReport report = request.store()
                     .periodReport(period.from(), period.to())
-                    .orElseThrow(() -> ApiRequest.notFound("This query store keeps no statements. Use the command 'ledger report'"));
-            view = ReportView.of(report, LedgerRoutes.findCoin(pool, request).map(PoolCoin::historyGaps).orElse(List.of()), ticker);
+                    .orElseThrow(() -> ApiRequest.notFound(
+                            "This query store keeps no statements. Use the command 'ledger report'"));
+            view = ReportView.of(
+                    report,
+                    LedgerRoutes.findCoin(pool, request)
+                            .map(PoolCoin::historyGaps)
+                            .orElse(List.of()),
+                    ticker);
             if (wasBehind) {
-                view = view.withNote("Incomplete: the query store is behind the journal. Repeat the report once health shows no problem with it");
+                view = view.withNote(
+                        "Incomplete: the query store is behind the journal. Repeat the report once health shows no problem with it");
             }
             latest = new Latest(ticker, period, clock.nanoTime(), new SoftReference<>(view));
         }
@@ -123,7 +146,9 @@ public final class ReportRoute {
 
     private boolean isStoreBehind(ApiRequest request) {
         CoinViews coin = request.coin();
-        String store = coin.equals(request.coins().own()) ? "store" : "store " + coin.name().ticker();
+        String store = coin.equals(request.coins().own())
+                ? "store"
+                : "store " + coin.name().ticker();
         return pool.health().components().stream()
                 .anyMatch(health -> health.component().equals(store) && health.status() != ComponentHealth.Status.UP);
     }

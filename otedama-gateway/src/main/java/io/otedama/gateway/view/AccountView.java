@@ -50,7 +50,9 @@ public record AccountView(
                 new TreeMap<>(settings.payouts()),
                 changes,
                 !account.owner().linkHash().isEmpty(),
-                changes.keySet().stream().filter(account.owner().requests()::containsKey).toList());
+                changes.keySet().stream()
+                        .filter(account.owner().requests()::containsKey)
+                        .toList());
     }
 
     /**

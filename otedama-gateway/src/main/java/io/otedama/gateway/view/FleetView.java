@@ -21,26 +21,51 @@ import org.jspecify.annotations.Nullable;
  * @param lostHashrate in hashes per second, as far as the workers' usual hashrates are known
  * @param accounts those with the most missing workers
  */
-public record FleetView(int mining, int offline, int stopped, int underperforming, int excused, double lostHashrate, int affectedAccounts, List<Group> accounts) {
+public record FleetView(
+        int mining,
+        int offline,
+        int stopped,
+        int underperforming,
+        int excused,
+        double lostHashrate,
+        int affectedAccounts,
+        List<Group> accounts) {
     static final int MAX_ACCOUNTS = 100;
     static final int MAX_WORKERS = 20;
 
-    private static final Comparator<Tally> WORST_FIRST = Comparator.comparingInt((Tally tally) -> -tally.offline - tally.stopped)
+    private static final Comparator<Tally> WORST_FIRST = Comparator.comparingInt(
+                    (Tally tally) -> -tally.offline - tally.stopped)
             .thenComparingInt(tally -> -tally.underperforming)
             .thenComparing(tally -> tally.findings.get(0).account());
 
     /** Anybody can log in under an account, so names without a share come last. */
-    private static final Comparator<Finding> NEWEST_FIRST =
-            Comparator.comparing((Finding finding) -> finding.lastShareMillis() == 0).thenComparingLong(finding -> -finding.condition().sinceMillis()).thenComparing(Finding::worker);
+    private static final Comparator<Finding> NEWEST_FIRST = Comparator.comparing(
+                    (Finding finding) -> finding.lastShareMillis() == 0)
+            .thenComparingLong(finding -> -finding.condition().sinceMillis())
+            .thenComparing(Finding::worker);
 
     /** One account, with the workers whose problems began last. */
     public record Group(String account, int offline, int stopped, int underperforming, List<Row> workers) {}
 
     /** One worker; see {@link WorkerCondition}. */
-    public record Row(String name, State state, boolean connected, long sinceAt, @Nullable Long lastShareAt, double usualHashrate, double hashrate) {
+    public record Row(
+            String name,
+            State state,
+            boolean connected,
+            long sinceAt,
+            @Nullable Long lastShareAt,
+            double usualHashrate,
+            double hashrate) {
         private static Row of(Finding finding) {
             WorkerCondition condition = finding.condition();
-            return new Row(finding.worker(), condition.state(), finding.connected(), condition.sinceMillis(), EpochMillis.orNull(finding.lastShareMillis()), condition.usualHashrate(), condition.hashrate());
+            return new Row(
+                    finding.worker(),
+                    condition.state(),
+                    finding.connected(),
+                    condition.sinceMillis(),
+                    EpochMillis.orNull(finding.lastShareMillis()),
+                    condition.usualHashrate(),
+                    condition.hashrate());
         }
     }
 
@@ -55,12 +80,17 @@ public record FleetView(int mining, int offline, int stopped, int underperformin
                 excused++;
             } else if (condition.state() != State.MINING) {
                 all.add(finding);
-                byAccount.computeIfAbsent(finding.account(), account -> new Tally()).add(finding);
+                byAccount
+                        .computeIfAbsent(finding.account(), account -> new Tally())
+                        .add(finding);
                 lost += condition.usualHashrate() - condition.hashrate();
             }
         }
-        List<Group> worst = first(byAccount.values(), WORST_FIRST, MAX_ACCOUNTS).map(Tally::toGroup).toList();
-        return new FleetView(scan.mining(), all.offline, all.stopped, all.underperforming, excused, lost, byAccount.size(), worst);
+        List<Group> worst = first(byAccount.values(), WORST_FIRST, MAX_ACCOUNTS)
+                .map(Tally::toGroup)
+                .toList();
+        return new FleetView(
+                scan.mining(), all.offline, all.stopped, all.underperforming, excused, lost, byAccount.size(), worst);
     }
 
     /** Avoids sorting everything, which is the whole fleet after a power failure. */
@@ -92,7 +122,12 @@ public record FleetView(int mining, int offline, int stopped, int underperformin
         }
 
         Group toGroup() {
-            return new Group(findings.get(0).account(), offline, stopped, underperforming, first(findings, NEWEST_FIRST, MAX_WORKERS).map(Row::of).toList());
+            return new Group(
+                    findings.get(0).account(),
+                    offline,
+                    stopped,
+                    underperforming,
+                    first(findings, NEWEST_FIRST, MAX_WORKERS).map(Row::of).toList());
         }
     }
 }

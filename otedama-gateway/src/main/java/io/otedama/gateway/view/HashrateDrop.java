@@ -14,7 +14,8 @@ public record HashrateDrop(double percent, double usualHashrate) {
     /** Returns null unless the worker is online and underperforming. */
     static @Nullable HashrateDrop of(WorkerSnapshot worker, long nowMillis) {
         WorkerCondition condition = worker.activity().condition();
-        if (condition.state() != WorkerCondition.State.UNDERPERFORMING || WorkerStatus.of(worker, nowMillis) != WorkerStatus.ONLINE) {
+        if (condition.state() != WorkerCondition.State.UNDERPERFORMING
+                || WorkerStatus.of(worker, nowMillis) != WorkerStatus.ONLINE) {
             return null;
         }
         double drop = 1 - condition.hashrate() / condition.usualHashrate();

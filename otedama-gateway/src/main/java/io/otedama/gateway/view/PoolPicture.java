@@ -172,7 +172,8 @@ public final class PoolPicture {
                 isConnected.merge(worker.account(), worker.connected(), Boolean::logicalOr);
                 connectedWorkers += worker.connected() ? 1 : 0;
             }
-            counts = new Counts(isConnected.size(), Collections.frequency(isConnected.values(), true), connectedWorkers);
+            counts =
+                    new Counts(isConnected.size(), Collections.frequency(isConnected.values(), true), connectedWorkers);
         }
         return counts;
     }

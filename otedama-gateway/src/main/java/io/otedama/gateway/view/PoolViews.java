@@ -13,7 +13,6 @@ import io.otedama.pow.ProofOfWorks;
 import io.otedama.spi.BlockRecord;
 import io.otedama.spi.MiningJob;
 import io.otedama.traits.FamilyTraits;
-import java.util.Collection;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;

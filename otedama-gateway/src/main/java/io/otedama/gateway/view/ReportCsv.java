@@ -22,7 +22,8 @@ public final class ReportCsv {
             csv.writeRecord(row(List.of("kind", "account", "coin"), ReportView.FIGURES, "note"));
             report.items().forEach(line -> csv.writeRecord(row(report, "CUSTOMER", line, "")));
             String period = "From " + Instant.ofEpochMilli(report.from()) + " to " + Instant.ofEpochMilli(report.to());
-            String notes = Stream.concat(Stream.of(period), report.notes().stream()).collect(Collectors.joining(". "));
+            String notes =
+                    Stream.concat(Stream.of(period), report.notes().stream()).collect(Collectors.joining(". "));
             csv.writeRecord(row(report, "TOTAL", report.total(), notes));
             csv.writeRecord(row(report, "PAYOUT_ADDRESSES", report.payoutAddresses(), ""));
             report.pool().forEach(line -> csv.writeRecord(row(report, "POOL", line, "")));
@@ -33,8 +34,10 @@ public final class ReportCsv {
     }
 
     private static List<String> row(ReportView report, String kind, ReportView.Line line, String note) {
-        return row(List.of(kind, SpreadsheetText.escape(line.account()), SpreadsheetText.escape(report.ticker())),
-                line.cells(report.ticker()), note);
+        return row(
+                List.of(kind, SpreadsheetText.escape(line.account()), SpreadsheetText.escape(report.ticker())),
+                line.cells(report.ticker()),
+                note);
     }
 
     private static List<String> row(List<String> subject, List<String> figures, String note) {

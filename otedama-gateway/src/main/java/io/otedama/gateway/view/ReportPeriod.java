@@ -14,7 +14,8 @@ public record ReportPeriod(long from, long to) {
      *
      * @throws IllegalArgumentException if a text is invalid, or they do not form a period
      */
-    public static ReportPeriod parse(@Nullable String month, @Nullable String from, @Nullable String to, long nowMillis) {
+    public static ReportPeriod parse(
+            @Nullable String month, @Nullable String from, @Nullable String to, long nowMillis) {
         if (month != null && (from != null || to != null)) {
             throw new IllegalArgumentException("a month cannot be combined with 'from' or 'to'");
         }

@@ -22,29 +22,59 @@ import org.jspecify.annotations.Nullable;
  * @param items the customers, ordered by name
  * @param next the cursor of the next page; null on the last
  */
-public record ReportView(String ticker, long from, long to, int customers, Line total, Line payoutAddresses, List<Line> pool,
-        List<String> notes, List<Line> items, @Nullable String next) {
+public record ReportView(
+        String ticker,
+        long from,
+        long to,
+        int customers,
+        Line total,
+        Line payoutAddresses,
+        List<Line> pool,
+        List<String> notes,
+        List<Line> items,
+        @Nullable String next) {
     /** The headings of {@link Line#cells}. */
     public static final List<String> FIGURES =
             List.of("opening", "gross", "commission", "net", "adjustments", "payments", "closing", "uptime");
 
     /** See {@link PeriodReport.Row}. A sum has an empty account and no uptime. */
-    public record Line(String account, @Nullable Long opening, @Nullable Long gross, @Nullable Long commission, @Nullable Long net,
-            @Nullable Long adjustments, @Nullable Long payments, @Nullable Long closing, @Nullable Long uptimeBasisPoints) {
+    public record Line(
+            String account,
+            @Nullable Long opening,
+            @Nullable Long gross,
+            @Nullable Long commission,
+            @Nullable Long net,
+            @Nullable Long adjustments,
+            @Nullable Long payments,
+            @Nullable Long closing,
+            @Nullable Long uptimeBasisPoints) {
         private static Line of(PeriodReport.Row row, boolean isKnown) {
             return isKnown
-                    ? new Line(row.account(), row.opening(), row.gross(), row.commission(), row.net(), row.adjustments(),
-                            row.payments(), row.closing(), row.uptimeBasisPoints())
+                    ? new Line(
+                            row.account(),
+                            row.opening(),
+                            row.gross(),
+                            row.commission(),
+                            row.net(),
+                            row.adjustments(),
+                            row.payments(),
+                            row.closing(),
+                            row.uptimeBasisPoints())
                     : new Line(row.account(), null, null, null, null, null, null, null, null);
         }
 
         /** Returns the figures as text, in coins. */
         public List<String> cells(String ticker) {
-            String percent = uptimeBasisPoints == null
-                    ? ""
-                    : BigDecimal.valueOf(uptimeBasisPoints, 2) + "%";
-            return List.of(format(opening, ticker), format(gross, ticker), format(commission, ticker), format(net, ticker),
-                    format(adjustments, ticker), format(payments, ticker), format(closing, ticker), percent);
+            String percent = uptimeBasisPoints == null ? "" : BigDecimal.valueOf(uptimeBasisPoints, 2) + "%";
+            return List.of(
+                    format(opening, ticker),
+                    format(gross, ticker),
+                    format(commission, ticker),
+                    format(net, ticker),
+                    format(adjustments, ticker),
+                    format(payments, ticker),
+                    format(closing, ticker),
+                    percent);
         }
     }
 
@@ -57,16 +87,28 @@ public record ReportView(String ticker, long from, long to, int customers, Line 
         Line total = toLine.apply(sum(customers.stream()));
         List<String> notes = new ArrayList<>();
         if (!report.complete()) {
-            notes.add("The figures are unknown, because the period starts before the pool's oldest statement line. Choose a later start");
+            notes.add(
+                    "The figures are unknown, because the period starts before the pool's oldest statement line. Choose a later start");
         } else if (total.commission == null) {
             notes.add("The fee on some earnings is unknown. If they are from before an upgrade, stop the pool and run"
                     + " 'store rebuild'; docs/concepts/accounts.md#the-report lists the other causes");
         }
-        StatementView.Gap.within(gaps, report.fromMillis(), report.toMillis()).forEach(gap -> notes.add(gap.describe()));
-        return new ReportView(ticker, report.fromMillis(), report.toMillis(), customers.size(), total,
+        StatementView.Gap.within(gaps, report.fromMillis(), report.toMillis())
+                .forEach(gap -> notes.add(gap.describe()));
+        return new ReportView(
+                ticker,
+                report.fromMillis(),
+                report.toMillis(),
+                customers.size(),
+                total,
                 toLine.apply(sum(report.rows().stream().filter(PeriodReport.Row::payoutAddress))),
-                report.rows().stream().filter(row -> AccountTable.isOwn(row.account())).map(toLine).toList(),
-                notes, customers.stream().map(toLine).toList(), null);
+                report.rows().stream()
+                        .filter(row -> AccountTable.isOwn(row.account()))
+                        .map(toLine)
+                        .toList(),
+                notes,
+                customers.stream().map(toLine).toList(),
+                null);
     }
 
     private static PeriodReport.Row sum(Stream<PeriodReport.Row> rows) {
@@ -74,9 +116,15 @@ public record ReportView(String ticker, long from, long to, int customers, Line 
     }
 
     private static PeriodReport.Row plus(PeriodReport.Row a, PeriodReport.Row b) {
-        return new PeriodReport.Row("", false, a.opening() + b.opening(), a.net() + b.net(),
+        return new PeriodReport.Row(
+                "",
+                false,
+                a.opening() + b.opening(),
+                a.net() + b.net(),
                 a.commission() == null || b.commission() == null ? null : a.commission() + b.commission(),
-                a.adjustments() + b.adjustments(), a.payments() + b.payments(), null);
+                a.adjustments() + b.adjustments(),
+                a.payments() + b.payments(),
+                null);
     }
 
     /** Formats an amount in coins, or as {@code unknown}. */
@@ -86,7 +134,8 @@ public record ReportView(String ticker, long from, long to, int customers, Line 
 
     /** Returns a copy that lists only these customers. */
     public ReportView with(Page<Line> page) {
-        return new ReportView(ticker, from, to, customers, total, payoutAddresses, pool, notes, page.items(), page.next());
+        return new ReportView(
+                ticker, from, to, customers, total, payoutAddresses, pool, notes, page.items(), page.next());
     }
 
     public ReportView withNote(String note) {

@@ -22,7 +22,17 @@ public final class StatementCsv {
         StringWriter out = new StringWriter();
         try (CsvWriter csv = CsvWriter.builder().build(out)) {
             csv.writeRecord(
-                    "time", "account", "coin", "kind", "amount", "balance", "reference", "description", "reason", "gross", "fee");
+                    "time",
+                    "account",
+                    "coin",
+                    "kind",
+                    "amount",
+                    "balance",
+                    "reference",
+                    "description",
+                    "reason",
+                    "gross",
+                    "fee");
             String opening =
                     statement.complete() ? "Opening balance" : "Opening balance; earlier lines are not available";
             csv.writeRecord(balanceRow(statement, statement.from(), "OPENING", statement.opening(), opening));
@@ -37,7 +47,8 @@ public final class StatementCsv {
                         escape(item.reference()),
                         item.description(),
                         escape(Objects.requireNonNullElse(item.reason(), "")),
- statement.format(item, item.gross()), statement.format(item, item.fee()));
+                        statement.format(item, item.gross()),
+                        statement.format(item, item.fee()));
             }
             String closing = Stream.concat(
                             Stream.of("Closing balance"),
@@ -60,6 +71,9 @@ public final class StatementCsv {
                 "",
                 CoinUnit.ofTicker(statement.ticker()).format(units),
                 "",
-                description, "", "", "");
+                description,
+                "",
+                "",
+                "");
     }
 }

@@ -52,7 +52,6 @@ public record StatementView(
                     .toList();
         }
 
-
         /** Returns the sentence with which a statement points this out, without a final period. */
         public String describe() {
             return "Incomplete: the pool was restored from a backup, and may lack shares and entries "
@@ -112,13 +111,22 @@ public record StatementView(
                         event.reference(),
                         describe(line, ticker),
                         withReasons && !event.reason().isEmpty() ? event.reason() : null,
- line.fee() == null ? null : line.amount() + line.fee(), line.fee()));
+                        line.fee() == null ? null : line.amount() + line.fee(),
+                        line.fee()));
             }
             // The addresses of one transfer may be paid by different transactions, so each has an item of its own.
             for (StatementLine.Part part : line.parts()) {
                 balance -= part.amount();
                 items.add(new Item(
-                        event.epochMillis(), event.kind(), -part.amount(), balance, part.txid(), describe(part), null, null, null));
+                        event.epochMillis(),
+                        event.kind(),
+                        -part.amount(),
+                        balance,
+                        part.txid(),
+                        describe(part),
+                        null,
+                        null,
+                        null));
             }
         }
         AccountSums sums = AccountSums.of(statement);

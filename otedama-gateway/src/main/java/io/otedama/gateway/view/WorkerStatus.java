@@ -84,7 +84,10 @@ public enum WorkerStatus {
                 describeRejection(Objects.requireNonNullElse(activity.lastRejection(), RejectReason.OTHER));
             case IDLE ->
                 "Connected, but not submitting shares. Check that it is hashing and that its difficulty is not too high.";
-            case OFFLINE -> activity.condition().state() == State.EXCUSED ? "Not seen since an interruption at the pool. The miner itself may be fine." : null;
+            case OFFLINE ->
+                activity.condition().state() == State.EXCUSED
+                        ? "Not seen since an interruption at the pool. The miner itself may be fine."
+                        : null;
             default -> null;
         };
     }

@@ -1,11 +1,14 @@
 package io.otedama.gateway.alert;
 
-import io.otedama.account.RegisteredAccount;
-import io.otedama.account.AddressChange;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
 import io.otedama.account.Account;
-import java.util.Optional;
-import io.otedama.account.Contacts.Contact;
+import io.otedama.account.AddressChange;
 import io.otedama.account.Contacts;
+import io.otedama.account.Contacts.Contact;
+import io.otedama.account.RegisteredAccount;
 import io.otedama.accounting.CredentialBook;
 import io.otedama.error.ConfigurationException;
 import io.otedama.event.PoolEvent;
@@ -22,6 +25,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -31,9 +35,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatCode;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 class CustomerAlertsTest {
     private static final String ALICE = "alice@home.example";
@@ -85,7 +86,12 @@ class CustomerAlertsTest {
             whileSending.run();
             sent.add(new Sent(to, title, text));
         };
-        alerts = new CustomerAlerts(Files.createDirectories(directory.resolve(host)), Map.of(Channel.EMAIL, server), name -> Optional.of(new RegisteredAccount(Account.named(name), false, pending, "")), Cluster::new, clock);
+        alerts = new CustomerAlerts(
+                Files.createDirectories(directory.resolve(host)),
+                Map.of(Channel.EMAIL, server),
+                name -> Optional.of(new RegisteredAccount(Account.named(name), false, pending, "")),
+                Cluster::new,
+                clock);
         alerts.load();
         contacts = alerts.subscriptions();
     }
@@ -132,9 +138,27 @@ class CustomerAlertsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"", "a", "a@localhost", "a@[127.0.0.1]", "a@127.0.0.1", "a@b.example,c@d.example", "a@b.example\r\nBcc: c@d.example", "A <a@b.example>", "a%b.example@c.example", "b!a@c.example", "|cat@b.example", "a..b@c.example", "@channel", "123456789"})
+    @ValueSource(
+            strings = {
+                "",
+                "a",
+                "a@localhost",
+                "a@[127.0.0.1]",
+                "a@127.0.0.1",
+                "a@b.example,c@d.example",
+                "a@b.example\r\nBcc: c@d.example",
+                "A <a@b.example>",
+                "a%b.example@c.example",
+                "b!a@c.example",
+                "|cat@b.example",
+                "a..b@c.example",
+                "@channel",
+                "123456789"
+            })
     void anythingButOnePlainAddressOfAnEnabledChannelIsRejected(String address) {
-        assertThatThrownBy(() -> contacts.subscribe("alice", address, true, true)).isInstanceOf(ConfigurationException.class).hasMessageContaining("Enter an e-mail address");
+        assertThatThrownBy(() -> contacts.subscribe("alice", address, true, true))
+                .isInstanceOf(ConfigurationException.class)
+                .hasMessageContaining("Enter an e-mail address");
     }
 
     @Test
@@ -164,14 +188,17 @@ class CustomerAlertsTest {
         for (int i = 0; i < ConfirmationCodes.MAX_PER_DAY; i++) {
             contacts.subscribe("farm" + i, "Victim+" + i + "@home.example", true, true);
         }
-        assertThatThrownBy(() -> contacts.subscribe("alice", "victim@home.example", true, true)).isInstanceOf(TooManyCodesException.class);
+        assertThatThrownBy(() -> contacts.subscribe("alice", "victim@home.example", true, true))
+                .isInstanceOf(TooManyCodesException.class);
         for (int i = ConfirmationCodes.MAX_PER_DAY; i < ConfirmationCodes.MAX_PER_DAY_IN_ALL; i++) {
             contacts.subscribe("farm" + i, i + ALICE, true, true);
         }
-        assertThatThrownBy(() -> contacts.subscribe("alice", ALICE, true, true)).isInstanceOf(TooManyCodesException.class);
+        assertThatThrownBy(() -> contacts.subscribe("alice", ALICE, true, true))
+                .isInstanceOf(TooManyCodesException.class);
 
         clock.advance(Duration.ofDays(1));
-        assertThatCode(() -> contacts.subscribe("alice", "victim@home.example", true, true)).doesNotThrowAnyException();
+        assertThatCode(() -> contacts.subscribe("alice", "victim@home.example", true, true))
+                .doesNotThrowAnyException();
     }
 
     @Test
@@ -181,7 +208,10 @@ class CustomerAlertsTest {
         String thiefsCode = code();
         contacts.unsubscribe("alice", alice.id());
         assertThatThrownBy(() -> contacts.confirm("alice", thiefsCode)).hasMessageContaining("is wrong");
-        assertThat(deliverAfter(Duration.ZERO)).singleElement().asString().contains(ALICE, "somebody else may have your link");
+        assertThat(deliverAfter(Duration.ZERO))
+                .singleElement()
+                .asString()
+                .contains(ALICE, "somebody else may have your link");
         contacts.subscribe("alice", ALICE.toUpperCase(Locale.ROOT), false, false);
         assertThat(deliverAfter(Duration.ZERO)).extracting(Sent::to).containsExactly(ALICE);
         for (int i = 1; i < ContactBook.MAX_PER_ACCOUNT; i++) {
@@ -209,10 +239,16 @@ class CustomerAlertsTest {
 
         assertThat(deliverAfter(Duration.ofMinutes(1))).singleElement().satisfies(message -> {
             assertThat(message.title()).isEqualTo("alice: 500 workers offline");
-            assertThat(message.text()).hasSizeLessThan(3_900).contains("of 500", "\nrig498: ", "\nsee_evil_example_x__now: ");
+            assertThat(message.text())
+                    .hasSizeLessThan(3_900)
+                    .contains("of 500", "\nrig498: ", "\nsee_evil_example_x__now: ");
         });
         assertThat(deliverAfter(Topic.WORKERS.interval.minusSeconds(1))).isEmpty();
-        assertThat(deliverAfter(Duration.ofSeconds(1))).singleElement().extracting(Sent::text).asString().startsWith("late: ");
+        assertThat(deliverAfter(Duration.ofSeconds(1)))
+                .singleElement()
+                .extracting(Sent::text)
+                .asString()
+                .startsWith("late: ");
     }
 
     @Test
@@ -222,7 +258,9 @@ class CustomerAlertsTest {
         contacts.confirm("alice", code());
         Stream.of(Topic.values()).forEach(topic -> alerts.alert("alice", topic, () -> "line"));
 
-        assertThat(deliverAfter(Duration.ofHours(1))).extracting(Sent::title).containsExactly("alice: check your payout address");
+        assertThat(deliverAfter(Duration.ofHours(1)))
+                .extracting(Sent::title)
+                .containsExactly("alice: check your payout address");
     }
 
     @Test
@@ -236,7 +274,10 @@ class CustomerAlertsTest {
             assertThat(alerts.health().status()).isEqualTo(ComponentHealth.Status.UP);
             assertThat(deliverAfter(Duration.ofMinutes(5))).isEmpty();
         }
-        assertThat(alerts.health()).asString().contains("ALERTS_UNDELIVERED", "for alice").doesNotContain(ALICE);
+        assertThat(alerts.health())
+                .asString()
+                .contains("ALERTS_UNDELIVERED", "for alice")
+                .doesNotContain(ALICE);
 
         rejected.clear();
         assertThat(deliverAfter(Duration.ofMinutes(5))).hasSize(1);
@@ -250,11 +291,17 @@ class CustomerAlertsTest {
     void aDamagedFileIsKeptAndReportedWithoutItsContent() throws IOException {
         add("alice", ALICE);
         String good = Files.readString(fileOf("a"));
-        for (String damaged : List.of("", "null", "{}", good.substring(0, good.length() - 9), good.replace("\"format\":1", "\"format\":2"))) {
+        for (String damaged : List.of(
+                "", "null", "{}", good.substring(0, good.length() - 9), good.replace("\"format\":1", "\"format\":2"))) {
             Files.writeString(fileOf("a"), damaged);
             startOn("a");
-            assertThatThrownBy(() -> add("bob", THIEF)).hasMessageContaining("contacts.json").hasNoCause();
-            assertThat(alerts.health()).asString().contains("CONTACTS_UNAVAILABLE").doesNotContain(ALICE);
+            assertThatThrownBy(() -> add("bob", THIEF))
+                    .hasMessageContaining("contacts.json")
+                    .hasNoCause();
+            assertThat(alerts.health())
+                    .asString()
+                    .contains("CONTACTS_UNAVAILABLE")
+                    .doesNotContain(ALICE);
             assertThat(fileOf("a")).hasContent(damaged);
         }
         Files.writeString(fileOf("a"), good);
@@ -268,14 +315,19 @@ class CustomerAlertsTest {
         add("alice", ALICE);
         byte[] good = Files.readAllBytes(fileOf("a"));
         Files.writeString(fileOf("a"), "{");
-        pending = Map.of("BTC", new AddressChange(List.of(), clock.epochMillis() + Duration.ofDays(2).toMillis()));
+        pending = Map.of(
+                "BTC",
+                new AddressChange(
+                        List.of(), clock.epochMillis() + Duration.ofDays(2).toMillis()));
         startOn("a");
         Files.write(fileOf("a"), good);
         alerts.load();
         alerts.saveChanges();
         startOn("a");
 
-        assertThat(deliverAfter(Duration.ZERO)).extracting(Sent::title).containsExactly("alice: check your payout address");
+        assertThat(deliverAfter(Duration.ZERO))
+                .extracting(Sent::title)
+                .containsExactly("alice: check your payout address");
         assertThat(deliverAfter(Duration.ofHours(1))).isEmpty();
     }
 
@@ -313,9 +365,13 @@ class CustomerAlertsTest {
 
     @Test
     void thePoolsLastContactFits() throws IOException {
-        Files.writeString(fileOf("a"), IntStream.range(1, ContactBook.MAX_CONTACTS)
-                .mapToObj(i -> "{'account':'farm" + i + "','changedAt':1,'contacts':[{'id':'" + i + "','address':'a@b.example','workers':true,'payouts':true}]}")
-                .collect(Collectors.joining(",", "{'format':1,'items':[", "]}")).replace('\'', '"'));
+        Files.writeString(
+                fileOf("a"),
+                IntStream.range(1, ContactBook.MAX_CONTACTS)
+                        .mapToObj(i -> "{'account':'farm" + i + "','changedAt':1,'contacts':[{'id':'" + i
+                                + "','address':'a@b.example','workers':true,'payouts':true}]}")
+                        .collect(Collectors.joining(",", "{'format':1,'items':[", "]}"))
+                        .replace('\'', '"'));
         startOn("a");
         add("alice", ALICE);
 

@@ -126,13 +126,18 @@ class DeliveryTest {
     void aCustomersRejectionKeepsOnlyItsStatus() throws Exception {
         try (ScriptedMailServer server = new ScriptedMailServer(false)) {
             MailDelivery mail = new MailDelivery(target(Form.EMAIL, "me@home.example", "", server.url()));
-            assertThatThrownBy(() -> mail.sendToCustomer("gone@home.example", "title", "text")).hasMessage("the server responded with 550").hasNoCause().hasFieldOrPropertyWithValue("isPermanent", true);
+            assertThatThrownBy(() -> mail.sendToCustomer("gone@home.example", "title", "text"))
+                    .hasMessage("the server responded with 550")
+                    .hasNoCause()
+                    .hasFieldOrPropertyWithValue("isPermanent", true);
         }
         receiver.respondWith(post -> post.body().contains("-10077")
                 ? new HttpReceiver.Response(429, Map.of(), "{\"parameters\":{\"retry_after\":7}}")
                 : new HttpReceiver.Response(400, Map.of(), "{\"parameters\":{\"migrate_to_chat_id\":-10077}}"));
         HttpDelivery bot = new HttpDelivery(target(Form.TELEGRAM, "1", "1:token", receiver.url()), PoolClock.system());
-        assertThatThrownBy(() -> bot.sendToChat("-12345", "title", "text")).hasMessage("the server responded with 429").hasFieldOrPropertyWithValue("retryAfter", Duration.ofSeconds(7));
+        assertThatThrownBy(() -> bot.sendToChat("-12345", "title", "text"))
+                .hasMessage("the server responded with 429")
+                .hasFieldOrPropertyWithValue("retryAfter", Duration.ofSeconds(7));
     }
 
     @Test

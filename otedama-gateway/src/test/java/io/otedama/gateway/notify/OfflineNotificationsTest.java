@@ -37,24 +37,35 @@ class OfflineNotificationsTest {
 
     /** Returns the batches of an hour's scans. The pool is down for a moment in the middle. */
     private List<List<Notification>> batches() {
-        return LongStream.rangeClosed(1, 360).mapToObj(scan -> notifications.check(scanAt(scan * 10_000))).filter(batch -> !batch.isEmpty()).toList();
+        return LongStream.rangeClosed(1, 360)
+                .mapToObj(scan -> notifications.check(scanAt(scan * 10_000)))
+                .filter(batch -> !batch.isEmpty())
+                .toList();
     }
 
     private Fleet.Scan scanAt(long now) {
         long servedSince = now < 30 * MINUTE ? 0 : 30 * MINUTE;
         List<Finding> findings = new ArrayList<>();
-        lastShares.forEach((worker, last) -> findings.add(new Finding(worker, MinerAuthenticator.accountOf(worker), false, new WorkerCondition(WorkerCondition.State.OFFLINE, last, 0, 0), last, now - Math.max(last, servedSince))));
+        lastShares.forEach((worker, last) -> findings.add(new Finding(
+                worker,
+                MinerAuthenticator.accountOf(worker),
+                false,
+                new WorkerCondition(WorkerCondition.State.OFFLINE, last, 0, 0),
+                last,
+                now - Math.max(last, servedSince))));
         return new Fleet.Scan(now, 0, findings);
     }
 
     private static NotifyTarget target(Form form, HttpReceiver receiver) {
-        return new NotifyTarget(form, form == Form.TELEGRAM ? "1" : receiver.url(), "1:a", receiver.url(), "", List.of(), SILENCE);
+        return new NotifyTarget(
+                form, form == Form.TELEGRAM ? "1" : receiver.url(), "1:a", receiver.url(), "", List.of(), SILENCE);
     }
 
     private static Digest digestOf(int accounts) {
         DigestBacklog backlog = new DigestBacklog(List.of());
         for (int i = 0; i < accounts; i++) {
-            backlog.add(new Notification(Notification.Kind.WORKER_SILENT, 1, "offline", Map.of("account", "farm-" + i + "x")));
+            backlog.add(new Notification(
+                    Notification.Kind.WORKER_SILENT, 1, "offline", Map.of("account", "farm-" + i + "x")));
         }
         return backlog.next(kind -> true).orElseThrow();
     }
@@ -80,7 +91,8 @@ class OfflineNotificationsTest {
 
                 outbox.add(batches.get(0).subList(0, 1));
                 outbox.delivered(target, message);
-                assertThat(outbox.next(target, kind -> true).orElseThrow().accounts()).isEqualTo(Map.of("acme", 1L));
+                assertThat(outbox.next(target, kind -> true).orElseThrow().accounts())
+                        .isEqualTo(Map.of("acme", 1L));
             }
         }
     }
@@ -91,7 +103,9 @@ class OfflineNotificationsTest {
         stop("recent", 1, 19 * MINUTE);
         assertThat(notifications.check(scanAt(30 * MINUTE))).isEmpty();
         assertThat(notifications.check(scanAt(40 * MINUTE))).isEmpty();
-        assertThat(notifications.check(scanAt(41 * MINUTE))).extracting(Notification::text).containsExactly("recent.rig0 has sent no share for 22 minutes");
+        assertThat(notifications.check(scanAt(41 * MINUTE)))
+                .extracting(Notification::text)
+                .containsExactly("recent.rig0 has sent no share for 22 minutes");
     }
 
     @Test
@@ -102,15 +116,20 @@ class OfflineNotificationsTest {
 
     @ParameterizedTest
     @CsvSource({"DISCORD, content, 2000, 160", "TELEGRAM, text, 4096, 350", "NTFY, , 4095, 350"})
-    void eachChannelNamesAsManyCustomersAsItsLimitAllows(Form form, String field, int limit, int named) throws Exception {
+    void eachChannelNamesAsManyCustomersAsItsLimitAllows(Form form, String field, int limit, int named)
+            throws Exception {
         try (HttpReceiver receiver = new HttpReceiver()) {
             List<String> texts = new ArrayList<>();
             for (Digest digest : List.of(digestOf(named), digestOf(1_000))) {
                 new HttpDelivery(target(form, receiver), PoolClock.system()).send(digest);
                 String body = receiver.posts().get(texts.size()).body();
-                texts.add(field == null ? body : new ObjectMapper().readTree(body).get(field).asText());
+                texts.add(
+                        field == null
+                                ? body
+                                : new ObjectMapper().readTree(body).get(field).asText());
             }
-            assertThat(texts.get(0).replace("\\", "")).contains(digestOf(named).accounts().keySet());
+            assertThat(texts.get(0).replace("\\", ""))
+                    .contains(digestOf(named).accounts().keySet());
             assertThat(texts.get(1)).hasSizeBetween(limit - 20, limit).containsPattern("and \\d+ more");
         }
     }

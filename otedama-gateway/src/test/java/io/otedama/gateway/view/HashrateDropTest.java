@@ -24,13 +24,31 @@ class HashrateDropTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"true, MINING, ONLINE", "true, OFFLINE, IDLE", "true, UNKNOWN, IDLE", "false, EXCUSED, OFFLINE", "false, DISMISSED, RETIRED"})
+    @CsvSource({
+        "true, MINING, ONLINE",
+        "true, OFFLINE, IDLE",
+        "true, UNKNOWN, IDLE",
+        "false, EXCUSED, OFFLINE",
+        "false, DISMISSED, RETIRED"
+    })
     void statusAfterAnHourWithoutAShare(boolean connected, State state, WorkerStatus status) {
         assertThat(WorkerStatus.of(worker(connected, state), HOUR)).isEqualTo(status);
     }
 
     private static WorkerSnapshot worker(boolean connected, State state) {
         WorkerActivity activity = new WorkerActivity("", 1, 0, null, 0, "", new WorkerCondition(state, 1, 300, 200));
-        return new WorkerSnapshot(1, "a.rig", "a", connected, null, null, 1_000, 0, 1, new HashrateSnapshot(0, 0, 0, 0), BestShares.NONE, activity);
+        return new WorkerSnapshot(
+                1,
+                "a.rig",
+                "a",
+                connected,
+                null,
+                null,
+                1_000,
+                0,
+                1,
+                new HashrateSnapshot(0, 0, 0, 0),
+                BestShares.NONE,
+                activity);
     }
 }

@@ -19,7 +19,8 @@ class ReportViewTest {
 
     @Test
     void oneUnknownCommissionMakesTheTotalUnknown() {
-        assertThat(ReportCsv.of(view(true))).contains("TOTAL,,BTC,0.00000000,unknown,unknown,0.00000148", "store rebuild", "99.99%");
+        assertThat(ReportCsv.of(view(true)))
+                .contains("TOTAL,,BTC,0.00000000,unknown,unknown,0.00000148", "store rebuild", "99.99%");
     }
 
     @Test

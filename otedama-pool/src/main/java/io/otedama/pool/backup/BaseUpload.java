@@ -27,7 +27,8 @@ final class BaseUpload {
     private static final String STAGING = "base.new";
 
     /** A restored pool is no old copy, and would send a day's notifications or reuse a change address. */
-    private static final Pattern OUTDATED_FILES = Pattern.compile("journal/RESTORED|(notify|alerts)\\.json|wallet-.*\\.change");
+    private static final Pattern OUTDATED_FILES =
+            Pattern.compile("journal/RESTORED|(notify|alerts)\\.json|wallet-.*\\.change");
 
     private final BackupStore store;
     private final Path data;

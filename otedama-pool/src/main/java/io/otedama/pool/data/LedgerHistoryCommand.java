@@ -39,7 +39,8 @@ abstract class LedgerHistoryCommand extends LedgerDataCommand {
      * Reads from the query store if possible. That avoids replaying the whole journal, and the store
      * still has the lines of deleted records.
      */
-    final <T> Optional<T> readFromStore(JournalReader journal, long sequence, Function<PoolQuery, Optional<T>> read, Predicate<T> isComplete) {
+    final <T> Optional<T> readFromStore(
+            JournalReader journal, long sequence, Function<PoolQuery, Optional<T>> read, Predicate<T> isComplete) {
         CoinStore coinStore = store.resolve(location()).ofCoin(coin());
         try {
             return !coinStore.exists()
@@ -86,7 +87,8 @@ abstract class LedgerHistoryCommand extends LedgerDataCommand {
     }
 
     final void printPeriod(long fromMillis, long toMillis) {
-        output().printResult("period: from=" + Instant.ofEpochMilli(fromMillis) + " to=" + Instant.ofEpochMilli(toMillis));
+        output().printResult(
+                        "period: from=" + Instant.ofEpochMilli(fromMillis) + " to=" + Instant.ofEpochMilli(toMillis));
     }
 
     final String ticker(OfflineLedger ledger) {

@@ -31,7 +31,9 @@ public final class LedgerReportCommand extends LedgerHistoryCommand {
     @Option(names = "--month", paramLabel = "YYYY-MM", description = "The month, in UTC. Default: the current one.")
     private @Nullable String month;
 
-    @Option(names = "--from", paramLabel = "DATE",
+    @Option(
+            names = "--from",
+            paramLabel = "DATE",
             description = "Instead of --month: first day (YYYY-MM-DD, UTC), an ISO 8601 time or Unix milliseconds.")
     private @Nullable String from;
 
@@ -43,9 +45,17 @@ public final class LedgerReportCommand extends LedgerHistoryCommand {
         requireOneFormat();
         ReportPeriod period = period();
         OfflineLedger ledger = loadLedger(journal);
-        PeriodReport report = readFromStore(journal, ledger.sequence(), query -> query.periodReport(period.from(), period.to()), PeriodReport::complete)
+        PeriodReport report = readFromStore(
+                        journal,
+                        ledger.sequence(),
+                        query -> query.periodReport(period.from(), period.to()),
+                        PeriodReport::complete)
                 .orElseGet(() -> ReplayedReport.of(
-                        coin().journal(journal), coin().snapshots(snapshots()), period.from(), period.to(), progress(journal)));
+                        coin().journal(journal),
+                        coin().snapshots(snapshots()),
+                        period.from(),
+                        period.to(),
+                        progress(journal)));
         ReportView view = ReportView.of(report, ledger.historyGaps(), ticker(ledger));
         view.notes().forEach(output()::note);
         print(view, ReportCsv::of, this::printTable);
@@ -56,16 +66,21 @@ public final class LedgerReportCommand extends LedgerHistoryCommand {
         try {
             return ReportPeriod.parse(month, from, to, PoolClock.system().epochMillis());
         } catch (IllegalArgumentException e) {
-            throw new ConfigurationException(month != null ? "--month" : "--from, --to", String.valueOf(e.getMessage()),
+            throw new ConfigurationException(
+                    month != null ? "--month" : "--from, --to",
+                    String.valueOf(e.getMessage()),
                     "Give either --month YYYY-MM, or the first and last day as YYYY-MM-DD");
         }
     }
 
     private void printTable(ReportView report) {
-        TextTable table = new TextTable(Stream.concat(Stream.of("account (" + report.ticker() + ")"),
-                ReportView.FIGURES.stream().map(heading -> ">" + heading)).toArray(String[]::new));
+        TextTable table = new TextTable(Stream.concat(
+                        Stream.of("account (" + report.ticker() + ")"),
+                        ReportView.FIGURES.stream().map(heading -> ">" + heading))
+                .toArray(String[]::new));
         BiConsumer<String, ReportView.Line> row =
-                (label, line) -> table.row(Stream.concat(Stream.of(label), line.cells(report.ticker()).stream()).toArray());
+                (label, line) -> table.row(Stream.concat(Stream.of(label), line.cells(report.ticker()).stream())
+                        .toArray());
         report.items().forEach(line -> row.accept(line.account(), line));
         row.accept("all customers", report.total());
         row.accept("payout addresses", report.payoutAddresses());

@@ -67,7 +67,8 @@ public final class LedgerStatementCommand extends LedgerHistoryCommand {
                         "there is no account " + address,
                         "Copy it from 'ledger show'; a merged coin needs --coin"))
                 .account();
-        Statement statement = readFromStore(journal, ledger.sequence(), query -> query.statement(account, start, end), Statement::complete)
+        Statement statement = readFromStore(
+                        journal, ledger.sequence(), query -> query.statement(account, start, end), Statement::complete)
                 .or(() -> OfflineStatements.replay(
                         coin().journal(journal), coin().snapshots(snapshots()), account, start, end, progress(journal)))
                 .orElseThrow();
@@ -97,7 +98,9 @@ public final class LedgerStatementCommand extends LedgerHistoryCommand {
                     unit.format(item.amount()),
                     unit.format(item.balance()),
                     item.description() + (item.reason() == null ? "" : ": " + item.reason()),
-                    item.reference(), statement.format(item, item.gross()), statement.format(item, item.fee()));
+                    item.reference(),
+                    statement.format(item, item.gross()),
+                    statement.format(item, item.fee()));
         }
         output().table(lines);
         output().printResult("");

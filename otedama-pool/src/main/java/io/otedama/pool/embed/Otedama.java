@@ -1,6 +1,5 @@
 package io.otedama.pool.embed;
 
-import io.otedama.account.Contacts;
 import io.otedama.Accounts;
 import io.otedama.LedgerFeed;
 import io.otedama.OfflineLedger;
@@ -11,6 +10,7 @@ import io.otedama.PoolLauncher;
 import io.otedama.PoolSnapshot;
 import io.otedama.PoolState;
 import io.otedama.ShareFeed;
+import io.otedama.account.Contacts;
 import io.otedama.error.ConfigProblem;
 import io.otedama.error.ConfigurationException;
 import io.otedama.error.PoolException;
@@ -305,7 +305,10 @@ public final class Otedama implements AutoCloseable, PoolLauncher.Instance {
      * @throws IllegalStateException unless a recipient under {@code notify} has {@code customers: true}, and on a cluster node that is not the leader
      */
     public Contacts contacts() {
-        return currentRun().subscriptions().orElseThrow(() -> new IllegalStateException("This pool sends no alerts to customers. Set notify[].customers"));
+        return currentRun()
+                .subscriptions()
+                .orElseThrow(() ->
+                        new IllegalStateException("This pool sends no alerts to customers. Set notify[].customers"));
     }
 
     /**

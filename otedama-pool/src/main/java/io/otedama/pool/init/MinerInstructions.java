@@ -23,7 +23,8 @@ final class MinerInstructions {
         int port = plan.listen().getPort();
         List<String> lines = new ArrayList<>(plan.upstreams().instructions());
         if (plan.mode() == Mode.HOSTING) {
-            lines.add("Add your customers on the Operator page, or with account import; see docs/start/host-customers.md");
+            lines.add(
+                    "Add your customers on the Operator page, or with account import; see docs/start/host-customers.md");
         }
         lines.addAll(List.of(
                 "Enter this in your miner:",

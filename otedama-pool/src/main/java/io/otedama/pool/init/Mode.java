@@ -12,7 +12,10 @@ enum Mode {
     SOLO("solo", "Each block pays the miner that found it. Miners log in with their address.", ""),
     OWN("", "Every block pays your own address. Miners log in with any name.", ""),
     SHARED("tides", "Each block is split by recent work. Miners log in with their address.", ""),
-    HOSTING("pplns", "What another pool pays you is split among your customers. Miners log in with a customer's name.", "underfull=scale");
+    HOSTING(
+            "pplns",
+            "What another pool pays you is split among your customers. Miners log in with a customer's name.",
+            "underfull=scale");
 
     private final String scheme;
     private final String description;

@@ -44,7 +44,8 @@ record PoolPlan(
     /** Matches values that YAML reads literally without quotes. */
     private static final Pattern PLAIN = Pattern.compile("[\\w/$][\\w/.:=%${}-]*(?<!:)");
 
-    private static final List<String> NTFY_EXAMPLE = List.of("#   - form: ntfy", "#     to: https://ntfy.example/my-pool");
+    private static final List<String> NTFY_EXAMPLE =
+            List.of("#   - form: ntfy", "#     to: https://ntfy.example/my-pool");
 
     private static final List<String> MAIL_EXAMPLE = List.of(
             "#   - form: email",
@@ -90,7 +91,8 @@ record PoolPlan(
             lines.add("");
         }
         if (mode == Mode.HOSTING) {
-            lines.add("# Miners log in as CUSTOMER.WORKER. With an owner's link, customers manage their payouts and alerts.");
+            lines.add(
+                    "# Miners log in as CUSTOMER.WORKER. With an owner's link, customers manage their payouts and alerts.");
             lines.add("accounts:");
             lines.add("  " + entry("logins", "names"));
             lines.add("  " + entry("selfService", "true"));
@@ -106,7 +108,8 @@ record PoolPlan(
         lines.add("# The share journal, ledger, found blocks and keys.");
         lines.add(entry("data", data.toString()));
         lines.add("");
-        lines.add("# Notifications of blocks, problems and offline workers; see docs/reference/health.md#notifications.");
+        lines.add(
+                "# Notifications of blocks, problems and offline workers; see docs/reference/health.md#notifications.");
         lines.add("# notify:");
         lines.addAll(mode == Mode.HOSTING ? MAIL_EXAMPLE : NTFY_EXAMPLE);
         lines.add("#     workerSilence: 600");

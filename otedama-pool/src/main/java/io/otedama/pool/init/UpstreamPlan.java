@@ -21,8 +21,7 @@ import org.jspecify.annotations.Nullable;
  * @param backup null for none
  * @param extranonceBytes the smallest extranonce2 that they grant, at most the default
  */
-record UpstreamPlan(
-        @Nullable Entry primary, @Nullable Entry backup, int extranonceBytes) {
+record UpstreamPlan(@Nullable Entry primary, @Nullable Entry backup, int extranonceBytes) {
     static final UpstreamPlan NONE = new UpstreamPlan(null, null, WorkSources.DEFAULT_EXTRANONCE_BYTES);
 
     /** The conventional password for a pool that needs none. */
@@ -50,8 +49,8 @@ record UpstreamPlan(
         return Stream.of(primary, backup)
                 .filter(Objects::nonNull)
                 .filter(pool -> !pool.paysTo().isEmpty() && !pool.login().user().startsWith(pool.paysTo()))
-                .map(pool -> "At " + pool.login().url() + ", set the payout address of " + pool.login().user() + " to "
-                        + pool.paysTo())
+                .map(pool -> "At " + pool.login().url() + ", set the payout address of "
+                        + pool.login().user() + " to " + pool.paysTo())
                 .toList();
     }
 
@@ -89,7 +88,8 @@ record UpstreamPlan(
             lines.add("    " + entry("password", pool.password()));
         }
         if (!upstream.paysTo().isEmpty()) {
-            lines.add("    # Whatever arrives at this address of the wallet is shared as earnings. Use it for nothing else.");
+            lines.add(
+                    "    # Whatever arrives at this address of the wallet is shared as earnings. Use it for nothing else.");
             lines.add("    " + entry("paysTo", upstream.paysTo()));
             lines.add("    # Which work a payment is for; see docs/guides/upstream-earnings.md.");
             lines.add("    " + entry("pays", upstream.pays().toString()));

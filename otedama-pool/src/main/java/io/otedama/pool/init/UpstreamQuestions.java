@@ -29,13 +29,18 @@ final class UpstreamQuestions {
                     + " HOST:PORT/KEY for Stratum V2.")
     private @Nullable String upstream;
 
-    @Option(names = "--user", paramLabel = "NAME", description = "Your account or address at the --upstream pool. With --mode hosting, the word " + WALLET_ADDRESS + " stands for a new address of the wallet.")
+    @Option(
+            names = "--user",
+            paramLabel = "NAME",
+            description = "Your account or address at the --upstream pool. With --mode hosting, the word "
+                    + WALLET_ADDRESS + " stands for a new address of the wallet.")
     private @Nullable String user;
 
     @Option(
             names = "--pays",
             paramLabel = "RULE",
-            description = "With --mode hosting, how the upstream pools pay: daily (default), or blocks if in the coinbase.")
+            description =
+                    "With --mode hosting, how the upstream pools pay: daily (default), or blocks if in the coinbase.")
     private @Nullable String pays;
 
     @Option(
@@ -60,7 +65,8 @@ final class UpstreamQuestions {
 
     void rejectContradictions(boolean isHosting) {
         if (pays != null && !isHosting) {
-            throw new ConfigurationException("--pays", "has no effect without --mode hosting", "Add that, or remove it");
+            throw new ConfigurationException(
+                    "--pays", "has no effect without --mode hosting", "Add that, or remove it");
         }
         if (user != null && upstream == null && !isHosting) {
             throw new ConfigurationException(
@@ -97,8 +103,11 @@ final class UpstreamQuestions {
                 upstream,
                 text -> parseUrl("--upstream", text));
         Question login = new Question(
-                "--user", "Your account at that pool, or the word " + WALLET_ADDRESS + " if its logins are addresses", null);
-        Entry primary = askHowItPays(dialogue, requireNoAddress("--user", askForLogin(dialogue, url, login, user), chain));
+                "--user",
+                "Your account at that pool, or the word " + WALLET_ADDRESS + " if its logins are addresses",
+                null);
+        Entry primary =
+                askHowItPays(dialogue, requireNoAddress("--user", askForLogin(dialogue, url, login, user), chain));
         return askForBackup(dialogue, primary.login(), null)
                 .map(pool -> List.of(primary, askHowItPays(dialogue, requireNoAddress("--backup-user", pool, chain))))
                 .orElse(List.of(primary));
@@ -117,7 +126,9 @@ final class UpstreamQuestions {
     private Entry askHowItPays(Dialogue dialogue, StratumUpstream pool) {
         Question question = new Question("--pays", "How it pays: daily, or blocks if in the coinbase", "daily");
         return new Entry(
-                pool, "", dialogue.ask(question, pays, text -> InitCommand.asOption("--pays", () -> EarningsRule.parse(text))));
+                pool,
+                "",
+                dialogue.ask(question, pays, text -> InitCommand.asOption("--pays", () -> EarningsRule.parse(text))));
     }
 
     /** Gives a pool of {@link #askForHosting} its address. */

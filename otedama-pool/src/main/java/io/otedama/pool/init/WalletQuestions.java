@@ -27,14 +27,14 @@ final class WalletQuestions {
             The rewards of the others go to the pool's address, and the pool owes them.
             """;
 
-    private static final String ENABLE_WALLET =
-            "Start the daemon without disablewallet=1 and allow its wallet calls";
+    private static final String ENABLE_WALLET = "Start the daemon without disablewallet=1 and allow its wallet calls";
 
     @Option(
             names = WALLET,
             paramLabel = "NAME",
-            description = "With --mode shared or hosting: pay miners from this wallet of the node, which is created if it does not"
-                    + " exist. The pool's address is then taken from it.")
+            description =
+                    "With --mode shared or hosting: pay miners from this wallet of the node, which is created if it does not"
+                            + " exist. The pool's address is then taken from it.")
     private @Nullable String wallet;
 
     @Option(
@@ -50,7 +50,9 @@ final class WalletQuestions {
     void rejectContradictions(Mode mode) {
         if (mode == Mode.HOSTING && manual) {
             throw new ConfigurationException(
-                    MANUAL, "does not apply, because a hosting pool finds its earnings in a wallet", "Use " + WALLET + " NAME");
+                    MANUAL,
+                    "does not apply, because a hosting pool finds its earnings in a wallet",
+                    "Use " + WALLET + " NAME");
         }
         if (!mode.keepsBalances() && (wallet != null || manual)) {
             throw new ConfigurationException(
@@ -68,8 +70,7 @@ final class WalletQuestions {
 
     /** Asks for the name of the wallet that a hosting pool cannot do without, and does not open it yet. */
     String askForName(Dialogue dialogue, NodeWallets wallets) {
-        String proposed = wallets.proposeName()
-                .orElseThrow(() -> noWallet(ENABLE_WALLET));
+        String proposed = wallets.proposeName().orElseThrow(() -> noWallet(ENABLE_WALLET));
         if (proposed.equals(NodeWallets.ONLY_WALLET)) {
             return proposed;
         }

@@ -1,10 +1,10 @@
 package io.otedama.pool.run;
 
-import io.otedama.gateway.alert.Subscriptions;
 import io.otedama.error.ConfigurationException;
 import io.otedama.error.PoolException;
 import io.otedama.gateway.Gateway;
 import io.otedama.gateway.GatewayBuilder;
+import io.otedama.gateway.alert.Subscriptions;
 import io.otedama.gateway.http.ApiContext;
 import io.otedama.gateway.http.HttpLimits;
 import io.otedama.gateway.http.RequestLimit;

@@ -1,12 +1,12 @@
 package io.otedama.pool.run;
 
-import io.otedama.gateway.alert.Subscriptions;
 import io.otedama.Pool;
 import io.otedama.PoolState;
 import io.otedama.chain.Network;
 import io.otedama.error.ConfigProblem;
 import io.otedama.error.ConfigurationException;
 import io.otedama.error.PoolException;
+import io.otedama.gateway.alert.Subscriptions;
 import io.otedama.gateway.notify.Notifier;
 import io.otedama.gateway.remote.PoolReporter;
 import io.otedama.gateway.view.PoolSource;

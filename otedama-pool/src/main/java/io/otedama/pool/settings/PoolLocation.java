@@ -247,7 +247,8 @@ public final class PoolLocation {
                             .map(section -> new AccountSetup.Coin(chain, section.has("wallet"), poolAddresses(section)))
                             .orElseGet(() -> AccountSetup.Coin.unconfigured(chain)))
                     .toList();
-            return new AccountSetup(coins, policy.addressDelay(), hasFile() && !policy.logins().acceptsNames(), policy.selfService());
+            return new AccountSetup(
+                    coins, policy.addressDelay(), hasFile() && !policy.logins().acceptsNames(), policy.selfService());
         });
     }
 

@@ -55,7 +55,8 @@ class LedgerStatementCommandTest {
     void reportIsTheSameWithAndWithoutAQueryStore() {
         String[] report = {"ledger", "report", "--month", "2026-12", "--data", data.toString()};
         List<String> replayed = CommandRun.of(report).out();
-        assertThat(CommandRun.of("store", "rebuild", "--data", data.toString()).exitCode()).isZero();
+        assertThat(CommandRun.of("store", "rebuild", "--data", data.toString()).exitCode())
+                .isZero();
 
         assertThat(CommandRun.of(report).out())
                 .isEqualTo(replayed)

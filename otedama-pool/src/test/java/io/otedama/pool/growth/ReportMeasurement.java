@@ -92,7 +92,8 @@ class ReportMeasurement {
     @Test
     void responseTime(@TempDir Path temporary) throws Exception {
         Path data = Path.of(System.getProperty("report.data", temporary.toString()));
-        FileJournal journal = FileJournal.open(data.resolve("journal"), JournalConfig.defaults().withDurability(Durability.OPERATING_SYSTEM));
+        FileJournal journal = FileJournal.open(
+                data.resolve("journal"), JournalConfig.defaults().withDurability(Durability.OPERATING_SYSTEM));
         SqliteStore store = SqliteStore.at(data.resolve("store.db"));
         if (journal.durableSequence() == 0) {
             write(journal);
@@ -108,28 +109,42 @@ class ReportMeasurement {
                 .store(store)
                 .build()) {
             pool.start();
-            await().atMost(Duration.ofMinutes(10)).until(() -> store.position().sequence() >= journal.durableSequence());
-            try (Gateway gateway = Gateway.builder().pool(PoolSource.of(pool)).listen(new InetSocketAddress("127.0.0.1", 0)).oneTimeKey(key::set).build()) {
+            await().atMost(Duration.ofMinutes(10))
+                    .until(() -> store.position().sequence() >= journal.durableSequence());
+            try (Gateway gateway = Gateway.builder()
+                    .pool(PoolSource.of(pool))
+                    .listen(new InetSocketAddress("127.0.0.1", 0))
+                    .oneTimeKey(key::set)
+                    .build()) {
                 gateway.start();
                 FakeMiner miner = new FakeMiner(frontEnd, FakeAddresses.of(1) + ".rig", "x");
-                for (String query : List.of("month=2025-01", "month=2025-01&format=csv", "from=2025-01-05&to=2025-02-04")) {
+                for (String query :
+                        List.of("month=2025-01", "month=2025-01&format=csv", "from=2025-01-05&to=2025-02-04")) {
                     for (int round = 0; round < ROUNDS; round++) {
-                        measure(URI.create("http://127.0.0.1:" + gateway.localAddress().getPort() + "/api/v1/admin/report?" + query), miner);
+                        measure(
+                                URI.create("http://127.0.0.1:"
+                                        + gateway.localAddress().getPort() + "/api/v1/admin/report?" + query),
+                                miner);
                     }
                 }
             }
-            List<PeriodReport.Row> rows = store.periodReport(0, Long.MAX_VALUE).orElseThrow().rows();
+            List<PeriodReport.Row> rows =
+                    store.periodReport(0, Long.MAX_VALUE).orElseThrow().rows();
             assertThat(rows).filteredOn(row -> row.net() > 0).hasSize(ACCOUNTS + 1);
-            assertThat(rows.stream().mapToLong(PeriodReport.Row::commission).sum()).isEqualTo(store.account("pool:fee").orElseThrow().payable());
+            assertThat(rows.stream().mapToLong(PeriodReport.Row::commission).sum())
+                    .isEqualTo(store.account("pool:fee").orElseThrow().payable());
         }
     }
 
     private void measure(URI report, FakeMiner miner) throws InterruptedException {
-        HttpRequest request = HttpRequest.newBuilder(report).header("Authorization", "Bearer " + key.get()).build();
+        HttpRequest request = HttpRequest.newBuilder(report)
+                .header("Authorization", "Bearer " + key.get())
+                .build();
         HttpClient client = HttpClient.newHttpClient();
         List<Long> shareNanos = new ArrayList<>();
         long start = System.nanoTime();
-        CompletableFuture<HttpResponse<byte[]>> response = client.sendAsync(request, HttpResponse.BodyHandlers.ofByteArray());
+        CompletableFuture<HttpResponse<byte[]>> response =
+                client.sendAsync(request, HttpResponse.BodyHandlers.ofByteArray());
         do {
             MiningJob job = frontEnd.ingress().currentJob();
             miner.session.assign(job);
@@ -141,18 +156,41 @@ class ReportMeasurement {
         } while (!response.isDone());
         assertThat(response.join().statusCode()).isEqualTo(200);
         Collections.sort(shareNanos);
-        System.out.printf("%-32s %5.1f s, %,d bytes; %d shares, median %.1f ms, slowest %.0f ms%n", report.getQuery(),
-                (System.nanoTime() - start) / 1e9, response.join().body().length, shareNanos.size(),
-                shareNanos.get(shareNanos.size() / 2) / 1e6, Collections.max(shareNanos) / 1e6);
+        System.out.printf(
+                "%-32s %5.1f s, %,d bytes; %d shares, median %.1f ms, slowest %.0f ms%n",
+                report.getQuery(),
+                (System.nanoTime() - start) / 1e9,
+                response.join().body().length,
+                shareNanos.size(),
+                shareNanos.get(shareNanos.size() / 2) / 1e6,
+                Collections.max(shareNanos) / 1e6);
     }
 
     private void write(ShareJournal journal) {
-        append(journal, new BootRecord().encode(bytes, START, 1, Network.BITCOIN_REGTEST.genesis(), "otedama").withNewestRules());
-        append(journal, new ConfigRecord().encodeKeeping(bytes, START, TERMS.scheme(), TERMS.parameterText(), TERMS.feeBasisPoints(), 0, ""));
+        append(
+                journal,
+                new BootRecord()
+                        .encode(bytes, START, 1, Network.BITCOIN_REGTEST.genesis(), "otedama")
+                        .withNewestRules());
+        append(
+                journal,
+                new ConfigRecord()
+                        .encodeKeeping(
+                                bytes, START, TERMS.scheme(), TERMS.parameterText(), TERMS.feeBasisPoints(), 0, ""));
         append(journal, EarningsRecord.of(START, 1, UPSTREAM, "daily", 100));
-        BlockTemplate template = BlockTemplate.builder().version(1).previousBlock(Hash256.ZERO).height(1).bits(LargeJournal.BITS)
-                .minTime(1).curTime(2).coinbaseValue(REWARD).build();
-        append(journal, JobRecord.ofUpstream(START, new PlainJob(1, Hash256.ZERO, LargeJournal.BITS), UPSTREAM, template, REWARD));
+        BlockTemplate template = BlockTemplate.builder()
+                .version(1)
+                .previousBlock(Hash256.ZERO)
+                .height(1)
+                .bits(LargeJournal.BITS)
+                .minTime(1)
+                .curTime(2)
+                .coinbaseValue(REWARD)
+                .build();
+        append(
+                journal,
+                JobRecord.ofUpstream(
+                        START, new PlainJob(1, Hash256.ZERO, LargeJournal.BITS), UPSTREAM, template, REWARD));
         for (int id = 1; id <= ACCOUNTS; id++) {
             Account account = Account.named(name(id)).withFee(id % 10 * 50).withVersion(1);
             append(journal, AccountRecord.of(START, new RegisteredAccount(account, false, Map.of(), "")));
@@ -168,11 +206,25 @@ class ReportMeasurement {
         long millis = START + Duration.ofDays(day).toMillis();
         Hash256 txid = Hash256.ofDisplay("%064x".formatted(day));
         if (day > 0) {
-            append(journal, ReceiptRecord.of(millis, new WalletReceipt(txid, UPSTREAM, REWARD, txid, day, millis, false, 100)));
+            append(
+                    journal,
+                    ReceiptRecord.of(millis, new WalletReceipt(txid, UPSTREAM, REWARD, txid, day, millis, false, 100)));
         }
         for (int id = 1; id <= ACCOUNTS; id++) {
-            ShareTarget target = new ShareTarget(Difficulty.ONE, Target.MAX, new Work(0, 1_000_000_000L / ACCOUNTS + id % 1_500));
-            append(journal, new ShareRecord().encode(bytes, millis, 1, id, ShareRecord.upstreamFlags(1, false), txid.toBytes(), target, LargeJournal.BITS));
+            ShareTarget target =
+                    new ShareTarget(Difficulty.ONE, Target.MAX, new Work(0, 1_000_000_000L / ACCOUNTS + id % 1_500));
+            append(
+                    journal,
+                    new ShareRecord()
+                            .encode(
+                                    bytes,
+                                    millis,
+                                    1,
+                                    id,
+                                    ShareRecord.upstreamFlags(1, false),
+                                    txid.toBytes(),
+                                    target,
+                                    LargeJournal.BITS));
             if (day == DAYS / 2) {
                 append(journal, TransferRecord.of(millis, name(id), 1, Map.of(FakeAddresses.of(id), 500_000L)));
             }

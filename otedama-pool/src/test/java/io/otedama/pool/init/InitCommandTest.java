@@ -321,16 +321,36 @@ class InitCommandTest {
         try (Otedama hub = hub();
                 Otedama spare = hub()) {
             String answers = String.join(
-                    "\n", "4", "2,5", "", url(hub), "farm", "", "weekly", "", url(spare), "address.x", "", "blocks", "", backup);
+                    "\n",
+                    "4",
+                    "2,5",
+                    "",
+                    url(hub),
+                    "farm",
+                    "",
+                    "weekly",
+                    "",
+                    url(spare),
+                    "address.x",
+                    "",
+                    "blocks",
+                    "",
+                    backup);
 
             assertThat(init(answers + "\n")).isEqualTo(ExitCode.OK);
 
             List<UpstreamSettings.Entry> pools = settings().upstreams().entries();
-            assertThat(pools).extracting(UpstreamSettings.Entry::paysTo).doesNotContain("").doesNotHaveDuplicates();
+            assertThat(pools)
+                    .extracting(UpstreamSettings.Entry::paysTo)
+                    .doesNotContain("")
+                    .doesNotHaveDuplicates();
             assertThat(pools.get(1).login().user()).isEqualTo(pools.get(1).paysTo() + ".x");
             assertThat(settings().payout()).isEqualTo(PayoutTerms.parse("pplns:fee=2.5%,underfull=scale"));
             assertThat(file()).content().contains("logins: names", "pays: 'daily:", "pays: blocks", "to: " + backup);
-            assertThat(output()).contains("check: ok", "payout address of farm to " + pools.get(0).paysTo());
+            assertThat(output())
+                    .contains(
+                            "check: ok",
+                            "payout address of farm to " + pools.get(0).paysTo());
         }
     }
 
@@ -346,7 +366,9 @@ class InitCommandTest {
     })
     void aHostingPoolNamesTheOptionThatIsMissingOrWrong(String key, String options) throws IOException {
         startWithCookie("bitcoin", Network.BITCOIN_REGTEST);
-        String all = "--yes --mode hosting " + options.replace("URL", "stratum+tcp://127.0.0.1:" + nodes.get(0).port());
+        String all = "--yes --mode hosting "
+                + options.replace(
+                        "URL", "stratum+tcp://127.0.0.1:" + nodes.get(0).port());
 
         assertRejected(key, () -> init("", all.split(" ", -1)));
     }

@@ -146,7 +146,7 @@ class RequestCodecTest {
                             3,
                             true,
                             List.of(new AccountEdit("BTC", null, null, null, Schedule.DAILY, null, false)),
- 7L)),
+                            7L)),
                     5),
             new ImportAccountsAction.Report(
                     1,
@@ -155,7 +155,8 @@ class RequestCodecTest {
                     4,
                     List.of(new ImportAccountsAction.Change(
                             2, ALICE, PUT_REPORT.accounts().get(0), 7)),
- new ImportAccountsAction.Balances("BTC", 8, 1, 2, 7, 3), List.of("a warning")),
+                    new ImportAccountsAction.Balances("BTC", 8, 1, 2, 7, 3),
+                    List.of("a warning")),
             new AccountPayoutQuery("alice"),
             new AccountPayout("alice", 1, 2, 3, 4, 5, 6, Map.of("a", 5L), null, Reason.HELD, 7L),
             new WatcherAction("alice", "hash"),

@@ -29,7 +29,8 @@ final class ReportQuery {
 
     ReportQuery(Sql sql) throws SQLException {
         this.sql = sql;
-        this.firstDay = sql.first("SELECT first_day FROM total_start", row -> row.getLong(1)).orElse(0L);
+        this.firstDay = sql.first("SELECT first_day FROM total_start", row -> row.getLong(1))
+                .orElse(0L);
     }
 
     PeriodReport read(long fromMillis, long toMillis) throws SQLException {
@@ -45,7 +46,12 @@ final class ReportQuery {
                 row -> {
                     long id = row.getLong(1);
                     within.getOrDefault(id, none)
-                            .toRow(row.getString(2), row.getBoolean(6), row.getBoolean(3), row.getBoolean(4), row.getLong(5) - later.getOrDefault(id, 0L))
+                            .toRow(
+                                    row.getString(2),
+                                    row.getBoolean(6),
+                                    row.getBoolean(3),
+                                    row.getBoolean(4),
+                                    row.getLong(5) - later.getOrDefault(id, 0L))
                             .ifPresent(rows::add);
                 });
         return new PeriodReport(fromMillis, toMillis, new StatementTables(sql).isComplete(fromMillis), rows);
@@ -84,7 +90,10 @@ final class ReportQuery {
         addLines(lines, from, firstTotalFrom(from) * DAY_MILLIS);
         Map<Long, Long> changes = new HashMap<>();
         lines.forEach((account, sums) -> changes.put(account, sums.change()));
-        readTotals("net + adjustments - payments", firstTotalFrom(from), TotalTables.END_OF_DAYS,
+        readTotals(
+                "net + adjustments - payments",
+                firstTotalFrom(from),
+                TotalTables.END_OF_DAYS,
                 row -> changes.merge(row.getLong(1), row.getLong(2), Math::addExact));
         return changes;
     }
@@ -109,14 +118,22 @@ final class ReportQuery {
                     "SELECT account_id, kind, amount, fee FROM statement_line" + period
                             + " UNION ALL SELECT account_id, kind, amount, NULL FROM account_line" + period,
                     row -> of(sums, row).add(EntryKind.of(row.getInt(2)), row.getLong(3), Sql.nullableLong(row, 4)),
-                    from, to, from, to);
+                    from,
+                    to,
+                    from,
+                    to);
         }
     }
 
     /** Reads the account and these columns from the rows that cover the days, with one row for each whole month. */
     private void readTotals(String columns, long fromDay, long toDay, Sql.RowReader reader) throws SQLException {
         if (fromDay < toDay) {
-            long start = Math.min(toDay, LocalDate.ofEpochDay(fromDay - 1).withDayOfMonth(1).plusMonths(1).toEpochDay());
+            long start = Math.min(
+                    toDay,
+                    LocalDate.ofEpochDay(fromDay - 1)
+                            .withDayOfMonth(1)
+                            .plusMonths(1)
+                            .toEpochDay());
             long end = Math.max(start, TotalTables.firstOfMonth(toDay));
             String query = "SELECT account_id, " + columns
                     + " FROM account_total WHERE monthly = ? AND first_day >= ? AND first_day < ?";

@@ -30,7 +30,8 @@ final class StatementTables {
             + " AND l.account_id = (SELECT id FROM account WHERE name = ?)";
 
     private static final String SELECT_LINES =
-            "SELECT e.at_millis, e.sequence, e.kind, e.reference, e.number, e.reason, l.amount, l.fee" + LINES_OF_ACCOUNT;
+            "SELECT e.at_millis, e.sequence, e.kind, e.reference, e.number, e.reason, l.amount, l.fee"
+                    + LINES_OF_ACCOUNT;
 
     /**
      * The kinds of which every customer has events of its own. Looking those up event by event would visit all customers,
@@ -89,14 +90,20 @@ final class StatementTables {
                 "INSERT INTO statement_line (at_millis, sequence, kind, account_id, amount, fee) VALUES (?, ?, ?, ?, ?, ?)"
                         + " ON CONFLICT (at_millis, sequence, kind, account_id)"
                         + " DO UPDATE SET amount = statement_line.amount + excluded.amount,"
- + " fee = statement_line.fee + excluded.fee",
+                        + " fee = statement_line.fee + excluded.fee",
                 entries,
                 (entry, insert) -> {
                     EntryEvent e = entry.event();
                     Map<Long, String> inKeyOrder = new TreeMap<>();
                     entry.amounts().keySet().forEach(name -> inKeyOrder.put(accountIds.applyAsLong(name), name));
                     for (Map.Entry<Long, String> line : inKeyOrder.entrySet()) {
-                        insert.add(e.epochMillis(), e.sequence(), e.kind().code(), line.getKey(), entry.amounts().get(line.getValue()), entry.fees().get(line.getValue()));
+                        insert.add(
+                                e.epochMillis(),
+                                e.sequence(),
+                                e.kind().code(),
+                                line.getKey(),
+                                entry.amounts().get(line.getValue()),
+                                entry.fees().get(line.getValue()));
                     }
                 });
     }
@@ -135,7 +142,8 @@ final class StatementTables {
         for (String query : List.of(
                 SELECT_LINES
                         + " AND e.at_millis >= ? AND e.at_millis < ? ORDER BY e.at_millis, e.sequence, e.kind LIMIT ?",
-                "SELECT at_millis, sequence, kind, '', 0, '', amount, NULL" + OWN_LINES + " AND at_millis < ? LIMIT ?")) {
+                "SELECT at_millis, sequence, kind, '', 0, '', amount, NULL" + OWN_LINES
+                        + " AND at_millis < ? LIMIT ?")) {
             lines.addAll(
                     sql.list(query, StatementTables::line, account, fromMillis, toMillis, Statement.MAX_LINES + 1));
         }

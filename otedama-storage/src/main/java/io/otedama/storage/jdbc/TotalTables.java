@@ -25,11 +25,13 @@ final class TotalTables {
     static final List<String> COLUMNS =
             List.of("net", "commission", "unknown_fees", "adjustments", "payments", "online", "expected");
 
-    private static final String UPSERT = "INSERT INTO account_total (monthly, first_day, account_id, " + String.join(", ", COLUMNS)
-            + ") VALUES (?, ?, ?" + ", ?".repeat(COLUMNS.size()) + ") ON CONFLICT (monthly, first_day, account_id) DO UPDATE SET "
-            + COLUMNS.stream()
-                    .map(column -> column + " = account_total." + column + " + excluded." + column)
-                    .collect(Collectors.joining(", "));
+    private static final String UPSERT =
+            "INSERT INTO account_total (monthly, first_day, account_id, " + String.join(", ", COLUMNS)
+                    + ") VALUES (?, ?, ?" + ", ?".repeat(COLUMNS.size())
+                    + ") ON CONFLICT (monthly, first_day, account_id) DO UPDATE SET "
+                    + COLUMNS.stream()
+                            .map(column -> column + " = account_total." + column + " + excluded." + column)
+                            .collect(Collectors.joining(", "));
 
     private final Sql sql;
 
@@ -51,10 +53,13 @@ final class TotalTables {
     void add(StoreBatch batch, ToLongFunction<String> accountIds) throws SQLException {
         for (StoredEntry entry : batch.entries()) {
             long day = dayOf(entry.event().epochMillis());
-            entry.amounts().forEach((name, amount) ->
-                    sums(day, accountIds.applyAsLong(name)).add(entry.event().kind(), amount, entry.fees().get(name)));
+            entry.amounts()
+                    .forEach((name, amount) -> sums(day, accountIds.applyAsLong(name))
+                            .add(entry.event().kind(), amount, entry.fees().get(name)));
         }
-        batch.uptime().forEach(row -> sums(row.day(), accountIds.applyAsLong(row.account())).add(row));
+        batch.uptime()
+                .forEach(row ->
+                        sums(row.day(), accountIds.applyAsLong(row.account())).add(row));
         for (Map.Entry<Long, Map<Long, AccountSums>> day : added.entrySet()) {
             write(DAILY, day.getKey(), day.getValue());
             write(MONTHLY, firstOfMonth(day.getKey()), day.getValue());
@@ -74,8 +79,17 @@ final class TotalTables {
     private void write(int monthly, long firstDay, Map<Long, AccountSums> byAccount) throws SQLException {
         sql.batch(UPSERT, byAccount.entrySet(), (row, insert) -> {
             AccountSums sums = row.getValue();
-            insert.add(monthly, firstDay, row.getKey(), sums.net, sums.commission, sums.unknownFees, sums.adjustments,
-                    sums.payments, sums.online, sums.expected);
+            insert.add(
+                    monthly,
+                    firstDay,
+                    row.getKey(),
+                    sums.net,
+                    sums.commission,
+                    sums.unknownFees,
+                    sums.adjustments,
+                    sums.payments,
+                    sums.online,
+                    sums.expected);
         });
     }
 }

@@ -50,7 +50,8 @@ class PeriodReportsTest {
             assertThat(report).isEqualTo(replay(pool, from, to));
             for (Row row : report.rows()) {
                 Statement statement = query.statement(row.account(), from, to).orElseThrow();
-                assertThat(List.of(row.opening(), row.closing())).containsExactly(statement.opening(), statement.closing());
+                assertThat(List.of(row.opening(), row.closing()))
+                        .containsExactly(statement.opening(), statement.closing());
             }
         }
         assertThat(query.periodReport(0, START + 17 * DAY).orElseThrow().rows())
@@ -82,8 +83,12 @@ class PeriodReportsTest {
             grow(pool, store, 6);
         }
         try (SqliteConnection older = SqliteConnection.writer(file, Duration.ZERO)) {
-            Stream.of("DROP TABLE account_total", "DROP TABLE total_start", "DROP TABLE payout_address",
-                            "ALTER TABLE statement_line DROP COLUMN fee", "PRAGMA user_version = 8")
+            Stream.of(
+                            "DROP TABLE account_total",
+                            "DROP TABLE total_start",
+                            "DROP TABLE payout_address",
+                            "ALTER TABLE statement_line DROP COLUMN fee",
+                            "PRAGMA user_version = 8")
                     .forEach(statement -> older.change(sql -> sql.execute(statement)));
         }
         try (SqliteStore store = SqliteStore.openSnapshot(file)) {
@@ -92,7 +97,8 @@ class PeriodReportsTest {
         try (SqliteStore store = SqliteStore.open(file)) {
             grow(pool, store, 6);
             assertThatOnlyFeesAndUptimeAreUnknown(store, pool);
-            assertThat(store.periodReport(START + 23 * DAY, Long.MAX_VALUE)).contains(replay(pool, START + 23 * DAY, Long.MAX_VALUE));
+            assertThat(store.periodReport(START + 23 * DAY, Long.MAX_VALUE))
+                    .contains(replay(pool, START + 23 * DAY, Long.MAX_VALUE));
 
             store.clear();
             grow(pool, store, 1);

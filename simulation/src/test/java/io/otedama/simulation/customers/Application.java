@@ -134,9 +134,16 @@ final class Application {
     void approve(Customer customer) {
         store(customer, accounts -> {
             for (Coin coin : world.coins()) {
-                world.oracle().destinations(coin).request(customer.miner, payTo(customer, coin), world.time().trueMillis());
+                world.oracle()
+                        .destinations(coin)
+                        .request(
+                                customer.miner,
+                                payTo(customer, coin),
+                                world.time().trueMillis());
                 for (Payout.Part part : payout(customer, coin).payTo()) {
-                    accounts().approveAddress(customer.miner, ticker(coin), part.address()).join();
+                    accounts()
+                            .approveAddress(customer.miner, ticker(coin), part.address())
+                            .join();
                 }
             }
             delayedUntilSteps.remove(customer);

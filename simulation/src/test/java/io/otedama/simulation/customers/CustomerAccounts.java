@@ -36,7 +36,10 @@ public final class CustomerAccounts implements Feature {
                 choices.isChosen("family") || !customers.stream().allMatch(Customer::isNamed);
         String logins = !choices.isChosen("names") ? "addresses" : hasAddressLogins ? "both" : "names";
         boolean hasSelfService = choices.isChosen("names") && choices.chance("selfService", 50);
-        world.settings().set("accounts", Map.of("logins", logins, "addressDelay", delayHours * 3_600, "selfService", hasSelfService));
+        world.settings()
+                .set(
+                        "accounts",
+                        Map.of("logins", logins, "addressDelay", delayHours * 3_600, "selfService", hasSelfService));
         signUp(application, customers);
 
         Map<Coin, LedgerMirror> mirrors = new LinkedHashMap<>();

@@ -53,7 +53,9 @@ final class OpeningBalances implements Feature {
         });
         world.on(World.Hook.AFTER_MINING, () -> {
             boolean isInDoubt = attempted != null && !isConfirmed;
-            if (isInDoubt || (world.step() % World.STEPS_PER_HOUR == 0 && !world.fleet().isStopped())) {
+            if (isInDoubt
+                    || (world.step() % World.STEPS_PER_HOUR == 0
+                            && !world.fleet().isStopped())) {
                 importFile();
             }
         });
@@ -61,7 +63,10 @@ final class OpeningBalances implements Feature {
 
     private void moveIn(SplittableRandom fault) {
         Coin coin = world.coin();
-        if (!file.isEmpty() || world.poolCoin(coin).payouts().isEmpty() || coin.isCongested() || !world.isReachable(coin)) {
+        if (!file.isEmpty()
+                || world.poolCoin(coin).payouts().isEmpty()
+                || coin.isCongested()
+                || !world.isReachable(coin)) {
             return;
         }
         application.customers().stream()

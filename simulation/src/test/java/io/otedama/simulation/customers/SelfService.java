@@ -46,14 +46,17 @@ final class SelfService implements Feature {
                 withOwner(random, random.nextBoolean() ? this::steal : this::requestAndApprove);
             }
             if (world.host().isUp() && !revoked.isEmpty() && !isSuspended()) {
-                assertThat(revoked).as("revoked links").allMatch(secret -> accounts().ownedBy(secret).isEmpty());
+                assertThat(revoked)
+                        .as("revoked links")
+                        .allMatch(secret -> accounts().ownedBy(secret).isEmpty());
             }
         });
     }
 
     /** Resuming after a restore cancels the requests that were pending in the backup. */
     void resumeTransfers() {
-        application.storeAfter(secrets.keySet(), () -> accounts().resumeTransfers().join());
+        application.storeAfter(
+                secrets.keySet(), () -> accounts().resumeTransfers().join());
     }
 
     private Accounts accounts() {
@@ -78,7 +81,12 @@ final class SelfService implements Feature {
         application.store(customer, settings -> {
             if (accounts().ownedBy(secrets.getOrDefault(customer, "")).isEmpty()) {
                 accounts().revokeOwner(customer.miner).join(); // A kill may have hidden a new secret.
-                secrets.put(customer, accounts().newOwnerSecrets(List.of(customer.miner)).join().get(customer.miner));
+                secrets.put(
+                        customer,
+                        accounts()
+                                .newOwnerSecrets(List.of(customer.miner))
+                                .join()
+                                .get(customer.miner));
             }
             accounts().putAsOwner(secrets.get(customer), settings.get(0)).join();
         });
@@ -141,6 +149,10 @@ final class SelfService implements Feature {
         }
         Map<String, AddressChange> pending = accounts().addressChanges(customer.miner);
         return !pending.isEmpty()
-                && pending.equals(accounts().registered(customer.miner).orElseThrow().owner().requests());
+                && pending.equals(accounts()
+                        .registered(customer.miner)
+                        .orElseThrow()
+                        .owner()
+                        .requests());
     }
 }

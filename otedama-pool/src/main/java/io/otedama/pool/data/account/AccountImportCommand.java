@@ -53,14 +53,14 @@ final class AccountImportCommand extends AccountActionCommand<ImportAccountsActi
     @Override
     protected OperatorAction<ImportAccountsAction.Report> action(Network chain) {
         if (accounts == null) { // A dry run may ask twice, and a pipe can be read only once.
-            accounts = new AccountImport(
-                    file.toString(), CsvFile.content(file), primaryTicker);
+            accounts = new AccountImport(file.toString(), CsvFile.content(file), primaryTicker);
         }
         String ticker = accounts.ledgerTicker();
         if (ticker.equalsIgnoreCase(primaryTicker)) {
             coin.requireUnset();
         } else if (!ticker.equalsIgnoreCase(chain.rules().ticker())) {
-            throw accounts.wrongCoin("Write them in " + primaryTicker + ", or add --coin " + ticker + " if the pool merge-mines that");
+            throw accounts.wrongCoin(
+                    "Write them in " + primaryTicker + ", or add --coin " + ticker + " if the pool merge-mines that");
         }
         return accounts.action();
     }
@@ -105,8 +105,9 @@ final class AccountImportCommand extends AccountActionCommand<ImportAccountsActi
 
     private void printBalances(ImportAccountsAction.Balances balances, CoinUnit unit) {
         if (balances.credited() + balances.repeated() > 0) {
-            output().printResult("opening balances: credited=" + balances.credited() + " repeated=" + balances.repeated()
-                    + " total=" + unit.format(balances.total()) + " fromFees=" + unit.format(balances.fromFees()));
+            output().printResult("opening balances: credited=" + balances.credited() + " repeated="
+                    + balances.repeated() + " total=" + unit.format(balances.total()) + " fromFees="
+                    + unit.format(balances.fromFees()));
         }
     }
 

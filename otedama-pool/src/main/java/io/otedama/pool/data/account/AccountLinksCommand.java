@@ -72,14 +72,16 @@ final class AccountLinksCommand extends AccountActionCommand<LinksAction.Report>
     @Override
     protected Network ledgerChain(JournalSource journal, LedgerStore snapshots) {
         if (names.isEmpty() && customers.equals(AccountDirectory.EMPTY)) {
-            customers = OfflineLedger.latest(journal, snapshots, sequence -> {}, output()::note).customers();
+            customers = OfflineLedger.latest(journal, snapshots, sequence -> {}, output()::note)
+                    .customers();
         }
         return super.ledgerChain(journal, snapshots);
     }
 
     @Override
     protected void print(LinksAction.Report report, Network chain) {
-        Map<String, String> secrets = isDryRun() ? Map.of() : Objects.requireNonNull(request).issued(report);
+        Map<String, String> secrets =
+                isDryRun() ? Map.of() : Objects.requireNonNull(request).issued(report);
         LinkExport links = Objects.requireNonNull(export);
         Effect effect = new Effect(report.changed().size(), report.revoked(), report.cancelledRequests());
         if (revoke || isDryRun()) {
@@ -92,11 +94,14 @@ final class AccountLinksCommand extends AccountActionCommand<LinksAction.Report>
             output().out().print(links.csv(secrets));
         }
         if (output().out().checkError()) {
-            throw new PoolException("the links were issued, but could not be printed. Repeat the command with --replace");
+            throw new PoolException(
+                    "the links were issued, but could not be printed. Repeat the command with --replace");
         }
-        output().printMessage(effect.changed() + " links issued" + (replace
-                ? ", " + effect.revoked() + " revoked, " + effect.cancelledRequests() + " address requests cancelled"
-                : ". Existing links were kept; --replace replaces them"));
+        output().printMessage(effect.changed() + " links issued"
+                + (replace
+                        ? ", " + effect.revoked() + " revoked, " + effect.cancelledRequests()
+                                + " address requests cancelled"
+                        : ". Existing links were kept; --replace replaces them"));
     }
 
     @Override

@@ -40,7 +40,10 @@ final class AccountWatcherCommand extends AccountActionCommand<RegisteredAccount
     protected void print(RegisteredAccount account, Network chain) {
         report(
                 "watcher",
-                new Link(account.name(), account.version(), revoke || isDryRun() ? "none" : LinkKind.WATCHER.path(secret)));
+                new Link(
+                        account.name(),
+                        account.version(),
+                        revoke || isDryRun() ? "none" : LinkKind.WATCHER.path(secret)));
     }
 
     @Override

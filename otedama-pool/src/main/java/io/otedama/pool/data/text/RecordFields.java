@@ -103,7 +103,8 @@ public final class RecordFields {
             case REGION_NOTE -> regionNote(fields, view(new RegionNoteRecord(), record));
             case FUNDS -> funds(fields, view(new FundsRecord(), record));
             case DIFFICULTY_PIN -> pin(fields, view(new DifficultyPinRecord(), record));
-            case WORKER_MARK -> mark(fields, view(new WorkerMarkRecord(), record).mark());
+            case WORKER_MARK ->
+                mark(fields, view(new WorkerMarkRecord(), record).mark());
             case BAN_DECISION -> ban(fields, view(new BanDecisionRecord(), record));
             case CREDENTIAL -> credential(fields, CredentialRecord.of(record).entry());
             case RECONCILIATION -> reconciliation(fields, ReconciliationRecord.of(record));

@@ -94,7 +94,13 @@ class AccountCommandsIT {
         lines("set alice --fee 40%");
 
         try (Otedama pool = Otedama.builder(settings).start()) {
-            assertThat(pool.pool().coins().get(0).treasury().operatorLedger().accountHistory().latest("alice", 10))
+            assertThat(pool.pool()
+                            .coins()
+                            .get(0)
+                            .treasury()
+                            .operatorLedger()
+                            .accountHistory()
+                            .latest("alice", 10))
                     .map(AccountHistory.Entry::summary)
                     .containsExactly("alice: fee 3% → 40%", "alice: account none → open, fee pool → 3%");
         }
@@ -127,8 +133,12 @@ class AccountCommandsIT {
 
     private void issueLinks() throws IOException {
         assertThat(json("links owner bob").at("/links/bob").asText()).matches("/#/owner/[\\w-]{32}");
-        assertThat(lines("links owner")).startsWith("name,link").anyMatch(line -> line.startsWith("'007,/#/owner/")).noneMatch(line -> line.startsWith("bob"));
-        assertThat(lines("links owner bob --replace --dry-run")).containsExactly("links: changed=1 revoked=1 cancelledRequests=0");
+        assertThat(lines("links owner"))
+                .startsWith("name,link")
+                .anyMatch(line -> line.startsWith("'007,/#/owner/"))
+                .noneMatch(line -> line.startsWith("bob"));
+        assertThat(lines("links owner bob --replace --dry-run"))
+                .containsExactly("links: changed=1 revoked=1 cancelledRequests=0");
         assertThat(lines("links owner bob --revoke")).containsExactly("links: changed=1 revoked=1 cancelledRequests=0");
         assertFails(ExitCode.CONFIGURATION, "Use owner or watcher", "links bob");
         assertFails(ExitCode.CONFIGURATION, "--url", "links owner --url nonsense");
@@ -141,7 +151,8 @@ class AccountCommandsIT {
                 JournalCursor cursor = journal.readWithoutShares(1)) {
             while (cursor.next()) {
                 if (cursor.record().type() == RecordType.ACCOUNT) {
-                    AccountRecord.Origin origin = AccountRecord.of(cursor.record()).origin().orElseThrow();
+                    AccountRecord.Origin origin =
+                            AccountRecord.of(cursor.record()).origin().orElseThrow();
                     authors.add(origin.source() + " " + origin.actor());
                 }
             }
