@@ -17,6 +17,7 @@ import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Properties;
+import java.util.regex.Pattern;
 import javax.net.SocketFactory;
 import org.eclipse.angus.mail.smtp.SMTPAddressFailedException;
 import org.eclipse.angus.mail.smtp.SMTPSendFailedException;
@@ -34,6 +35,9 @@ final class MailDelivery implements Delivery {
 
     private static final int CUSTOMER_TIMEOUT_MS = 60_000;
     private static final String END_OF_DATA = ".";
+
+    /** The codes of RFC 3463 that blame the recipient. Others, such as a denied relay, are for the operator to fix. */
+    private static final Pattern BAD_MAILBOX = Pattern.compile("5\\d\\d[ -]5\\.(1\\.[1236]|2\\.[12])\\b");
 
     private final NotifyTarget target;
     private final URI server;
@@ -87,8 +91,10 @@ final class MailDelivery implements Delivery {
             if (e.getCause() != null
                     && e.getCause().getCause() instanceof SMTPAddressFailedException rejected
                     && rejected.getReturnCode() > 0) {
-                throw new Channel.RejectedException(
-                        rejected.getReturnCode(), rejected.getReturnCode() >= 500, Duration.ZERO);
+                boolean isPermanent = BAD_MAILBOX
+                        .matcher(String.valueOf(rejected.getMessage()))
+                        .lookingAt();
+                throw new Channel.RejectedException(rejected.getReturnCode(), isPermanent, Duration.ZERO);
             }
             throw e;
         }

@@ -130,6 +130,8 @@ class DeliveryTest {
                     .hasMessage("the server responded with 550")
                     .hasNoCause()
                     .hasFieldOrPropertyWithValue("isPermanent", true);
+            assertThatThrownBy(() -> mail.sendToCustomer("abroad@home.example", "title", "text"))
+                    .hasFieldOrPropertyWithValue("isPermanent", false);
         }
         receiver.respondWith(post -> post.body().contains("-10077")
                 ? new HttpReceiver.Response(429, Map.of(), "{\"parameters\":{\"retry_after\":7}}")
