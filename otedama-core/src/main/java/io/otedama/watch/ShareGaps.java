@@ -31,7 +31,7 @@ final class ShareGaps {
         double rate = recent.hashesPerMilli();
         double gaps = Math.min(recent.shares() * Math.expm1(SURPRISE / recent.shares()), MAX_GAPS);
         double gapMs = rate > 0 ? Math.max(nextHashes, recent.shareHashes()) / rate : 0;
-        limitMs = Math.min(gaps * gapMs, Math.max(MAX_DOUBT_MS, SURPRISE * gapMs));
+        limitMs = Math.min(gaps * gapMs, Math.max((double) MAX_DOUBT_MS, SURPRISE * gapMs));
     }
 
     double limitMs() {

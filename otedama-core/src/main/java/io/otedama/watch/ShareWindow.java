@@ -22,7 +22,7 @@ final class ShareWindow {
     }
 
     /** Fades the content as far as it can while keeping both this many shares and this much time. */
-    void fadeTo(double keptShares, double keptMillis) {
+    void fadeTo(double keptShares, long keptMillis) {
         if (shares() > keptShares && millis >= keptMillis) {
             scale(Math.max(keptShares / shares(), keptMillis / Math.max(millis, 1)));
         }

@@ -140,8 +140,9 @@ final class WorkerTrack {
         }
         // A long outage must not pass for the worker's pace.
         double millis = Math.max(0, tally.lastMillis() - before.lastMillis());
-        double pauseMs = Math.min(millis, Math.max(0, scannedMillis - before.lastMillis()));
-        double outageMs = Math.max(0, pauseMs - Math.max(gaps.limitMs() * sizeRise(), FleetWatch.DEFAULT_SILENCE_MS));
+        double pauseMs = Math.min(millis, (double) Math.max(0, scannedMillis - before.lastMillis()));
+        double outageMs =
+                Math.max(0, pauseMs - Math.max(gaps.limitMs() * sizeRise(), (double) FleetWatch.DEFAULT_SILENCE_MS));
         gaps.add(millis - outageMs, hashes, squares, tally.lastHashes());
         // The ASICs that share one name return one by one after an outage of the pool.
         if (before.lastMillis() - servedSinceMillis >= Math.min(offlineAfterMs, RETURN_MS)) {

@@ -184,7 +184,7 @@ class PeriodReportTest {
 
     private void moveMoney() {
         String miner = MINERS.get(random.nextInt(MINERS.size()));
-        long rebate = 10 + random.nextInt(1_000);
+        long rebate = 10L + random.nextInt(1_000);
         rig.correct(rebate, "chain", miner);
         long amount = rig.balance(miner, Bucket.PAYABLE) / 2;
         long version = rig.accounting.customers().find(miner).version();

@@ -118,11 +118,6 @@ public final class PayoutRoutes {
         CompletableFuture<?> start(PayoutRun run, ApiRequest request);
     }
 
-    /**
-     * Creates the route for a command.
-     *
-     * @param keys the allowed body fields
-     */
     private ApiRoute commandRoute(String name, Command command) {
         return actionRoute(name, request -> runCommand(request, command));
     }
