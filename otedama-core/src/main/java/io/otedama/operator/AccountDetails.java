@@ -59,22 +59,22 @@ final class AccountDetails {
     }
 
     /** Returns what differs between two versions of an account, the later of which was made at the given time. */
-    static List<AccountHistory.Difference> between(RegisteredAccount before, RegisteredAccount after, long atMillis) {
+    static List<SettingChange> between(RegisteredAccount before, RegisteredAccount after, long atMillis) {
         Account old = before.settings();
         Account next = after.settings();
-        List<AccountHistory.Difference> all = new ArrayList<>();
-        BiConsumer<String, Function<Account, String>> compare = (setting, value) ->
-                all.add(new AccountHistory.Difference(setting, value.apply(old), value.apply(next)));
+        List<SettingChange> all = new ArrayList<>();
+        BiConsumer<String, Function<Account, String>> compare =
+                (setting, value) -> all.add(new SettingChange(setting, value.apply(old), value.apply(next)));
         compare.accept("account", account -> account.version() == 0 ? "none" : account.closed() ? "closed" : "open");
         compare.accept("fee", AccountDetails::fee);
         compare.accept("schedule", account -> String.valueOf(word(account.schedule())));
-        all.add(new AccountHistory.Difference("held", hold(before), hold(after)));
+        all.add(new SettingChange("held", hold(before), hold(after)));
         Set<String> tickers = new TreeSet<>(old.payouts().keySet());
         tickers.addAll(next.payouts().keySet());
         for (String ticker : tickers) {
             compare.accept("pay to (" + ticker + ")", account -> payTo(account.payout(ticker)));
             compare.accept("threshold (" + ticker + ")", account -> threshold(account.payout(ticker), ticker));
-            all.add(new AccountHistory.Difference(
+            all.add(new SettingChange(
                     "address delay (" + ticker + ")", delay(before, ticker, atMillis), delay(after, ticker, atMillis)));
         }
         all.add(link("watcher link", before.watcherHash(), after.watcherHash()));
@@ -108,10 +108,10 @@ final class AccountDetails {
                 .orElse("none");
     }
 
-    private static AccountHistory.Difference link(String setting, String oldHash, String hash) {
+    private static SettingChange link(String setting, String oldHash, String hash) {
         String before = oldHash.isEmpty() ? "none" : "active";
         String changed = hash.isEmpty() ? "revoked" : "new";
-        return new AccountHistory.Difference(setting, before, oldHash.equals(hash) ? before : changed);
+        return new SettingChange(setting, before, oldHash.equals(hash) ? before : changed);
     }
 
     private static @Nullable String ownValue(AccountEdit.@Nullable OwnValue setting, LongFunction<String> format) {

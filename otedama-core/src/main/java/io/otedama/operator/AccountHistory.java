@@ -28,16 +28,17 @@ public final class AccountHistory {
     private final Actor author;
     private final String activity;
 
-    /** One setting that has changed, in the words of an export. */
-    public record Difference(String setting, String before, String after) {}
-
     /**
      * One version of an account.
      *
      * @param sequence its journal record
      */
     public record Entry(
-            long sequence, long epochMillis, long version, AccountRecord.Origin origin, List<Difference> differences) {
+            long sequence,
+            long epochMillis,
+            long version,
+            AccountRecord.Origin origin,
+            List<SettingChange> differences) {
         /** Returns the account's name and the differences in one line. */
         public String summary() {
             return summarize(origin.previous().name(), differences);
@@ -80,7 +81,7 @@ public final class AccountHistory {
                 : new RegisteredAccount(Account.named(next.name()), next.isAddress(), Map.of(), "");
     }
 
-    private static String summarize(String name, List<Difference> differences) {
+    private static String summarize(String name, List<SettingChange> differences) {
         return differences.stream()
                 .map(difference -> difference.setting() + " " + difference.before() + " → " + difference.after())
                 .collect(Collectors.joining(", ", name + ": ", ""));

@@ -13,6 +13,7 @@ import io.otedama.gateway.view.Cursor;
 import io.otedama.gateway.view.Page;
 import io.otedama.gateway.view.PoolSource;
 import io.otedama.operator.AccountHistory;
+import io.otedama.operator.SettingChange;
 import io.otedama.spi.AccountRecord;
 import java.util.HashMap;
 import java.util.List;
@@ -64,13 +65,7 @@ public final class ActivityRoutes {
     }
 
     /** One version of an account. */
-    record Version(
-            long version,
-            long at,
-            String source,
-            String actor,
-            String credential,
-            List<AccountHistory.Difference> changes) {
+    record Version(long version, long at, String source, String actor, String credential, List<SettingChange> changes) {
         static Version of(AccountHistory.Entry entry) {
             AccountRecord.Origin origin = entry.origin();
             return new Version(
