@@ -55,7 +55,7 @@ class AccountListTest {
         assertThat(rig.get("").at("/items/0/stats"))
                 .isEqualTo(rig.get("/a").get("stats"))
                 .hasToString(
-                        "{\"payable\":5,\"immature\":0,\"hashrate\":2.0E14,\"onlineWorkers\":1,\"offlineWorkers\":2}");
+                        "{\"payable\":5,\"immature\":0,\"hashrate\":2.0E14,\"onlineWorkers\":1,\"offlineWorkers\":2,\"unsettled\":0}");
     }
 
     @ParameterizedTest

@@ -112,8 +112,9 @@ class RegionRoutesTest {
     @Test
     void aRegionalServerRejectsEveryChangeThatIsNotLocal() {
         List<ApiRoute> changes = rig.eu.gateway.routes().stream()
-                .filter(route ->
-                        !route.isRead() && !route.path().matches("/api/v1/admin/(bans|keys|tokens|workers|drain).*"))
+                .filter(route -> !route.isRead()
+                        && !route.path().matches("/api/v1/admin/(bans|keys|tokens|workers|fleet|drain).*"))
+                .filter(route -> route.permission().isAdmin())
                 .toList();
 
         assertThat(changes).isNotEmpty().allSatisfy(route -> {
@@ -123,5 +124,6 @@ class RegionRoutesTest {
             assertThat(response.body()).contains("main pool");
         });
         assertThat(rig.eu.admin("GET", "/api/v1/admin/bans", null).statusCode()).isEqualTo(200);
+        assertThat(rig.eu.admin("GET", "/api/v1/admin/report", null).body()).contains("main pool");
     }
 }

@@ -274,4 +274,9 @@ public final class ApiRoute {
     public boolean matches(String requestPath) {
         return Pattern.matches(PARAMETER.matcher(path).replaceAll("[^/]+"), requestPath);
     }
+
+    @Override
+    public String toString() {
+        return method + " " + path;
+    }
 }
