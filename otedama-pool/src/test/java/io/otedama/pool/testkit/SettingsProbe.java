@@ -91,6 +91,9 @@ public final class SettingsProbe {
 
     /** Returns a function that builds a document with its argument at the key. */
     private static UnaryOperator<Object> documentAt(String key) {
+        if (key.equals("notify[].customers")) { // It requires a form other than the default.
+            return value -> Map.of("notify", List.of(Map.of("form", "email", "customers", value)));
+        }
         UnaryOperator<Object> wrapped = value -> value;
         for (String part : key.split("\\.")) {
             UnaryOperator<Object> outer = wrapped;
