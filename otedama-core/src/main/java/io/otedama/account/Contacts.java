@@ -16,6 +16,7 @@ public interface Contacts {
     /**
      * A confirmed contact. It is always warned about changes of the payout addresses.
      *
+     * @param id a random identifier
      * @param address empty if this host lacks it after a failover or a restore
      * @param workers whether it is alerted to offline workers
      * @param payouts whether it is alerted to payouts
@@ -28,6 +29,7 @@ public interface Contacts {
         }
     }
 
+    /** Returns the confirmed contacts of a named account. */
     List<Contact> list(String account);
 
     /**

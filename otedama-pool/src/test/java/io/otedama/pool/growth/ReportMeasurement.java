@@ -60,6 +60,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -152,7 +153,7 @@ class ReportMeasurement {
             long submitted = System.nanoTime();
             assertThat(miner.submit(share)).isEqualTo(ShareVerdict.ACCEPTED);
             shareNanos.add(System.nanoTime() - submitted);
-            Thread.sleep(10); // The pace of the miner.
+            response.copy().completeOnTimeout(null, 10, TimeUnit.MILLISECONDS).join(); // The pace of the miner.
         } while (!response.isDone());
         assertThat(response.join().statusCode()).isEqualTo(200);
         Collections.sort(shareNanos);
