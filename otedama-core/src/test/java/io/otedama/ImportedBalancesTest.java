@@ -12,9 +12,9 @@ import io.otedama.chain.Hash256;
 import io.otedama.error.PoolException;
 import io.otedama.operator.AccountEdit;
 import io.otedama.operator.ImportAccountsAction;
-import io.otedama.operator.ImportAccountsAction.Balances;
 import io.otedama.operator.ImportAccountsAction.Report;
 import io.otedama.operator.ImportAccountsAction.Row;
+import io.otedama.operator.OpeningTotals;
 import io.otedama.spi.EarningsRecord;
 import io.otedama.spi.JournalCursor;
 import io.otedama.spi.OpeningBalancesRecord;
@@ -64,13 +64,13 @@ class ImportedBalancesTest {
         Row[] file = {row("ann", 2 * COIN), row(BOB, COIN), row("nil", 0)};
 
         Report preview = rig.treasury().operatorLedger().preview(new ImportAccountsAction(List.of(file), 10));
-        assertThat(preview.openingBalances()).isEqualTo(new Balances("BTC", 8, 2, 0, 3 * COIN, 0));
+        assertThat(preview.openingBalances()).isEqualTo(new OpeningTotals("BTC", 8, 2, 0, 3 * COIN, 0));
         assertThat(rig.payable("ann")).isZero();
         assertThat(apply(file)).isEqualTo(preview);
         rig.pay();
         rig.start();
 
-        assertThat(apply(file).openingBalances()).isEqualTo(new Balances("BTC", 8, 0, 2, 0, 0));
+        assertThat(apply(file).openingBalances()).isEqualTo(new OpeningTotals("BTC", 8, 0, 2, 0, 0));
         assertRejected("already has the opening balance 2 BTC", row("new", 1), row("ann", 3 * COIN));
         assertRejected("ledger correct", row("ann", 0));
         rig.pay();

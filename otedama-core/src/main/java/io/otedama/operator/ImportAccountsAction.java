@@ -60,16 +60,8 @@ public record ImportAccountsAction(List<Row> rows, int maxListed, boolean byOper
             int unchanged,
             int addressChanges,
             List<Change> changes,
-            Balances openingBalances,
+            OpeningTotals openingBalances,
             List<String> warnings) {}
-
-    /**
-     * The opening balances of an import. Amounts are in base units.
-     *
-     * @param repeated the number of accounts that an earlier import has credited, which the total leaves out
-     * @param fromFees the part of the total that {@code pool:fee} bears. The rest belonged to no account
-     */
-    public record Balances(String ticker, int decimals, int credited, int repeated, long total, long fromFees) {}
 
     /**
      * @param before null for a new account
@@ -103,7 +95,7 @@ public record ImportAccountsAction(List<Row> rows, int maxListed, boolean byOper
                 + (names.isEmpty() ? "" : ": " + Details.list(names, count));
     }
 
-    private static String describe(Balances balances) {
+    private static String describe(OpeningTotals balances) {
         return balances.credited() == 0
                 ? ""
                 : ", " + balances.credited() + " with opening balances of "

@@ -11,7 +11,6 @@ import io.otedama.error.PoolException;
 import io.otedama.funds.Surplus;
 import io.otedama.ledger.AccountTable;
 import io.otedama.ledger.Bucket;
-import io.otedama.operator.ImportAccountsAction.Balances;
 import io.otedama.spi.OpeningBalancesRecord;
 import io.otedama.spi.OpeningBalancesRecord.Credit;
 import java.util.ArrayList;
@@ -211,8 +210,8 @@ final class OpeningCredits {
         return credit == null ? 0 : credit.amount();
     }
 
-    Balances summary() {
-        return new Balances(
+    OpeningTotals summary() {
+        return new OpeningTotals(
                 ticker(), CoinUnit.of(ledger.chain()).decimals(), credits.size(), repeated, total, fromFees);
     }
 

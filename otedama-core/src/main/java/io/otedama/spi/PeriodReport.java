@@ -28,7 +28,7 @@ public record PeriodReport(long fromMillis, long toMillis, boolean complete, Lis
      * @param commission the pool's fee on those earnings; null if that of any is unknown
      * @param adjustments corrections, reversals, deposits and imported balances
      * @param payments payments with their transaction fees, settlements, withdrawals and transfers, less transfers received
-     * @param uptimeBasisPoints {@link StoredUptime#online()} per 10,000 {@link StoredUptime#expected}, rounded down, over the
+     * @param uptimeBasisPoints {@link StoredUptime#online()} per 10,000 {@link StoredUptime#expected()}, rounded down, over the
      *     days that the period touches; null if it is unknown or the account had no workers
      */
     public record Row(

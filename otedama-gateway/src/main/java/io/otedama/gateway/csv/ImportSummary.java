@@ -5,6 +5,7 @@ import io.otedama.account.AddressChange;
 import io.otedama.account.RegisteredAccount;
 import io.otedama.chain.CoinUnit;
 import io.otedama.operator.ImportAccountsAction;
+import io.otedama.operator.OpeningTotals;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -25,7 +26,7 @@ public record ImportSummary(
         int unchanged,
         int addressChanges,
         List<Change> changes,
-        ImportAccountsAction.Balances openingBalances,
+        OpeningTotals openingBalances,
         List<String> warnings) {
     /**
      * The change of one account.

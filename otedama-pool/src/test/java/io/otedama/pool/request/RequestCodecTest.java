@@ -48,6 +48,7 @@ import io.otedama.operator.IgnoreSendsAction;
 import io.otedama.operator.ImportAccountsAction;
 import io.otedama.operator.LinkKind;
 import io.otedama.operator.LinksAction;
+import io.otedama.operator.OpeningTotals;
 import io.otedama.operator.OperatorAction;
 import io.otedama.operator.OwnerChangeAction;
 import io.otedama.operator.OwnerLimits;
@@ -155,7 +156,7 @@ class RequestCodecTest {
                     4,
                     List.of(new ImportAccountsAction.Change(
                             2, ALICE, PUT_REPORT.accounts().get(0), 7)),
-                    new ImportAccountsAction.Balances("BTC", 8, 1, 2, 7, 3),
+                    new OpeningTotals("BTC", 8, 1, 2, 7, 3),
                     List.of("a warning")),
             new AccountPayoutQuery("alice"),
             new AccountPayout("alice", 1, 2, 3, 4, 5, 6, Map.of("a", 5L), null, Reason.HELD, 7L),

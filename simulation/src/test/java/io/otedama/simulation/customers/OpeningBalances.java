@@ -1,8 +1,8 @@
 package io.otedama.simulation.customers;
 
 import io.otedama.operator.ImportAccountsAction;
-import io.otedama.operator.ImportAccountsAction.Balances;
 import io.otedama.operator.ImportAccountsAction.Row;
+import io.otedama.operator.OpeningTotals;
 import io.otedama.operator.OperatorLedger;
 import io.otedama.simulation.oracle.Bounds;
 import io.otedama.simulation.world.Coin;
@@ -29,7 +29,7 @@ final class OpeningBalances implements Feature {
     private OwnEntries<Long> funding;
 
     /** The preview of the latest attempt, whose outcome a kill can hide. Null before the first. */
-    private Balances attempted;
+    private OpeningTotals attempted;
 
     private boolean isConfirmed;
 
@@ -93,7 +93,7 @@ final class OpeningBalances implements Feature {
 
     private void apply(ImportAccountsAction action) {
         OperatorLedger ledger = world.poolCoin(world.coin()).treasury().operatorLedger();
-        Balances preview = ledger.preview(action).openingBalances();
+        OpeningTotals preview = ledger.preview(action).openingBalances();
         if (preview.credited() == 0) {
             world.noteOnce("a repeated import credits nothing");
         } else if (isConfirmed || preview.credited() != file.size()) {

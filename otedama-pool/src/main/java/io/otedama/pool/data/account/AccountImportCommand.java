@@ -8,6 +8,7 @@ import io.otedama.gateway.csv.CsvFile;
 import io.otedama.gateway.csv.ImportSummary;
 import io.otedama.offline.AccountSetup;
 import io.otedama.operator.ImportAccountsAction;
+import io.otedama.operator.OpeningTotals;
 import io.otedama.operator.OperatorAction;
 import io.otedama.pool.console.TextTable;
 import io.otedama.pool.input.Problems;
@@ -103,7 +104,7 @@ final class AccountImportCommand extends AccountActionCommand<ImportAccountsActi
         }
     }
 
-    private void printBalances(ImportAccountsAction.Balances balances, CoinUnit unit) {
+    private void printBalances(OpeningTotals balances, CoinUnit unit) {
         if (balances.credited() + balances.repeated() > 0) {
             output().printResult("opening balances: credited=" + balances.credited() + " repeated="
                     + balances.repeated() + " total=" + unit.format(balances.total()) + " fromFees="
