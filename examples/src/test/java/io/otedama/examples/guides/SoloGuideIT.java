@@ -28,8 +28,11 @@ class SoloGuideIT extends GuideRunner {
 
         home.run(init.text(), "", "").assertShows(home.substitute(initOutput.text()));
         String zmq = "tcp://127.0.0.1:";
+        String commentedTopic = "https://ntfy.example/my-pool";
         assertThat(home.path("pool.yaml"))
-                .hasContent(home.substitute(writtenSettings.text()).replace(zmq + home.port(28332), zmq + 28332));
+                .hasContent(home.substitute(writtenSettings.text())
+                        .replace(zmq + home.port(28332), zmq + 28332)
+                        .replace(home.substitute(commentedTopic), commentedTopic));
 
         RunningPool pool = home.startPool(run.text());
         pool.command().assertShows(runOutput.text());
