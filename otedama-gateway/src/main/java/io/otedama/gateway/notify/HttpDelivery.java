@@ -107,10 +107,14 @@ final class HttpDelivery implements Delivery {
         if (rejection.isPresent()) {
             int status = rejection.get().response().statusCode();
             boolean isUnknownOrBlocked = status == 400 || status == 403;
+            // A group's slow mode looks like the bot's own limit, and would let its admin pause everybody's warnings.
+            boolean isGroup = chatId.startsWith("-");
             throw new Channel.RejectedException(
                     status,
                     isUnknownOrBlocked,
-                    rejection.get().toException(clock.epochMillis()).retryAfter());
+                    isGroup
+                            ? Duration.ZERO
+                            : rejection.get().toException(clock.epochMillis()).retryAfter());
         }
     }
 

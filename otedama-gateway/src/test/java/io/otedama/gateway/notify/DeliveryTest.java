@@ -138,8 +138,19 @@ class DeliveryTest {
                 : new HttpReceiver.Response(400, Map.of(), "{\"parameters\":{\"migrate_to_chat_id\":-10077}}"));
         HttpDelivery bot = new HttpDelivery(target(Form.TELEGRAM, "1", "1:token", receiver.url()), PoolClock.system());
         assertThatThrownBy(() -> bot.sendToChat("-12345", "title", "text"))
-                .hasMessage("the server responded with 429")
+                .hasMessage("the server responded with 429");
+    }
+
+    @Test
+    void aGroupInSlowModeDoesNotPauseTheBot() {
+        receiver.respondWith(post -> new HttpReceiver.Response(429, Map.of(), "{\"parameters\":{\"retry_after\":7}}"));
+        HttpDelivery bot = new HttpDelivery(target(Form.TELEGRAM, "1", "1:token", receiver.url()), PoolClock.system());
+
+        assertThatThrownBy(() -> bot.sendToChat("12345", "title", "text"))
                 .hasFieldOrPropertyWithValue("retryAfter", Duration.ofSeconds(7));
+        assertThatThrownBy(() -> bot.sendToChat("-10077", "title", "text"))
+                .hasFieldOrPropertyWithValue("retryAfter", Duration.ZERO)
+                .hasFieldOrPropertyWithValue("isPermanent", false);
     }
 
     @Test
