@@ -2,6 +2,7 @@ package io.otedama.gateway.alert;
 
 import io.otedama.spi.PoolClock;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -52,7 +53,8 @@ final class AlertQueue {
             slot.dueNs = gatheredNs;
         }
         slot.count += message.count();
-        slot.lines = AlertTexts.latest(
+        slot.lines = AlertTexts.kept(
+                message.to().topic(),
                 Stream.concat(slot.lines.stream(), message.lines().stream()).toList());
     }
 
@@ -60,10 +62,11 @@ final class AlertQueue {
     synchronized void withdraw(Recipient to, String line) {
         Slot slot = slots.get(to);
         if (slot != null && clock.nanoTime() - slot.dueNs < 0) {
-            List<String> others =
-                    slot.lines.stream().filter(other -> !other.equals(line)).toList();
-            slot.count -= slot.lines.size() - others.size();
-            slot.lines = others;
+            List<String> others = new ArrayList<>(slot.lines);
+            if (others.remove(line)) { // Only one, because two workers' names may be reduced to the same text.
+                slot.count--;
+                slot.lines = List.copyOf(others);
+            }
         }
     }
 

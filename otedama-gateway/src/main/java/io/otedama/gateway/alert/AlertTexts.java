@@ -10,6 +10,7 @@ import java.math.BigDecimal;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
@@ -18,6 +19,9 @@ import java.util.stream.Collectors;
 final class AlertTexts {
     /** Telegram accepts 4,096 characters, including the title and the advice. */
     private static final int MAX_LINES_CHARS = 3_500;
+
+    /** How many offline workers an undelivered message remembers, so that it can omit those that return. */
+    static final int MAX_WORKERS = 5_000;
 
     private static final DateTimeFormatter TIME =
             DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm 'UTC'", Locale.ROOT).withZone(ZoneOffset.UTC);
@@ -49,7 +53,8 @@ final class AlertTexts {
                 + account.pendingChange(ticker, atMillis)
                         .map(change -> "will go to " + addresses + " from " + time(change.effectiveMillis())
                                 + ", or once the operator approves.")
-                        .orElse("go to " + addresses + " as of " + time(atMillis) + ". No change is pending.");
+                        .orElse("go to " + addresses + " as of " + time(atMillis) + ". No " + ticker
+                                + " change is pending.");
     }
 
     static String payout(TransferRecord transfer, Network coin) {
@@ -65,8 +70,36 @@ final class AlertTexts {
         return name.replaceAll("[^\\p{L}\\p{N}-]", "_") + ": last share at " + time(lastShareMillis);
     }
 
+    /** Returns the lines that an undelivered message keeps. */
+    static List<String> kept(Topic topic, List<String> lines) {
+        return switch (topic) {
+            case ADDRESS -> latestOfEachCoin(lines);
+            case WORKERS -> List.copyOf(lines.subList(Math.max(0, lines.size() - MAX_WORKERS), lines.size()));
+            case PAYOUTS -> latest(lines);
+        };
+    }
+
+    /** Drops superseded changes first, so that a thief cannot bury a request under others in a second coin. */
+    private static List<String> latestOfEachCoin(List<String> changes) {
+        List<String> kept = new ArrayList<>(changes);
+        int oldest = 0;
+        while (oldest < kept.size() && latest(kept).size() < kept.size()) {
+            String ticker = tickerOf(kept.get(oldest));
+            if (kept.stream().skip(oldest + 1L).map(AlertTexts::tickerOf).anyMatch(ticker::equals)) {
+                kept.remove(oldest);
+            } else {
+                oldest++;
+            }
+        }
+        return latest(kept);
+    }
+
+    private static String tickerOf(String addressChange) {
+        return addressChange.split(" ", 2)[0];
+    }
+
     /** Returns the latest of these lines that fit into a message. */
-    static List<String> latest(List<String> lines) {
+    private static List<String> latest(List<String> lines) {
         int first = lines.size();
         int chars = 0;
         while (first > 0 && chars + lines.get(first - 1).length() < MAX_LINES_CHARS) {
@@ -75,7 +108,8 @@ final class AlertTexts {
         return List.copyOf(lines.subList(first, lines.size()));
     }
 
-    static String message(Topic topic, long count, List<String> lines) {
+    static String message(Topic topic, long count, List<String> kept) {
+        List<String> lines = latest(kept);
         String advice = switch (topic) {
             case ADDRESS -> IF_STOLEN + " You can cancel a pending request on your account's page.";
             case WORKERS -> "Your account's page shows which workers are still offline.";

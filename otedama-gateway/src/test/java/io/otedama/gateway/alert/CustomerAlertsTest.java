@@ -229,6 +229,20 @@ class CustomerAlertsTest {
     }
 
     @Test
+    void requestsInOneCoinDoNotDisplaceTheWarningAboutAnother() {
+        add("alice", ALICE);
+        warn("LTC payouts will go to the thief");
+        IntStream.range(0, 38).forEach(i -> warn("DOGE payouts go to " + "D".repeat(100) + i));
+
+        assertThat(deliverAfter(Duration.ZERO))
+                .singleElement()
+                .extracting(Sent::text)
+                .asString()
+                .hasSizeLessThan(3_900)
+                .contains("LTC payouts will go to the thief", "D37\n");
+    }
+
+    @Test
     void anOutageIsOneBoundedMessageAndTheNextWaits() {
         add("alice", ALICE);
         add("bob", "bob@home.example");
@@ -338,6 +352,37 @@ class CustomerAlertsTest {
         alerts.onEvent(new PoolEvent.WorkerResumed(1, "alice.rig", "alice", 0));
 
         assertThat(deliverAfter(Duration.ofHours(1))).isEmpty();
+    }
+
+    @Test
+    void aFarmThatReturnsInTimeIsNotReportedExceptForItsDeadWorker() throws IOException {
+        add("alice", ALICE);
+        offline("rig_1");
+        IntStream.range(1, AlertTexts.MAX_WORKERS).forEach(i -> offline("rig." + i));
+        alerts.saveChanges();
+        startOn("a");
+        IntStream.range(1, AlertTexts.MAX_WORKERS)
+                .forEach(i -> alerts.onEvent(new PoolEvent.WorkerResumed(1, "alice.rig." + i, "alice", 0)));
+
+        assertThat(deliverAfter(Duration.ofHours(1))).singleElement().satisfies(message -> {
+            assertThat(message.title()).isEqualTo("alice: worker offline");
+            assertThat(message.text()).startsWith("rig_1: ");
+        });
+    }
+
+    @Test
+    void workersBeyondTheLimitAreOnlyCounted() {
+        add("alice", ALICE);
+        IntStream.rangeClosed(0, AlertTexts.MAX_WORKERS).forEach(i -> offline("rig" + i));
+        alerts.saveChanges();
+
+        assertThat(directory.resolve("a").resolve(CustomerAlerts.QUEUE_FILE))
+                .content()
+                .contains("rig1:")
+                .doesNotContain("rig0:");
+        assertThat(deliverAfter(Duration.ofHours(1)))
+                .extracting(Sent::title)
+                .containsExactly("alice: 5001 workers offline");
     }
 
     @Test
