@@ -69,7 +69,7 @@ function addButton(channels) {
     action: "Send a code",
     fields: [
       textField({ name: "address", label: channels.map((channel) => ADDRESS_LABELS[channel]).join(" or "),
-        hint: channels.includes("TELEGRAM") ? "For Telegram, start the operator's bot first, and enter your numeric ID, not your user name." : undefined }),
+        hint: channels.includes("TELEGRAM") ? "For Telegram, start the operator's bot first, and enter your numeric ID, not your user name. The operator can tell you the bot's name and your ID." : undefined }),
       checkField({ name: "workers", label: "Offline workers", value: true }),
       checkField({ name: "payouts", label: "Payouts", value: true })],
     run: (contact) => post(OWN, contact),
