@@ -7,6 +7,7 @@ import io.otedama.internal.FutureResults;
 import io.otedama.metrics.Fleet;
 import io.otedama.pipeline.BackupWait;
 import io.otedama.pipeline.BooksGate;
+import io.otedama.pipeline.SharePipeline;
 import io.otedama.spi.PoolClock;
 import io.otedama.spi.WorkerMark;
 import io.otedama.spi.WorkerMarkRecord;
@@ -29,6 +30,8 @@ final class PoolFleet implements Fleet {
         if (ledger.ask(Accounting::supportsHosting)) { // A cluster node of an older version could not read the record.
             watch.storeWith(marks -> write(ledger, marks, clock.epochMillis()));
         }
+        SharePipeline pipeline = accounting.pipeline();
+        watch.allowForOverload(() -> pipeline.isFull() || pipeline.refusals().isFilterFull());
         watch.recall(ledger.ask(state -> state.workerMarks().all()), accounting.previousRunMillis());
     }
 

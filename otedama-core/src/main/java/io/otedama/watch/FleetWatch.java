@@ -63,6 +63,7 @@ public final class FleetWatch implements Fleet, AutoCloseable {
 
     private long hostMillis;
     private ToLongFunction<String> regionCurrentSinceMillis = server -> 0;
+    private BooleanSupplier isOverloaded = () -> false;
     private Consumer<List<WorkerMark>> store = marks -> {};
     private volatile Scan latest = new Scan(0, 0, List.of());
     private volatile int silentWorkers;
@@ -88,6 +89,11 @@ public final class FleetWatch implements Fleet, AutoCloseable {
      */
     public synchronized void allowForRegions(ToLongFunction<String> currentSinceMillis) {
         regionCurrentSinceMillis = currentSinceMillis;
+    }
+
+    /** Counts no time against any worker while the pool, although ready, rejects or holds back their shares. */
+    public synchronized void allowForOverload(BooleanSupplier overloaded) {
+        isOverloaded = overloaded;
     }
 
     /** @param marks stores changed marks durably, or throws a {@link PoolException} */
@@ -153,10 +159,10 @@ public final class FleetWatch implements Fleet, AutoCloseable {
         }
     }
 
-    /** Returns whether the pool is serving miners, and restarts their grace period if it is not. */
+    /** Returns whether the pool is serving miners, and restarts their grace period if it is not, or is overloaded. */
     private boolean checkService() {
         boolean isServingNow = isServing.getAsBoolean();
-        if (!isServingNow) {
+        if (!isServingNow || isOverloaded.getAsBoolean()) {
             servingSinceMillis = clock.epochMillis();
         }
         return isServingNow;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.otedama.PoolBuilder;
 import io.otedama.account.Account;
 import io.otedama.account.AccountPolicy;
 import io.otedama.account.Logins;
@@ -17,6 +18,7 @@ import io.otedama.testkit.VirtualClock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /** A pool in virtual time with three customers, and a gateway in front of it. */
@@ -32,7 +34,14 @@ final class FleetRig implements AutoCloseable {
     GatewayRig http;
     FaultyJournal journal = new FaultyJournal();
 
+    private final UnaryOperator<PoolBuilder> settings;
+
     FleetRig() {
+        this(UnaryOperator.identity());
+    }
+
+    FleetRig(UnaryOperator<PoolBuilder> settings) {
+        this.settings = settings;
         start();
         clock.advance(SILENCE); // The grace period of the start ends.
         pool.pool
@@ -42,7 +51,8 @@ final class FleetRig implements AutoCloseable {
     }
 
     private void start() {
-        pool = RigPool.withWallet(builder -> builder.journal(journal)
+        pool = RigPool.withWallet(builder -> settings.apply(builder)
+                .journal(journal)
                 .clock(clock)
                 .accounts(AccountPolicy.defaults()
                         .withLogins(Logins.BOTH)

@@ -5,8 +5,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.otedama.Accounts;
+import io.otedama.chain.Target;
 import io.otedama.gateway.notify.Notifier;
 import io.otedama.gateway.notify.NotifyTarget;
+import io.otedama.metrics.Fleet;
+import io.otedama.metrics.WorkerCondition;
+import io.otedama.pipeline.PipelineConfig;
+import io.otedama.share.ShareVerdict;
+import io.otedama.spi.MiningJob;
+import io.otedama.testkit.FakeMiner;
 import io.otedama.testkit.HttpReceiver;
 import io.otedama.testkit.Tags;
 import java.nio.file.Path;
@@ -58,28 +65,47 @@ class FleetRoutesTest {
     }
 
     @Test
+    void aPoolThatRejectsEveryShareBlamesNoWorker() throws InterruptedException {
+        try (FleetRig full =
+                new FleetRig(pool -> pool.pipeline(PipelineConfig.forCores(1).withDuplicates(1, 1)))) {
+            FakeMiner miner = full.mine("acme.1");
+            MiningJob job = full.pool.frontEnd.ingress().currentJob();
+            assertThat(miner.submit(miner.solve(job, 2, Target.MAX, job.networkTarget())))
+                    .isEqualTo(ShareVerdict.DUPLICATE_FILTER_FULL);
+            miner.session.close(); // Firmware leaves a pool that rejects everything.
+
+            full.clock.advance(FleetRig.SILENCE.multipliedBy(5));
+
+            Fleet fleet = full.pool.pool.fleet().orElseThrow();
+            await().until(() -> fleet.latest().epochMillis() == full.clock.epochMillis());
+            assertThat(fleet.latest().findings())
+                    .extracting(finding -> finding.condition().state())
+                    .containsExactly(WorkerCondition.State.EXCUSED);
+        }
+    }
+
+    @Test
     void aWebhookLearnsOfAnOutageByCustomer(@TempDir Path directory) throws Exception {
         try (HttpReceiver receiver = new HttpReceiver();
-                Notifier notifier = new Notifier(
-                        rig.pool.pool,
-                        rig.journal,
-                        List.of(new NotifyTarget(
-                                NotifyTarget.Form.WEBHOOK,
-                                receiver.url(),
-                                "",
-                                "",
-                                "",
-                                List.of("workers"),
-                                FleetRig.SILENCE)),
-                        directory.resolve("notify.json"))) {
+                Notifier notifier = notifier(receiver, directory)) {
             notifier.start();
             rig.lose(List.of("acme.1", "berg.1", "berg.2"));
-            await().until(() -> {
-                rig.clock.advance(Duration.ofMillis(100));
-                return !receiver.posts().isEmpty();
-            });
-            assertThat(receiver.posts().get(0).body()).contains("\"accounts\":{\"acme\":1,\"berg\":2}");
+            assertThat(awaitMessage(receiver)).contains("\"accounts\":{\"acme\":1,\"berg\":2}");
         }
+    }
+
+    private Notifier notifier(HttpReceiver receiver, Path directory) {
+        NotifyTarget target = new NotifyTarget(
+                NotifyTarget.Form.WEBHOOK, receiver.url(), "", "", "", List.of("workers"), FleetRig.SILENCE);
+        return new Notifier(rig.pool.pool, rig.journal, List.of(target), directory.resolve("notify.json"));
+    }
+
+    private String awaitMessage(HttpReceiver receiver) {
+        await().until(() -> {
+            rig.clock.advance(Duration.ofMillis(100));
+            return !receiver.posts().isEmpty();
+        });
+        return receiver.posts().get(0).body();
     }
 
     @Test
