@@ -24,11 +24,12 @@ public interface Fleet {
     int dismissAccount(String account);
 
     /**
+     * @param previousRunMillis the last share of any worker before this run, which dates the end of the previous one; 0 if unknown
      * @param mining the number of workers that show no problem
      * @param findings the others, unless they are dismissed; also those that are only just overdue
      */
     @Internal
-    record Scan(long epochMillis, int mining, List<Finding> findings) {}
+    record Scan(long epochMillis, long previousRunMillis, int mining, List<Finding> findings) {}
 
     /**
      * @param lastShareMillis 0 if it has never had a share accepted

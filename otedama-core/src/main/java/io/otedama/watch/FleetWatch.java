@@ -61,11 +61,12 @@ public final class FleetWatch implements Fleet, AutoCloseable {
     /** Since when miners have been able to mine here without interruption. */
     private long servingSinceMillis;
 
+    private long previousRunMillis;
     private long hostMillis;
     private ToLongFunction<String> regionCurrentSinceMillis = server -> 0;
     private BooleanSupplier isOverloaded = () -> false;
     private Consumer<List<WorkerMark>> store = marks -> {};
-    private volatile Scan latest = new Scan(0, 0, List.of());
+    private volatile Scan latest = new Scan(0, 0, 0, List.of());
     private volatile int silentWorkers;
 
     /**
@@ -117,6 +118,7 @@ public final class FleetWatch implements Fleet, AutoCloseable {
         WorkerLogins.forEach(workers, worker -> {
             WorkerTrack marked = tracks.get(worker.name());
             long lastShare = worker.lastShareMillis();
+            previousRunMillis = Math.max(previousRunMillis, lastShare);
             if (marked != null && worker.acceptedShares() > 0) {
                 worker.recallLastShare(marked.activeMillis()); // A new leader has no other record of it.
             } else if (lastShare > 0 && unmarkedRunMillis - lastShare >= silenceMs) {
@@ -172,7 +174,7 @@ public final class FleetWatch implements Fleet, AutoCloseable {
         Pass pass = new Pass(clock.epochMillis());
         WorkerLogins.forEach(workers, pass::judge);
         silentWorkers = publishesEvents ? pass.announced : 0;
-        latest = new Scan(pass.now, pass.mining, List.copyOf(pass.findings));
+        latest = new Scan(pass.now, previousRunMillis, pass.mining, List.copyOf(pass.findings));
         tracks.values().forEach(track -> track.endPass(pass.now - RETIRED_MS));
         tracks.values().removeIf(track -> track.isGone() && track.saved == null);
     }

@@ -109,6 +109,27 @@ class FleetRoutesTest {
     }
 
     @Test
+    void anOutageThatWasNotYetSentIsReportedAfterALongDowntime(@TempDir Path directory) throws Exception {
+        rig.lose(List.of("acme.old"));
+        rig.clock.advance(Duration.ofMinutes(20));
+        rig.mine("berg.1").session.close();
+        rig.awaitCount("stopped", 1);
+        rig.clock.advance(FleetRig.SILENCE);
+        rig.awaitCount("offline", 2);
+        assertThat(dismiss("worker", "nobody")).isZero(); // Waits until the scan has stored its marks.
+        rig.clock.advance(Duration.ofHours(1));
+
+        rig.crashAndRestart();
+
+        try (HttpReceiver receiver = new HttpReceiver();
+                Notifier notifier = notifier(receiver, directory)) {
+            notifier.start();
+            rig.mine("zeller.1").session.close();
+            assertThat(awaitMessage(receiver)).contains("\"berg\":1").doesNotContain("acme");
+        }
+    }
+
+    @Test
     void onlyTheOperatorReadsAndDismisses() {
         Accounts accounts = rig.pool.pool.accounts();
         assertAccess(null, 401, 401);

@@ -22,7 +22,7 @@ final class OfflineNotifications {
     /** Workers that keep failing one by one delay a message by at most this many times the gathering. */
     private static final int MAX_GATHERINGS = 3;
 
-    /** A start repeats what became due this recently, because the previous run or leader may have ended before sending it. */
+    /** A start repeats what became due this close to the end of the previous run or leader, which may not have sent it. */
     private static final long REPEAT_MS = TimeUnit.MINUTES.toMillis(15);
 
     private final Duration threshold;
@@ -48,9 +48,10 @@ final class OfflineNotifications {
             return List.of();
         }
         if (scannedMillis == 0) {
+            long sentBefore = scan.previousRunMillis() - REPEAT_MS;
             scan.findings().stream()
                     .filter(finding -> finding.condition().state() == WorkerCondition.State.OFFLINE)
-                    .filter(finding -> now - finding.lastShareMillis() > threshold.toMillis() + REPEAT_MS)
+                    .filter(finding -> finding.lastShareMillis() + threshold.toMillis() < sentBefore)
                     .forEach(finding -> reported.add(Outage.of(finding)));
         }
         scannedMillis = now;

@@ -53,7 +53,7 @@ class OfflineNotificationsTest {
                 new WorkerCondition(WorkerCondition.State.OFFLINE, last, 0, 0),
                 last,
                 now - Math.max(last, servedSince))));
-        return new Fleet.Scan(now, 0, findings);
+        return new Fleet.Scan(now, servedSince, 0, findings);
     }
 
     private static NotifyTarget target(Form form, HttpReceiver receiver) {
