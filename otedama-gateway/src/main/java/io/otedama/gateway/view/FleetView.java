@@ -36,7 +36,7 @@ public record FleetView(
     private static final Comparator<Tally> WORST_FIRST = Comparator.comparingInt(
                     (Tally tally) -> -tally.offline - tally.stopped)
             .thenComparingInt(tally -> -tally.underperforming)
-            .thenComparing(tally -> tally.findings.get(0).account());
+            .thenComparing(tally -> tally.account);
 
     /** Anybody can log in under an account, so names without a share come last. */
     private static final Comparator<Finding> NEWEST_FIRST = Comparator.comparing(
@@ -70,7 +70,7 @@ public record FleetView(
     }
 
     public static FleetView of(Fleet.Scan scan) {
-        Tally all = new Tally();
+        Tally all = new Tally(Fleet.ALL_ACCOUNTS);
         Map<String, Tally> byAccount = new HashMap<>(2 * scan.findings().size());
         int excused = 0;
         double lost = 0;
@@ -81,7 +81,7 @@ public record FleetView(
             } else if (condition.state() != State.MINING) {
                 all.add(finding);
                 byAccount
-                        .computeIfAbsent(finding.account(), account -> new Tally())
+                        .computeIfAbsent(finding.account(), Tally::new)
                         .add(finding);
                 lost += condition.usualHashrate() - condition.hashrate();
             }
@@ -108,10 +108,15 @@ public record FleetView(
     }
 
     private static final class Tally {
+        private final String account;
         private final List<Finding> findings = new ArrayList<>(1);
         private int offline;
         private int stopped;
         private int underperforming;
+
+        Tally(String account) {
+            this.account = account;
+        }
 
         void add(Finding finding) {
             State state = finding.condition().state();
@@ -123,7 +128,7 @@ public record FleetView(
 
         Group toGroup() {
             return new Group(
-                    findings.get(0).account(),
+                    account,
                     offline,
                     stopped,
                     underperforming,
