@@ -1,7 +1,6 @@
 package io.otedama.pool.data;
 
 import io.otedama.OfflineLedger;
-import io.otedama.StoreProjector;
 import io.otedama.error.ConfigurationException;
 import io.otedama.error.StoreException;
 import io.otedama.internal.Timeline;
@@ -43,26 +42,29 @@ abstract class LedgerHistoryCommand extends LedgerDataCommand {
             JournalReader journal, long sequence, Function<PoolQuery, Optional<T>> read, Predicate<T> isComplete) {
         CoinStore coinStore = store.resolve(location()).ofCoin(coin());
         try {
-            return !coinStore.exists()
-                    ? Optional.empty()
-                    : coinStore.query(query -> isCurrent(query.position().sequence(), journal, sequence)
-                            ? read.apply(query).filter(found -> isComplete.test(found) || journal.firstSequence() > 1)
-                            : Optional.empty());
+            if (!coinStore.exists()) {
+                return Optional.empty();
+            }
+            return coinStore.query(query -> isCurrent(query.position().sequence(), journal, sequence)
+                    ? read.apply(query).filter(found -> isComplete.test(found) || journal.firstSequence() > 1)
+                    : withoutStore("it is not up to date"));
         } catch (StoreException | IllegalArgumentException e) {
-            output().note("replaying the journal instead of using the query store: " + e.getMessage());
-            return Optional.empty();
+            return withoutStore(String.valueOf(e.getMessage()));
         }
+    }
+
+    private <T> Optional<T> withoutStore(String reason) {
+        output().note("replaying the journal instead of using the query store: " + reason);
+        return Optional.empty();
     }
 
     /**
      * Returns whether the store is up to date. The store of a running pool is always slightly behind or ahead of what
-     * this command has read, which is tolerated.
+     * this command has read, which is tolerated. That is judged by time, because one missing record can be a day's income.
      */
     private boolean isCurrent(long storeSequence, JournalReader journal, long journalSequence) {
         return storeSequence == journalSequence
-                || (isInUse()
-                        && (journalSequence - storeSequence < StoreProjector.MAX_BATCH_RECORDS
-                                || isRecent(journal, storeSequence + 1)));
+                || (isInUse() && (storeSequence > journalSequence || isRecent(journal, storeSequence + 1)));
     }
 
     private static boolean isRecent(JournalReader journal, long sequence) {

@@ -65,6 +65,24 @@ class LedgerStatementCommandTest {
     }
 
     @Test
+    void aRunningPoolsStoreThatHasFallenBehindIsNotUsed() {
+        assertThat(CommandRun.of("store", "rebuild", "--data", data.toString()).exitCode())
+                .isZero();
+        ByteBuffer bytes = ByteBuffer.allocate(1_024).order(ByteOrder.LITTLE_ENDIAN);
+        try (FileJournal journal = FileJournal.open(DataDirectory.JOURNAL.in(data), JournalConfig.defaults())) {
+            journal.append(new CorrectionRecord().encode(bytes, 1, 50_000_000, "chain", "pool:reserve", "test"));
+            journal.flush();
+
+            CommandRun report = CommandRun.of("ledger", "report", "--month", "2026-12", "--data", data.toString());
+
+            assertThat(report.out()).anyMatch(line -> line.matches("pool:reserve +2.00000000 .* 2.00000000 *"));
+            assertThat(report.err()).contains("not up to date");
+            assertThat(statement("2026-12-01", "2026-12-31").out())
+                    .anyMatch(line -> line.matches("closing balance +2.00000000"));
+        }
+    }
+
+    @Test
     void reportRejectsAnInvalidMonth() {
         CommandRun run = CommandRun.of("ledger", "report", "--month", "December", "--data", data.toString());
 
