@@ -196,6 +196,7 @@ public final class InitCommand extends PoolCommand implements ReadingCommand {
         try {
             new PoolCheck(PoolOptions.ofFile(file), output()).run();
         } catch (ConfigurationException e) {
+            plan.upstreams().instructions().forEach(output()::printResult);
             output().note("Fix the following, then run: " + command("check"));
             throw e;
         }

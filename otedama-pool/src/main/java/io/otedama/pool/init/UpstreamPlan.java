@@ -89,7 +89,7 @@ record UpstreamPlan(@Nullable Entry primary, @Nullable Entry backup, int extrano
         }
         if (!upstream.paysTo().isEmpty()) {
             lines.add(
-                    "    # Whatever arrives at this address of the wallet is shared as earnings. Use it for nothing else.");
+                    "    # Your payout address at that pool. Whatever arrives there is shared as earnings, so use it for nothing else.");
             lines.add("    " + entry("paysTo", upstream.paysTo()));
             lines.add("    # Which work a payment is for; see docs/guides/upstream-earnings.md.");
             lines.add("    " + entry("pays", upstream.pays().toString()));

@@ -124,7 +124,7 @@ public enum DataDirectory {
             throw new ConfigurationException(
                     "--data",
                     data + (Files.exists(data) ? " is not a directory" : " does not exist"),
-                    "Give the data directory of the pool");
+                    "Give the data directory of the pool. A new pool creates it at its first start");
         }
         if (!Files.isExecutable(data)) { // Without this check, an inaccessible directory would appear to be empty.
             throw new ConfigurationException(

@@ -354,6 +354,26 @@ class InitCommandTest {
         }
     }
 
+    /** The check that follows the correction does not know that the address is new. */
+    @Test
+    void thePayoutAddressIsPrintedAlsoIfTheUpstreamFailsTheCheck() throws IOException {
+        startWithCookie("bitcoin", Network.BITCOIN_REGTEST);
+        try (Otedama hub = Otedama.builder()
+                .node(start(Network.BITCOIN_REGTEST, "hub", "hub").url())
+                .payout("solo")
+                .listen("127.0.0.1:0")
+                .noDashboard()
+                .start()) {
+            String options = "--yes --mode hosting --wallet pool --backup-to none --user farm --upstream " + url(hub);
+
+            assertThatThrownBy(() -> init("", options.split(" ", -1))).hasMessageContaining("rejects the login");
+
+            assertThat(output())
+                    .contains("payout address of farm to "
+                            + settings().upstreams().entries().get(0).paysTo());
+        }
+    }
+
     @ParameterizedTest
     @CsvSource({
         "--upstream, --backup-to none",
