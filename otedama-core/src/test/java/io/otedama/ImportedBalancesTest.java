@@ -79,6 +79,19 @@ class ImportedBalancesTest {
         rig.assertReplays();
     }
 
+    /** Under another name, the balance would be credited again. */
+    @Test
+    void aRepeatedRowWhoseAccountHasChangedIsToBeDeletedAndNotRenamed() {
+        rig.start();
+        rig.wallet.fund(10 * COIN);
+        apply(row("ann", COIN));
+        Accounts accounts = rig.pool.pool.accounts();
+        accounts.put(accounts.find("ann").orElseThrow().withPayout("BTC", Payout.to(BOB)))
+                .join();
+
+        assertRejected("Delete the row if it is for that customer", row("ann", COIN));
+    }
+
     @Test
     void onlyUnexplainedCoinsAndFeesCoverThem() {
         rig.scheme = "pps:reserve=" + 5 * COIN;
@@ -218,6 +231,7 @@ class ImportedBalancesTest {
         rig.loseBlock(50 * COIN, Map.of());
 
         assertRejected("during a restore", row("ann", 2 * COIN));
+        assertThat(rig.sheet().notes()).anyMatch(note -> note.contains("opening balances"));
         rig.register("ann", Payout.to(ALICE));
         rig.approve(rig.sheet(new Reconciliation.AccountEdit("ann", 2 * COIN, null)));
         assertRejected("may have been credited before", row("ann", 2 * COIN));

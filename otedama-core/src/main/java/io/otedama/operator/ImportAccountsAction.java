@@ -198,7 +198,8 @@ public record ImportAccountsAction(List<Row> rows, int maxListed, boolean byOper
             return new ConfigurationException(
                     "name",
                     "'" + row.name() + "' already exists with other settings",
-                    "Choose another name. To change that account, edit its row in an export, which has its version");
+                    "Delete the row if it is for that customer, or else choose another name. To change the account, edit"
+                            + " its row in an export, which has its version");
         }
         return new ConfigurationException(
                 "version",

@@ -18,7 +18,7 @@ final class OldCopySteps {
 
     private static final List<String> STEPS = List.of(
             "If it has named accounts, repeat the changes that the backup lacks. Their payouts are suspended, because the backup may list an address that was since replaced.",
-            "Run 'ledger reconcile'. It shows what each account had, was paid and is proposed, or what it still waits for. Add the corrections and manual payments that you made since the backup to that sheet.",
+            "Run 'ledger reconcile'. It shows what each account had, was paid and is proposed, or what it still waits for. Add the corrections, imported opening balances and manual payments that you made since the backup to that sheet.",
             "Approve the sheet with the command that it prints. Until then health is degraded, and payouts are held if the wallet has a payment that the ledger lacks.",
             "If it has named accounts, run 'account resume'.");
 
