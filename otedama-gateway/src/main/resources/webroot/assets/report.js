@@ -1,5 +1,5 @@
 // The console's report: each customer's earnings, commission, payments, balances and uptime in a period.
-import { amount, coins } from "./amounts.js";
+import { amount, coins, isPositive } from "./amounts.js";
 import { download, get, hasScope, query } from "./api.js";
 import { debounce, fill, h } from "./dom.js";
 import { count, encode, NONE, percent, safeName, sanitize, shortHash, withFullStop } from "./format.js";
@@ -85,10 +85,12 @@ function reportPanels(context, { coin, from, to }) {
     ledger];
 }
 
-function totals({ total, customers }, coin) {
+function totals({ total, customers, payoutAddresses }, coin) {
   const tiles = figures("Totals", "boxed");
   const tile = (field, label, note) => [field, label, total[field] === null ? "Unknown" : amount(total[field], coin), note];
-  tiles.show([tile("gross", "Gross earnings", "of " + count(customers, "customer")), tile("commission", "Your commission"), tile("payments", "Payments"), tile("closing", "Owed at the end")]);
+  // A customer's balance leaves its row when a payment is prepared, but is owed until that confirms.
+  const unconfirmed = isPositive(payoutAddresses.closing) ? "plus " + amount(payoutAddresses.closing, coin) + " in payments not yet confirmed" : "";
+  tiles.show([tile("gross", "Gross earnings", "of " + count(customers, "customer")), tile("commission", "Your commission"), tile("payments", "Payments"), tile("closing", "Owed at the end", unconfirmed)]);
   return tiles.node;
 }
 

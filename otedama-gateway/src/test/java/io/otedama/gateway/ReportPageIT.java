@@ -3,6 +3,8 @@ package io.otedama.gateway;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.otedama.account.Account;
+import io.otedama.account.Payout;
 import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -34,6 +36,21 @@ class ReportPageIT extends BrowserSession {
             page.find(".report .paged a").click();
             page.awaitText("main", "earned 50 BTC gross, less a pool fee of 1.75 BTC");
             page.checkBothWidths("statement-fee");
+        }
+    }
+
+    @Test
+    void anUnconfirmedPaymentIsStillOwed() {
+        try (CustomersRig rig = new CustomersRig(
+                accounts -> accounts.put(Account.named("acme").withPayout("BTC", Payout.to(RigPool.BOB)))
+                        .join(),
+                Map.of("acme", 25_000_000L),
+                gateway -> gateway)) {
+            var unused = rig.pool.pool.payouts().orElseThrow().runNow().join();
+            await().until(() -> rig.pool.store.account(RigPool.BOB).isPresent());
+            page.signIn(rig.http.uri("/").toString(), rig.http.adminKey, "report");
+
+            page.awaitText("[data-note=closing]", "plus 0.25 BTC");
         }
     }
 
