@@ -99,7 +99,7 @@ export function dismissButton({ name, state }, refresh) {
 
 function dismissAllButton({ account, offline, stopped }, refresh) {
   const owner = account === ALL_ACCOUNTS ? "all accounts" : account;
-  return offline + stopped > 0 && actionButton("Dismiss all", account === ALL_ACCOUNTS ? "dismiss-all" : "dismiss-account", () => ({
+  return offline + stopped > 0 && actionButton(account === ALL_ACCOUNTS ? "Dismiss for all accounts" : "Dismiss all", account === ALL_ACCOUNTS ? "dismiss-all" : "dismiss-account", () => ({
     title: "Dismiss " + count(offline + stopped, "worker"),
     text: ["The offline and stopped workers of ", safeName(owner), " no longer need attention. Each is watched again from its next share."],
     run: () => post(PATH + "/dismiss", { account }).finally(refresh),

@@ -55,6 +55,7 @@ class FleetPageIT extends BrowserSession {
         assertThat(page.count(".fleet details:first-child li")).isEqualTo(20);
         page.checkBothWidths("fleet");
 
+        assertThat(page.text(".fleet > div:last-child button")).isEqualTo("Dismiss for all accounts");
         DashboardDialog.open(page, "dismiss-all").finish();
         page.awaitText(".verdict", text -> text.startsWith("1 worker underperforming"));
         page.open(rig.http.uri("/#/worker/berg.rack2-01").toString());
