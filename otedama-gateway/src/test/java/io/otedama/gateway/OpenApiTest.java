@@ -30,6 +30,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * Every operation is documented, and every response matches its documentation. An operation without a test case fails.
@@ -512,6 +514,21 @@ class OpenApiTest {
         assertThat(DOCUMENT.errors(operation, response))
                 .as(operation + " " + response.body())
                 .isEmpty();
+    }
+
+    /** A generated client takes them as positional arguments. */
+    @ParameterizedTest
+    @CsvSource({
+        "blocks, limit cursor coin status",
+        "miners/{account}/statement, coin from to format",
+        "miners/{account}/hashrate, from to coin range",
+        "admin/payout/preview/{id}/payees, coin limit cursor search",
+        "admin/payout/preview/{id}/transfers, coin limit cursor search",
+        "admin/activity, limit cursor search source outcome from to",
+        "admin/accounts, limit cursor search filter sort order format coin"
+    })
+    void releasedParametersKeepTheirOrder(String path, String names) {
+        assertThat(String.join(" ", DOCUMENT.queryKeys("GET /api/v1/" + path))).startsWith(names);
     }
 
     @Test

@@ -62,6 +62,7 @@ public final class AccountListRoutes {
                 ApiRoute.read(AccountRoutes.ACCOUNTS, Permission.ACCOUNTS_READ, this::list)
                         .withSummary(
                                 "Lists the registered accounts, or exports them as CSV. Needs admin:read or accounts:write.")
+                        .paginated()
                         .withParameters(
                                 Parameter.text("search", "A case-insensitive part of a name or of a payout address."),
                                 Parameter.text(
@@ -87,7 +88,6 @@ public final class AccountListRoutes {
                                                         + "Default: json.")
                                         .oneOf("json", "csv"),
                                 coin)
-                        .paginated()
                         .returning(Response.json(200, "Accounts", "The selected accounts.")
                                 .orCsv())
                         .failingWith(409),

@@ -43,6 +43,7 @@ public final class ActivityRoutes {
         return List.of(
                 ApiRoute.get("/api/v1/admin/activity", Permission.ADMIN_READ, this::list)
                         .withSummary("Lists the administrative changes that were requested of this host.")
+                        .paginated()
                         .withParameters(
                                 Parameter.text(
                                         "search",
@@ -54,7 +55,6 @@ public final class ActivityRoutes {
                                         .oneOf("DONE", "STARTED", "FAILED", "UNKNOWN"),
                                 Parameter.integer("from", "The earliest time, in milliseconds since 1970."),
                                 Parameter.integer("to", "The end of the period, exclusive."))
-                        .paginated()
                         .returning("Activity", "Changes, newest first.")
                         .failingWith(404, 409),
                 ApiRoute.get(AccountRoutes.ACCOUNT + "/history", Permission.ADMIN_READ, this::history)

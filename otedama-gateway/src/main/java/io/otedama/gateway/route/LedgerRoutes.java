@@ -108,6 +108,7 @@ public final class LedgerRoutes {
                         .failingWith(404),
                 ApiRoute.read("/api/v1/miners/{account}/statement", Permission.ACCOUNT, this::statement)
                         .withSummary("An account's statement for a period, as JSON or CSV.")
+                        .withCoins()
                         .withParameters(
                                 Parameter.text(
                                         "from",
@@ -118,7 +119,6 @@ public final class LedgerRoutes {
                                 Parameter.text("format", "The format of the response.")
                                         .oneOf("json", "csv")
                                         .withDefault("json"))
-                        .withCoins()
                         .returning(Response.json(200, "Statement", "The statement. CSV amounts are in coins.")
                                 .orCsv()));
     }

@@ -108,8 +108,9 @@ public final class MinerRoutes {
                         .returning("MinerCredits"),
                 ApiRoute.get("/api/v1/miners/{account}/hashrate", Permission.ACCOUNT, this::hashrateOf)
                         .withSummary("Hashrate history of an account.")
-                        .withParameters(from, to, range)
+                        .withParameters(from, to)
                         .withCoins()
+                        .withParameters(range)
                         .returning("Series"),
                 ApiRoute.get("/api/v1/workers", Permission.MINERS, request -> workerPage(request, null))
                         .withSummary("Workers.")

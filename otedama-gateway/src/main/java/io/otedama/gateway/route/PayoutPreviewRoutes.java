@@ -57,18 +57,18 @@ public final class PayoutPreviewRoutes {
                 ApiRoute.get(PATH + "/{id}/payees", Permission.ADMIN_READ, PayoutPreviewRoutes::payees)
                         .withSummary("Lists the addresses that a preview pays.")
                         .withOperationId("getAdminPayoutPreviewPayees")
-                        .withParameters(id, Parameter.text("search", "A case-insensitive part of an address."))
-                        .paginated()
                         .withCoins()
+                        .paginated()
+                        .withParameters(id, Parameter.text("search", "A case-insensitive part of an address."))
                         .returning("PreviewPayees", "The payees, largest amount first.")
                         .failingWith(409),
                 ApiRoute.get(PATH + "/{id}/transfers", Permission.ADMIN_READ, PayoutPreviewRoutes::transfers)
                         .withSummary("Lists the named accounts that a preview pays.")
                         .withOperationId("getAdminPayoutPreviewTransfers")
+                        .withCoins()
+                        .paginated()
                         .withParameters(
                                 id, Parameter.text("search", "A case-insensitive part of a name or of an address."))
-                        .paginated()
-                        .withCoins()
                         .returning("PreviewTransfers", "The transfers, largest amount first.")
                         .failingWith(409),
                 ApiRoute.get(PATH + "/{id}/skipped", Permission.ADMIN_READ, PayoutPreviewRoutes::skipped)

@@ -54,10 +54,10 @@ public final class PoolRoutes {
                         .returning("Components"),
                 ApiRoute.get("/api/v1/blocks", Permission.POOL, this::blocks)
                         .withSummary("Blocks, newest first.")
-                        .withParameters(Parameter.text(
-                                "status", "A comma-separated list of statuses, such as ORPHANED,LOST. Default: all."))
                         .paginated()
                         .withCoins()
+                        .withParameters(Parameter.text(
+                                "status", "A comma-separated list of statuses, such as ORPHANED,LOST. Default: all."))
                         .returning("Blocks"),
                 ApiRoute.get("/api/v1/blocks/{hash}", Permission.POOL, request -> redact(request, block(request)))
                         .withSummary("One block.")
