@@ -94,12 +94,22 @@ public final class Pool implements AutoCloseable {
      * @throws IllegalStateException if the pool has not started
      */
     public PoolSnapshot snapshot() {
-        return started()
-                .statistics()
-                .snapshot(state(), lifecycle.settings().clock.epochMillis(), WorkerSnapshots::combine);
+        return snapshot(true);
     }
 
-    /** Visits the workers of a {@link #snapshot} in no particular order, without waiting for the ledger. */
+    private PoolSnapshot snapshot(boolean isSorted) {
+        return started()
+                .statistics()
+                .snapshot(state(), lifecycle.settings().clock.epochMillis(), WorkerSnapshots::combine, isSorted);
+    }
+
+    /** Like {@link #snapshot()}, with the workers in no particular order. On a large pool, sorting costs more than the rest. */
+    @Internal
+    public PoolSnapshot unsortedSnapshot() {
+        return snapshot(false);
+    }
+
+    /** Visits the workers of a {@link #snapshot()} in no particular order, without waiting for the ledger. */
     @Internal
     public void forEachWorker(Consumer<WorkerSnapshot> visitor) {
         started()

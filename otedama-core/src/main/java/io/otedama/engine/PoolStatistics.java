@@ -62,13 +62,17 @@ public final class PoolStatistics {
      * Takes a snapshot. Blocks on the ledger.
      *
      * @param combineLogins turns one snapshot per login into one per worker
+     * @param isSorted whether to sort the workers by name
      */
-    public PoolSnapshot snapshot(PoolState state, long nowMillis, UnaryOperator<List<WorkerSnapshot>> combineLogins) {
+    public PoolSnapshot snapshot(
+            PoolState state, long nowMillis, UnaryOperator<List<WorkerSnapshot>> combineLogins, boolean isSorted) {
         CoinSummary summary = accounting.primary().summary();
         MetricsSnapshot metrics = meters.snapshot();
-        List<WorkerSnapshot> byName = new ArrayList<>();
-        forEachWorker(nowMillis, combineLogins, byName::add);
-        byName.sort(Comparator.comparing(WorkerSnapshot::name));
+        List<WorkerSnapshot> all = new ArrayList<>();
+        forEachWorker(nowMillis, combineLogins, all::add);
+        if (isSorted) {
+            all.sort(Comparator.comparing(WorkerSnapshot::name));
+        }
         return new PoolSnapshot(
                 state,
                 accounting.primary().coin().chain().name(),
@@ -80,7 +84,7 @@ public final class PoolStatistics {
                                 .mapToInt(RegionStatus::connections)
                                 .sum(),
                 accounting.pipeline().hashrate().snapshot(nowMillis),
-                List.copyOf(byName),
+                List.copyOf(all),
                 summary.blocks(),
                 summary.earned(),
                 summary.creditedShares(),

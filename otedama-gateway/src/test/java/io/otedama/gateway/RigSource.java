@@ -114,7 +114,7 @@ final class RigSource implements PoolSource {
     @Override
     public PoolSnapshot snapshot() {
         beforeSnapshot.run();
-        PoolSnapshot s = pool.snapshot();
+        PoolSnapshot s = pool.unsortedSnapshot();
         List<WorkerSnapshot> workers = new ArrayList<>(s.workers());
         workers.addAll(extraWorkers);
         return new PoolSnapshot(

@@ -36,6 +36,11 @@ final class LocalPool implements PoolSource {
     }
 
     @Override
+    public PoolSnapshot unsortedSnapshot() {
+        return pool.unsortedSnapshot();
+    }
+
+    @Override
     public Optional<Pool> engine() {
         return Optional.of(pool);
     }

@@ -49,7 +49,7 @@ public final class PictureCache implements PoolListener {
 
     private static PoolPicture takeSnapshot(PoolSource pool, PoolClock clock) {
         try {
-            return new PoolPicture(pool.snapshot(), clock.epochMillis());
+            return new PoolPicture(pool.unsortedSnapshot(), clock.epochMillis());
         } catch (IllegalStateException e) {
             throw new NotStartedException(e);
         }

@@ -48,6 +48,12 @@ public interface PoolSource {
      */
     PoolSnapshot snapshot();
 
+    /** Like {@link #snapshot}, with the workers in no particular order, which is cheaper for a pool in this JVM. */
+    @Internal
+    default PoolSnapshot unsortedSnapshot() {
+        return snapshot();
+    }
+
     /** Visits the workers of a {@link #snapshot} in no particular order, which is cheaper for a pool in this JVM. */
     @Internal
     default void forEachWorker(Consumer<WorkerSnapshot> visitor) {
