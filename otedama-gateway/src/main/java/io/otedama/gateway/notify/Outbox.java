@@ -77,11 +77,18 @@ final class Outbox implements AutoCloseable {
         this.sentPayments = content.sentPayments();
         this.reportedIssues = content.toldTroubles();
         for (NotifyTarget target : this.targets) {
-            waiting.put(target, Backlog.of(target, content.waiting().getOrDefault(key(target), List.of())));
+            waiting.put(target, Backlog.of(target, savedFor(target, content.waiting())));
         }
         if (saved == null) {
             save(); // Save now, so that a restart after a crash resumes from this position.
         }
+    }
+
+    /** A target that has started to report workers keeps the notifications that were waiting for it. */
+    private List<Digest> savedFor(NotifyTarget target, Map<String, List<Digest>> saved) {
+        String formerKey = key(target, Duration.ZERO);
+        boolean isTaken = targets.stream().map(Outbox::key).anyMatch(formerKey::equals);
+        return saved.getOrDefault(key(target), isTaken ? List.of() : saved.getOrDefault(formerKey, List.of()));
     }
 
     private static @Nullable Content read(Path file) {
@@ -98,8 +105,11 @@ final class Outbox implements AutoCloseable {
      * because one address may be configured several times.
      */
     private static String key(NotifyTarget target) {
-        String silence =
-                target.workerSilence().isZero() ? "" : target.workerSilence().toString();
+        return key(target, target.workerSilence());
+    }
+
+    private static String key(NotifyTarget target, Duration workerSilence) {
+        String silence = workerSilence.isZero() ? "" : workerSilence.toString();
         String identity = target.to() + target.server() + String.join(",", target.only()) + silence;
         return target.form() + "-" + Integer.toHexString(identity.hashCode());
     }

@@ -115,6 +115,18 @@ class OutboxTest {
     }
 
     @Test
+    void aTargetKeepsItsNotificationsWhenItStartsToReportWorkers() {
+        open(0).add(List.of(notification(Kind.BLOCK_FOUND, 1)), 1, Set.of());
+        NotifyTarget changed = target(BLOCKS.to(), BLOCKS.only(), 600);
+        Path file = directory.resolve("notify.json");
+
+        assertThat(new Outbox(file, List.of(changed), 1).next(changed, kind -> true))
+                .isPresent();
+        assertThat(new Outbox(file, List.of(BLOCKS, changed), 1).next(changed, kind -> true))
+                .isEmpty();
+    }
+
+    @Test
     void sameAddressCanBeListedForSeveralTopics() {
         NotifyTarget payments = target("https://b.example", List.of("payments"), 0);
         List<NotifyTarget> targets = List.of(BLOCKS, payments);

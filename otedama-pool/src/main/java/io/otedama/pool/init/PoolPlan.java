@@ -45,7 +45,7 @@ record PoolPlan(
     private static final Pattern PLAIN = Pattern.compile("[\\w/$][\\w/.:=%${}-]*(?<!:)");
 
     private static final List<String> NTFY_EXAMPLE =
-            List.of("#   - form: ntfy", "#     to: https://ntfy.example/my-pool");
+            List.of("#   - form: ntfy", "#     to: https://ntfy.example/my-pool", "#     workerSilence: 600");
 
     private static final List<String> MAIL_EXAMPLE = List.of(
             "#   - form: email",
@@ -96,6 +96,9 @@ record PoolPlan(
             lines.add("accounts:");
             lines.add("  " + entry("logins", "names"));
             lines.add("  " + entry("selfService", "true"));
+            lines.add(
+                    "  # Every recipient under notify is told of workers that have been missing for this many seconds.");
+            lines.add("  " + entry("workerSilence", "600"));
             lines.add("");
         }
         lines.add("# Stratum port and dashboard. 0.0.0.0 accepts other hosts; 127.0.0.1 accepts only this one.");
@@ -112,7 +115,6 @@ record PoolPlan(
                 "# Notifications of blocks, problems and offline workers; see docs/reference/health.md#notifications.");
         lines.add("# notify:");
         lines.addAll(mode == Mode.HOSTING ? MAIL_EXAMPLE : NTFY_EXAMPLE);
-        lines.add("#     workerSilence: 600");
         return String.join("\n", lines) + "\n";
     }
 

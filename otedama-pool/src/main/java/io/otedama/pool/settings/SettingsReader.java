@@ -43,6 +43,7 @@ public final class SettingsReader {
     /** Components of {@link PoolConfig} whose key differs from their name. */
     private static final Map<String, String> ENGINE_KEYS = Map.of("workerShares", "worker.shares");
 
+    private static final String WORKER_SILENCE = "workerSilence";
     private static final String TRIAL_BLOCKS = "trialBlocks";
 
     /** Components of {@link PoolConfig} that only the Java API can set, or that {@link #engine} reads itself. */
@@ -101,14 +102,15 @@ public final class SettingsReader {
         CoinSettings coin = CoinSettings.read(root, custom, upstreams);
         PoolSize size = root.partialRecord(new SizeKey(PoolSize.STANDARD), Map.of(), Set.of())
                 .size();
+        PoolConfig engine = engine(size);
         PoolSettingsBuilder builder = PoolSettings.builder()
                 .upstreams(upstreams)
                 .size(size)
-                .engine(engine(size))
+                .engine(engine)
                 .coin(custom.wallet() == null ? coin.readWallet(root) : coin)
                 .custom(custom.read(root))
                 .merged(MergedSettings.read(root));
-        readPortsAndStorage(builder, coin.defaultVardiff(), custom);
+        readPortsAndStorage(builder, engine, coin.defaultVardiff(), custom);
         builder.plugins(PluginSettings.read(root, host));
         readPlainKeys(builder);
         root.end();
@@ -148,7 +150,8 @@ public final class SettingsReader {
                 .limits(keys.limits());
     }
 
-    private void readPortsAndStorage(PoolSettingsBuilder builder, VardiffConfig vardiff, CustomParts custom) {
+    private void readPortsAndStorage(
+            PoolSettingsBuilder builder, PoolConfig engine, VardiffConfig vardiff, CustomParts custom) {
         Path data = data(root, defaultDataDirectory);
         if (data == null && !root.has("data")) {
             root.rejectWithout("a journal on disk", "Set data to a directory", "durability", "journal", "sessionStore");
@@ -178,7 +181,7 @@ public final class SettingsReader {
                 .replica(ReplicaSettings.read(root, data))
                 .region(RegionSettings.read(root, data, custom))
                 .regions(MainPoolSettings.read(root, data, custom))
-                .notifyTargets(notifyTargets(data != null));
+                .notifyTargets(notifyTargets(engine, data != null));
     }
 
     /** Returns the data directory; null if the journal is in memory. */
@@ -249,8 +252,11 @@ public final class SettingsReader {
      *
      * @param hasData whether the pool keeps a journal on disk, from which notifications are generated
      */
-    private List<NotifyTarget> notifyTargets(boolean hasData) {
-        List<NotifyTarget> targets = readNotify(root);
+    private List<NotifyTarget> notifyTargets(PoolConfig engine, boolean hasData) {
+        // The default of accounts.workerSilence does not count, because released settings promise no such messages.
+        boolean watchesWorkers = root.section("accounts").has(WORKER_SILENCE);
+        List<NotifyTarget> targets =
+                readNotify(root, watchesWorkers ? engine.accounts().workerSilence() : Duration.ZERO);
         if (!targets.isEmpty() && !hasData) {
             problems.add(
                     "notify",
@@ -260,7 +266,8 @@ public final class SettingsReader {
         return targets;
     }
 
-    static List<NotifyTarget> readNotify(Section root) {
+    /** @param workerSilence for the recipients that state none */
+    static List<NotifyTarget> readNotify(Section root, Duration workerSilence) {
         List<NotifyTarget> targets = new ArrayList<>();
         List<?> elements = root.elements("notify", "to");
         for (int i = 0; i < elements.size(); i++) {
@@ -272,7 +279,9 @@ public final class SettingsReader {
             Map<?, ?> written = elements.get(i) instanceof Map<?, ?> map ? map : Map.of("to", elements.get(i));
             Section section = root.element("notify", i, written);
             section.require("to", "Give the recipient: a URL, Telegram chat ID or e-mail address");
-            targets.add(section.record(NotifyTarget.webhook("http://localhost", "")));
+            NotifyTarget target = section.record(NotifyTarget.webhook("http://localhost", ""));
+            boolean hasOwnSilence = section.has(WORKER_SILENCE) || target.form() == NotifyTarget.Form.EVENTS;
+            targets.add(hasOwnSilence ? target : RecordCopy.with(target, Map.of(WORKER_SILENCE, workerSilence)));
         }
         return targets;
     }

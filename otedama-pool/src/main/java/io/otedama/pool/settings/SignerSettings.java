@@ -11,6 +11,7 @@ import io.otedama.pool.input.Section;
 import io.otedama.pool.input.YamlFile;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -66,7 +67,7 @@ public record SignerSettings(
         Path data = root.path("data");
         long dailyLimit = readDailyLimit(root);
         List<String> income = root.texts(INCOME);
-        List<NotifyTarget> targets = SettingsReader.readNotify(root);
+        List<NotifyTarget> targets = SettingsReader.readNotify(root, Duration.ZERO);
         if (targets.stream().anyMatch(NotifyTarget::customers)) {
             problems.add("notify", "has customers, to whom a signer sends nothing", "Set that key in pool.yaml only");
         }

@@ -35,6 +35,7 @@ import java.io.StringReader;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -351,6 +352,11 @@ class InitCommandTest {
                     .contains(
                             "check: ok",
                             "payout address of farm to " + pools.get(0).paysTo());
+
+            Files.writeString(file(), "notify: https://example.org/hook\n", StandardOpenOption.APPEND);
+            assertThat(settings().notifyTargets())
+                    .singleElement()
+                    .satisfies(target -> assertThat(target.workerSilence()).hasMinutes(10));
         }
     }
 
