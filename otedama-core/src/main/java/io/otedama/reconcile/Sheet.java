@@ -124,9 +124,10 @@ final class Sheet {
                     + " change the parts.");
         }
         if (ledger.approvals == 0) {
-            findings.note("The pool cannot see the corrections that you made since the backup, opening balances that you"
-                    + " imported since, or payments from another wallet. Add them to the sheet, because nothing is"
-                    + " offset after the approval.");
+            findings.note(
+                    "The pool cannot see the corrections that you made since the backup, opening balances that you"
+                            + " imported since, or payments from another wallet. Add them to the sheet, because nothing is"
+                            + " offset after the approval.");
         }
         if (wallet != null && wallet.difference() < 0) {
             findings.note("The wallet holds " + coin.format(-wallet.difference()) + " less than the ledger will"

@@ -29,7 +29,8 @@ class ReleasedReportsIT extends ReleasedDirectories {
         JsonNode replayed = report(data);
 
         assertThat(amounts(released)).isEqualTo(amounts(migrated)).isEqualTo(amounts(replayed));
-        assertThat(total(replayed.findValues("closing")) - total(replayed.get("items").findValues("closing")))
+        assertThat(total(replayed.findValues("closing"))
+                        - total(replayed.get("items").findValues("closing")))
                 .isEqualTo(balances(data).entrySet().stream()
                         .filter(account -> !account.getKey().equals("chain"))
                         .mapToLong(account -> account.getValue().get(1))

@@ -80,9 +80,7 @@ public record FleetView(
                 excused++;
             } else if (condition.state() != State.MINING) {
                 all.add(finding);
-                byAccount
-                        .computeIfAbsent(finding.account(), Tally::new)
-                        .add(finding);
+                byAccount.computeIfAbsent(finding.account(), Tally::new).add(finding);
                 lost += condition.usualHashrate() - condition.hashrate();
             }
         }

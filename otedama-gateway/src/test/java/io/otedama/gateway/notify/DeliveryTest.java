@@ -137,8 +137,7 @@ class DeliveryTest {
                 ? new HttpReceiver.Response(429, Map.of(), "{\"parameters\":{\"retry_after\":7}}")
                 : new HttpReceiver.Response(400, Map.of(), "{\"parameters\":{\"migrate_to_chat_id\":-10077}}"));
         HttpDelivery bot = new HttpDelivery(target(Form.TELEGRAM, "1", "1:token", receiver.url()), PoolClock.system());
-        assertThatThrownBy(() -> bot.sendToChat("-12345", "title", "text"))
-                .hasMessage("the server responded with 429");
+        assertThatThrownBy(() -> bot.sendToChat("-12345", "title", "text")).hasMessage("the server responded with 429");
     }
 
     @Test

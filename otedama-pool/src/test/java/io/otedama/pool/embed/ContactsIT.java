@@ -62,14 +62,29 @@ class ContactsIT {
 
     private Otedama start(HttpReceiver telegram, boolean alertsCustomers) {
         Map<String, ?> bot = Map.of(
-                "form", "telegram", "to", "1", "secret", "1:abc", "server", telegram.url(), "customers", alertsCustomers);
+                "form",
+                "telegram",
+                "to",
+                "1",
+                "secret",
+                "1:abc",
+                "server",
+                telegram.url(),
+                "customers",
+                alertsCustomers);
         return Otedama.builder(Map.of(
-                        "nodes", node.url(),
-                        "address", ADDRESS,
-                        "listen", "127.0.0.1:0",
-                        "http", "off",
-                        "data", directory,
-                        "notify", List.of(bot)))
+                        "nodes",
+                        node.url(),
+                        "address",
+                        ADDRESS,
+                        "listen",
+                        "127.0.0.1:0",
+                        "http",
+                        "off",
+                        "data",
+                        directory,
+                        "notify",
+                        List.of(bot)))
                 .start();
     }
 
