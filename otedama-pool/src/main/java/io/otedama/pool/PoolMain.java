@@ -317,7 +317,7 @@ public final class PoolMain extends CommandGroup {
     private int reportFailure(Exception e) {
         if (e instanceof ConfigurationException invalid) {
             int count = invalid.problems().size();
-            output.note("the settings have " + count + (count == 1 ? " problem:" : " problems:"));
+            output.note("found " + count + (count == 1 ? " problem:" : " problems:"));
             invalid.problems().forEach(problem -> output.note("  " + problem));
             return ExitCode.CONFIGURATION;
         }
