@@ -86,6 +86,8 @@
               <targetClasses>io.otedama.signer.policy.*,io.otedama.signer.UnsignedTransaction</targetClasses>
               <targetTests>io.otedama.signer.policy.SignerPolicyTest,io.otedama.signer.UnsignedTransactionTest</targetTests>
               <mutators>REMOVE_CONDITIONALS,CONDITIONALS_BOUNDARY,VOID_METHOD_CALLS,MATH,TRUE_RETURNS,FALSE_RETURNS</mutators>
+              <!-- PIT fails on the tag expression that Surefire excludes -->
+              <parseSurefireConfig>false</parseSurefireConfig>
               <parseSurefireArgLine>false</parseSurefireArgLine>
               <mutationThreshold>100</mutationThreshold>
               <outputFormats>HTML,CSV</outputFormats>
