@@ -353,7 +353,8 @@ class InitCommandTest {
                             "check: ok",
                             "payout address of farm to " + pools.get(0).paysTo());
 
-            Files.writeString(file(), "notify: https://example.org/hook\n", StandardOpenOption.APPEND);
+            String hook = "http://127.0.0.1:" + hub.stratumAddress().getPort();
+            Files.writeString(file(), "notify: " + hook + "\n", StandardOpenOption.APPEND);
             assertThat(settings().notifyTargets())
                     .singleElement()
                     .satisfies(target -> assertThat(target.workerSilence()).hasMinutes(10));

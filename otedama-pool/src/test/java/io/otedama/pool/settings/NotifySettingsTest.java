@@ -6,21 +6,19 @@ import io.otedama.gateway.notify.NotifyTarget;
 import io.otedama.pool.input.EnvironmentText;
 import io.otedama.pool.input.Problems;
 import io.otedama.pool.input.Section;
+import io.otedama.testkit.HttpReceiver;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
 class NotifySettingsTest {
-    /** Reading the settings connects to nothing. */
-    private static final String URL = "https://example.org/hook";
+    @AutoClose
+    private final HttpReceiver server = new HttpReceiver();
 
-    private static final List<Object> RECIPIENTS = List.of(
-            URL,
-            Map.of("to", URL, "form", "ntfy"),
-            Map.of("to", URL, "workerSilence", "0"),
-            Map.of("to", URL, "workerSilence", "60"),
-            Map.of("to", URL, "form", "events"));
+    NotifySettingsTest() throws IOException {}
 
     @Test
     void recipientsFollowTheWrittenSilenceOfAccountsUnlessTheyHaveTheirOwn() {
@@ -32,14 +30,27 @@ class NotifySettingsTest {
         assertThat(silenceSeconds(Map.of("logins", "names"))).containsExactly(0L, 0L, 0L, 60L, 0L);
     }
 
-    private static List<Long> silenceSeconds(Map<String, String> accounts) {
+    private List<Long> silenceSeconds(Map<String, String> accounts) {
+        String url = server.url();
+        List<Object> recipients = List.of(
+                url,
+                Map.of("to", url, "form", "ntfy"),
+                Map.of("to", url, "workerSilence", "0"),
+                Map.of("to", url, "workerSilence", "60"),
+                Map.of("to", url, "form", "events"));
         Map<String, Object> file = Map.of(
-                "nodes", "http://a:b@example.org:8332",
-                "address", "bcrt1qw508d6qejxtdg4y5r3zarvary0c5xw7kygt080",
-                "payout", "pplns",
-                "data", "data",
-                "accounts", accounts,
-                "notify", RECIPIENTS);
+                "nodes",
+                url.replace("//", "//a:b@"),
+                "address",
+                "bcrt1qw508d6qejxtdg4y5r3zarvary0c5xw7kygt080",
+                "payout",
+                "pplns",
+                "data",
+                "data",
+                "accounts",
+                accounts,
+                "notify",
+                recipients);
         Problems problems = new Problems(key -> key);
         Section root = new Section("", file, problems, new EnvironmentText(name -> null));
         return new SettingsReader(root, problems)
