@@ -283,7 +283,8 @@ class ArchitectureTest {
                         "com.lmax..")
                 .orShould()
                 .dependOnClassesThat()
-                .haveNameMatching("java\\.lang\\.System\\$Logger|java\\.io\\.(File|Random).*")
+                .haveNameMatching(
+                        "io\\.otedama\\.internal\\.Log|java\\.lang\\.System\\$Logger|java\\.io\\.(File|Random).*")
                 .check(CLASSES);
     }
 
@@ -371,7 +372,9 @@ class ArchitectureTest {
 
     @Test
     void nothingSleepsOrPrints() {
-        assertThat(HouseRules.offenders(CLASSES, HouseRules.sleepsOrPrints())).isEmpty();
+        assertThat(HouseRules.offenders(CLASSES, HouseRules.sleepsOrPrints()))
+                .as("a failure of the log cannot be logged")
+                .containsExactly("io.otedama.internal.Log");
     }
 
     private static DescribedPredicate<JavaClass> areIn(Set<String> names) {

@@ -1,6 +1,7 @@
 package io.otedama.activity;
 
 import io.otedama.internal.Directories;
+import io.otedama.internal.Log;
 import io.otedama.internal.WholeFile;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -12,8 +13,6 @@ import java.nio.file.StandardOpenOption;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The segments in a data directory, {@code activity/NUMBER.log}. They only grow, so the continuous backup copies them in
@@ -23,7 +22,7 @@ public final class ActivityFiles implements Segments {
     /** The name of the directory, in the data directory. */
     public static final String DIRECTORY = "activity";
 
-    private static final Logger LOG = LoggerFactory.getLogger(ActivityFiles.class);
+    private static final Log LOG = Log.of(ActivityFiles.class);
 
     private final Path data;
     private final Path directory;

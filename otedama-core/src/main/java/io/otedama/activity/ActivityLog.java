@@ -2,6 +2,7 @@ package io.otedama.activity;
 
 import io.otedama.activity.ActivityEntry.Outcome;
 import io.otedama.error.PoolException;
+import io.otedama.internal.Log;
 import io.otedama.spi.PoolClock;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -19,8 +20,6 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Records administrative changes, and lists them. A change is written before it is made and its outcome afterwards, so a
@@ -39,7 +38,7 @@ public final class ActivityLog {
     static final int MAX_SEGMENTS = 64;
     static final int SEGMENT_BYTES = 256 << 10;
 
-    private static final Logger LOG = LoggerFactory.getLogger(ActivityLog.class);
+    private static final Log LOG = Log.of(ActivityLog.class);
 
     /** Shared, because a pool and its gateway may each have a log on the same directory. */
     private static final Object LOCK = new Object();

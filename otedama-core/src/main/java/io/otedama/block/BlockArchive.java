@@ -4,6 +4,7 @@ import io.otedama.chain.BlockHeader;
 import io.otedama.chain.Hash256;
 import io.otedama.error.ErrorHandler;
 import io.otedama.internal.Directories;
+import io.otedama.internal.Log;
 import io.otedama.internal.WholeFile;
 import io.otedama.spi.ComponentHealth;
 import io.otedama.spi.FoundBlock;
@@ -21,8 +22,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Saves one chain's found blocks on disk, so that they survive a crash while every node is down. Use only on the disk
@@ -55,7 +54,7 @@ final class BlockArchive {
     private static final String DONE = ".done";
     private static final String CLAIM = ".claim";
     private static final String PART = WholeFile.PART;
-    private static final Logger LOG = LoggerFactory.getLogger(BlockArchive.class);
+    private static final Log LOG = Log.of(BlockArchive.class);
 
     private final @Nullable Path directory;
     private final Content content;

@@ -3,6 +3,7 @@ package io.otedama.block;
 import io.otedama.annotation.Internal;
 import io.otedama.chain.Hash256;
 import io.otedama.error.ErrorHandler;
+import io.otedama.internal.Log;
 import io.otedama.internal.Threads;
 import io.otedama.spi.BlockSubmitter;
 import io.otedama.spi.ComponentHealth;
@@ -24,8 +25,6 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Submits one chain's found blocks to its nodes, and has them journaled and archived. The caller only wakes the nodes'
@@ -43,12 +42,12 @@ public final class BlockSender implements AutoCloseable {
     /** How long closing waits for submissions in progress. */
     private static final long CLOSE_WAIT_MS = 3_000;
 
-    private static final Logger LOG = LoggerFactory.getLogger(BlockSender.class);
+    private static final Log LOG = Log.of(BlockSender.class);
 
     private final List<NodeSubmitter> nodes;
     private final BlockArchive archive;
     private final ErrorHandler errors;
-    private final Logger responseLog;
+    private final Log responseLog;
     private final BiConsumer<byte[], Runnable> onUndecided;
     private final ThreadPoolExecutor followUpExecutor =
             Threads.prestarted("otedama-block-follow-up", NodeSubmitter.MAX_WAITING);
@@ -103,7 +102,7 @@ public final class BlockSender implements AutoCloseable {
             BlockArchive archive,
             ErrorHandler errors,
             BiConsumer<byte[], Runnable> onUndecided,
-            Logger responseLog) {
+            Log responseLog) {
         this.responseLog = responseLog;
         this.nodes = nodes;
         this.archive = archive;

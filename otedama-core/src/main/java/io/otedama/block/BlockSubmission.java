@@ -5,6 +5,7 @@ import io.otedama.chain.BlockTemplate;
 import io.otedama.chain.Hash256;
 import io.otedama.chain.Network;
 import io.otedama.error.ErrorHandler;
+import io.otedama.internal.Log;
 import io.otedama.internal.RecentMap;
 import io.otedama.job.Solution;
 import io.otedama.job.SolutionSink;
@@ -19,9 +20,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-import org.slf4j.spi.LoggingEventBuilder;
 
 /**
  * Receives solved blocks of the primary chain and passes them to the chain's {@link BlockSender}. Of several blocks
@@ -33,7 +31,7 @@ public final class BlockSubmission implements SolutionSink, AutoCloseable {
     /** The number of recent block hashes remembered in order to ignore duplicates. */
     public static final int REMEMBERED_HASHES = 1024;
 
-    private static final Logger LOG = LoggerFactory.getLogger(BlockSubmission.class);
+    private static final Log LOG = Log.of(BlockSubmission.class);
 
     private final BlockSender sender;
     private final int nodes;
@@ -169,7 +167,7 @@ public final class BlockSubmission implements SolutionSink, AutoCloseable {
         }
     }
 
-    private static LoggingEventBuilder blockLogEvent(Solution solution) {
+    private static Log.Line blockLogEvent(Solution solution) {
         return LOG.atInfo()
                 .addKeyValue("block", solution.blockHash())
                 .addKeyValue("height", solution.job().height());

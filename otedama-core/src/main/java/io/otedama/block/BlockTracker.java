@@ -7,6 +7,7 @@ import io.otedama.error.ErrorHandler;
 import io.otedama.error.NodeException;
 import io.otedama.error.PoolException;
 import io.otedama.internal.FailureStreak;
+import io.otedama.internal.Log;
 import io.otedama.internal.Threads;
 import io.otedama.spi.BlockRecord.Status;
 import io.otedama.spi.ChainView;
@@ -25,8 +26,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Tracks each found block until it matures or is orphaned, judging only by the node's view of the chain. A block in the
@@ -59,7 +58,7 @@ public final class BlockTracker implements AutoCloseable {
 
     private static final String NAME = "blocks";
     private static final String LOSS_CONSEQUENCE = "miners were credited with coins that the pool will never receive";
-    private static final Logger LOG = LoggerFactory.getLogger(BlockTracker.class);
+    private static final Log LOG = Log.of(BlockTracker.class);
 
     private final ChainView chain;
     private final BlockStatusListener listener;

@@ -3,6 +3,7 @@ package io.otedama.block;
 import io.otedama.annotation.Internal;
 import io.otedama.chain.Hash256;
 import io.otedama.error.NodeException;
+import io.otedama.internal.Log;
 import io.otedama.internal.Threads;
 import io.otedama.spi.BlockSubmitter;
 import io.otedama.spi.SubmitResult;
@@ -12,8 +13,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
 
 /**
@@ -32,7 +31,7 @@ public final class NodeSubmitter {
     private static final long INITIAL_BACKOFF_MS = 50;
     private static final long MAX_BACKOFF_MS = 2_000;
     private static final long INTERRUPTED_WAIT_MS = 1_000;
-    private static final Logger LOG = LoggerFactory.getLogger(NodeSubmitter.class);
+    private static final Log LOG = Log.of(NodeSubmitter.class);
 
     private final BlockSubmitter node;
     private final long giveUpNs;

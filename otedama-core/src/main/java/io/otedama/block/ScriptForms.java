@@ -3,6 +3,7 @@ package io.otedama.block;
 import io.otedama.annotation.Internal;
 import io.otedama.chain.BlockTemplate;
 import io.otedama.chain.Hex;
+import io.otedama.internal.Log;
 import io.otedama.internal.Threads;
 import io.otedama.internal.Timeouts;
 import io.otedama.spi.BlockSubmitter;
@@ -15,8 +16,6 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadFactory;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Checks each type of output script with a node before a coinbase first pays it, because one forbidden output would
@@ -34,7 +33,7 @@ public final class ScriptForms {
      */
     private static final long WAIT_MS = 500;
 
-    private static final Logger LOG = LoggerFactory.getLogger(ScriptForms.class);
+    private static final Log LOG = Log.of(ScriptForms.class);
 
     private final List<BlockSubmitter> nodes;
     private final byte[] poolScript;

@@ -2,11 +2,11 @@ package io.otedama.block;
 
 import io.otedama.chain.Hash256;
 import io.otedama.error.ErrorHandler;
+import io.otedama.internal.Log;
 import io.otedama.spi.BlockSubmitter;
 import io.otedama.spi.SubmitResult;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import org.slf4j.helpers.NOPLogger;
 
 /**
  * Sends an empty block through a {@link BlockSender} of its own that has no node, archive, journal or log. The JVM
@@ -20,7 +20,7 @@ final class SubmissionWarmUp implements BlockSubmitter, BlockSender.Found {
         SubmissionWarmUp dummy = new SubmissionWarmUp();
         BlockArchive noArchive = new BlockArchive(null, BlockArchive.Content.BLOCKS, errors);
         try (BlockSender sender = new BlockSender(
-                List.of(new NodeSubmitter(dummy)), noArchive, errors, (block, resubmit) -> {}, NOPLogger.NOP_LOGGER)) {
+                List.of(new NodeSubmitter(dummy)), noArchive, errors, (block, resubmit) -> {}, Log.NONE)) {
             sender.send(dummy);
         }
     }

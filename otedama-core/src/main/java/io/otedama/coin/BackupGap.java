@@ -1,6 +1,7 @@
 package io.otedama.coin;
 
 import io.otedama.accounting.BackupStatus.CutRun;
+import io.otedama.internal.Log;
 import io.otedama.pipeline.BooksGate;
 import io.otedama.spi.FundsRecord;
 import io.otedama.spi.JournalCursor;
@@ -11,8 +12,6 @@ import io.otedama.spi.RecordType;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Turns a restored continuous backup into an old copy if it may lack more than its last seconds. Hashes show only that a backup
@@ -25,7 +24,7 @@ public final class BackupGap {
     /** Leaves time to replace a host. A running pool writes far more often; see {@link BackupHeartbeat}. */
     private static final Duration MAX_AGE = Duration.ofHours(1);
 
-    private static final Logger LOG = LoggerFactory.getLogger(BackupGap.class);
+    private static final Log LOG = Log.of(BackupGap.class);
 
     private final List<BooksGate> coins;
     private final BooksGate primary;

@@ -20,6 +20,7 @@ import io.otedama.funds.AuditedCoin;
 import io.otedama.funds.FundsAudit;
 import io.otedama.funds.NewLedgerCheck;
 import io.otedama.internal.LittleEndian;
+import io.otedama.internal.Log;
 import io.otedama.internal.SafeClose;
 import io.otedama.ledger.AccountTable;
 import io.otedama.ledger.BlockBook;
@@ -59,8 +60,6 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Runs everything that belongs to one coin of a pool: its ledger, the tracking of its blocks, and its payments.
@@ -75,7 +74,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class CoinAccounting implements BlockStatusListener, AutoCloseable {
     private static final long TRACK_INTERVAL_MS = 1_000;
-    private static final Logger LOG = LoggerFactory.getLogger(CoinAccounting.class);
+    private static final Log LOG = Log.of(CoinAccounting.class);
     private static final int MAX_JOIN_BYTES = 1_024;
     private static final String JOIN_REASON = "an alternative encoding of the same address";
 

@@ -8,6 +8,7 @@ import io.otedama.block.BlockListener.TrackedBlock;
 import io.otedama.chain.Hash256;
 import io.otedama.chain.Network;
 import io.otedama.coin.restore.CoinAccess;
+import io.otedama.internal.Log;
 import io.otedama.ledger.AccountTable;
 import io.otedama.ledger.BlockBook;
 import io.otedama.spi.ChainView;
@@ -21,7 +22,6 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
 import java.util.function.Predicate;
-import org.slf4j.Logger;
 
 /** Gives the {@code restore} subpackage its access to one coin. Thread-safe. */
 final class CoinRestoreAdapter implements CoinAccess {
@@ -84,7 +84,7 @@ final class CoinRestoreAdapter implements CoinAccess {
     }
 
     @Override
-    public void warn(Logger log, String text) {
+    public void warn(Log log, String text) {
         context.coin().warn(log, text);
     }
 

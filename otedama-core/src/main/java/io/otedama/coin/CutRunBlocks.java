@@ -12,6 +12,7 @@ import io.otedama.block.ChainCoinbase.Tip;
 import io.otedama.chain.Hash256;
 import io.otedama.error.PoolException;
 import io.otedama.internal.FutureResults;
+import io.otedama.internal.Log;
 import io.otedama.internal.Threads;
 import io.otedama.ledger.BlockBook;
 import io.otedama.payment.PayoutRun;
@@ -34,8 +35,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * After a restore from the continuous backup, searches the chain for the blocks that the pool found after its last upload.
@@ -44,7 +43,7 @@ import org.slf4j.LoggerFactory;
  * Thread-safe; it runs on its own thread.
  */
 final class CutRunBlocks implements AutoCloseable {
-    private static final Logger LOG = LoggerFactory.getLogger(CutRunBlocks.class);
+    private static final Log LOG = Log.of(CutRunBlocks.class);
     private static final String NAME = "restored blocks";
     private static final long RETRY_MS = 5_000;
     private static final long CLOSE_WAIT_MS = 3_000;

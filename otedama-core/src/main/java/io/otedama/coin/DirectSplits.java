@@ -11,6 +11,7 @@ import io.otedama.error.AddressException;
 import io.otedama.error.PoolException;
 import io.otedama.internal.FutureResults;
 import io.otedama.internal.LittleEndian;
+import io.otedama.internal.Log;
 import io.otedama.internal.RecentMap;
 import io.otedama.job.CoinbaseRoom;
 import io.otedama.payout.PayoutBook.DirectPayment;
@@ -29,8 +30,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Builds the outputs of coinbases that pay miners directly, either by weight or to the miner who owns the job. Any
@@ -56,7 +55,7 @@ public final class DirectSplits implements CoinbaseSplitSource {
 
     private static final String TIMEOUT_MESSAGE = "timed out";
 
-    private static final Logger LOG = LoggerFactory.getLogger(DirectSplits.class);
+    private static final Log LOG = Log.of(DirectSplits.class);
 
     private final CoinContext context;
     private final DirectPayment kind;

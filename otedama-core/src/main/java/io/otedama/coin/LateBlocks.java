@@ -9,6 +9,7 @@ import io.otedama.block.BlockClaim.Payee;
 import io.otedama.block.BlockListener.TrackedBlock;
 import io.otedama.chain.Hash256;
 import io.otedama.error.PoolException;
+import io.otedama.internal.Log;
 import io.otedama.internal.Threads;
 import io.otedama.payout.PayoutBook.DirectPayment;
 import io.otedama.pipeline.BooksGate;
@@ -28,8 +29,6 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Records blocks that an earlier run of the pool or another cluster node found but could not journal. Each reward is
@@ -44,7 +43,7 @@ final class LateBlocks implements AutoCloseable {
     private static final String NAME = "late blocks";
     private static final long RETRY_MS = 5_000;
     private static final long CLOSE_WAIT_MS = 3_000;
-    private static final Logger LOG = LoggerFactory.getLogger(LateBlocks.class);
+    private static final Log LOG = Log.of(LateBlocks.class);
 
     private final CoinContext context;
     private final BooksGate gate;

@@ -6,6 +6,7 @@ import io.otedama.chain.Address;
 import io.otedama.chain.Amount;
 import io.otedama.chain.CoinUnit;
 import io.otedama.chain.Network;
+import io.otedama.internal.Log;
 import io.otedama.ledger.AccountTable;
 import io.otedama.ledger.Bucket;
 import io.otedama.ledger.PaymentBook.Payment;
@@ -16,8 +17,6 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Builds the start-up warnings about balances and payments that nothing will settle without the operator. Each method
@@ -33,7 +32,7 @@ public final class LedgerWarnings {
      */
     private static final long MEMPOOL_EXPIRY_MILLIS = TimeUnit.DAYS.toMillis(14);
 
-    private static final Logger LOG = LoggerFactory.getLogger(LedgerWarnings.class);
+    private static final Log LOG = Log.of(LedgerWarnings.class);
 
     private LedgerWarnings() {}
 

@@ -1,13 +1,13 @@
 package io.otedama.coin;
 
 import io.otedama.chain.Network;
+import io.otedama.internal.Log;
 import io.otedama.payment.PaymentPolicy;
 import io.otedama.payout.PayoutTerms;
 import io.otedama.spi.ChainView;
 import io.otedama.spi.ComponentHealth;
 import io.otedama.spi.Wallet;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
 
 /**
  * The configuration of one coin that a pool earns, either its primary coin or a merge-mined one.
@@ -58,7 +58,7 @@ public record MinedCoin(
         return label.prefix + text;
     }
 
-    void warn(Logger log, String text) {
+    void warn(Log log, String text) {
         log.warn("{}", message(text));
     }
 

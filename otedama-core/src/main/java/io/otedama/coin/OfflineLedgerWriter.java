@@ -6,6 +6,7 @@ import io.otedama.chain.Network;
 import io.otedama.error.ErrorHandler;
 import io.otedama.error.JournalException;
 import io.otedama.internal.LittleEndian;
+import io.otedama.internal.Log;
 import io.otedama.internal.SafeClose;
 import io.otedama.metrics.InMemoryMetrics;
 import io.otedama.payout.PayoutBook.DirectPayment;
@@ -28,8 +29,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * A writable ledger of a stopped pool, for commands. Records published through it are appended to the pool's journal.
@@ -37,7 +36,7 @@ import org.slf4j.LoggerFactory;
 public final class OfflineLedgerWriter implements AutoCloseable {
     private static final int RING_SLOTS = 64;
     private static final int BOOT_BYTES = 256;
-    private static final Logger LOG = LoggerFactory.getLogger(OfflineLedgerWriter.class);
+    private static final Log LOG = Log.of(OfflineLedgerWriter.class);
 
     private final SharePipeline pipeline;
     private final BooksGate gate;

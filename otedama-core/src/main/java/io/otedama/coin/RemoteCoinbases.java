@@ -9,6 +9,7 @@ import io.otedama.chain.Hash256;
 import io.otedama.error.NodeException;
 import io.otedama.error.PoolException;
 import io.otedama.internal.FutureResults;
+import io.otedama.internal.Log;
 import io.otedama.ledger.BlockBook;
 import io.otedama.merged.AuxPowRules;
 import io.otedama.payout.PayoutBook;
@@ -34,15 +35,13 @@ import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The block tracker's view of the chain, in which a block of a regional server appears only if its coinbase pays what
  * the server has claimed. A block that fails this check ends as an orphan. Thread-safe.
  */
 final class RemoteCoinbases implements ChainView {
-    private static final Logger LOG = LoggerFactory.getLogger(RemoteCoinbases.class);
+    private static final Log LOG = Log.of(RemoteCoinbases.class);
     private static final String NAME = "regional blocks";
     /** How far the wallet's chain may be ahead of the nodes' by the time it is asked. */
     private static final int WALLET_LEAD_BLOCKS = 100;

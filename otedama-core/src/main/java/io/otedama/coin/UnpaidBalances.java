@@ -3,6 +3,7 @@ package io.otedama.coin;
 import io.otedama.accounting.Accounting;
 import io.otedama.chain.CoinUnit;
 import io.otedama.coin.restore.OffsetCredits;
+import io.otedama.internal.Log;
 import io.otedama.internal.Threads;
 import io.otedama.ledger.Bucket;
 import io.otedama.payment.PaymentPlanner.Owed;
@@ -13,8 +14,6 @@ import io.otedama.spi.PoolClock;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Monitors the mature balances that no wallet will pay: those of a coin without a wallet, those of
@@ -25,7 +24,7 @@ import org.slf4j.LoggerFactory;
 final class UnpaidBalances implements AutoCloseable {
     private static final String COMPONENT = "unpaid balances";
     private static final long POLL_MS = 5_000;
-    private static final Logger LOG = LoggerFactory.getLogger(UnpaidBalances.class);
+    private static final Log LOG = Log.of(UnpaidBalances.class);
 
     private final MinedCoin coin;
     private final BooksGate gate;

@@ -16,6 +16,7 @@ import io.otedama.error.ErrorHandler;
 import io.otedama.event.EventBus;
 import io.otedama.family.CoinFamilies;
 import io.otedama.host.PoolMeters;
+import io.otedama.internal.Log;
 import io.otedama.job.CustomJobs;
 import io.otedama.job.ExtranonceAllocator;
 import io.otedama.job.JobFactory;
@@ -53,8 +54,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Creates and starts a pool's components in dependency order, and adds each to the {@link ShutdownSequence}. The caller
@@ -67,7 +66,7 @@ final class EngineAssembly {
      */
     private static final byte OP_RETURN = 0x6a;
 
-    private static final Logger LOG = LoggerFactory.getLogger(EngineAssembly.class);
+    private static final Log LOG = Log.of(EngineAssembly.class);
     private static final long DRAIN_MS = 5_000;
 
     private final ShutdownSequence shutdown = new ShutdownSequence();

@@ -12,6 +12,7 @@ import io.otedama.event.EventBus;
 import io.otedama.event.PoolEvent;
 import io.otedama.internal.ByteArrays;
 import io.otedama.internal.LittleEndian;
+import io.otedama.internal.Log;
 import io.otedama.job.CustomJobs;
 import io.otedama.job.Job;
 import io.otedama.job.JobPublisher;
@@ -32,15 +33,13 @@ import io.otedama.spi.PoolClock;
 import java.nio.ByteBuffer;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Publishes each new job to the journal, then to the job table, then to miners. That order guarantees that no share is
  * journaled before its job. Runs on the job thread.
  */
 final class JobPublishing implements JobPublisher {
-    private static final Logger LOG = LoggerFactory.getLogger(JobPublishing.class);
+    private static final Log LOG = Log.of(JobPublishing.class);
 
     private final PoolSetup settings;
     private final long shareMultiplier;

@@ -8,6 +8,7 @@ import io.otedama.error.ErrorHandler;
 import io.otedama.error.MemoryShortage;
 import io.otedama.event.EventBus;
 import io.otedama.event.PoolEvent;
+import io.otedama.internal.Log;
 import io.otedama.internal.ThreadWatch;
 import io.otedama.internal.Threads;
 import io.otedama.spi.ComponentHealth;
@@ -18,13 +19,11 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** The state machine of a pool: starts it once, and closes it on request or after a fatal error. Thread-safe. */
 public final class PoolLifecycle {
     /** Named after the public type, by which applications configure their logging. */
-    private static final Logger LOG = LoggerFactory.getLogger("io.otedama.Pool");
+    private static final Log LOG = Log.of("io.otedama.Pool");
 
     private final PoolSetup settings;
     private final EventBus events;

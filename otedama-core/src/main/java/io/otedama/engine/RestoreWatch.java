@@ -5,6 +5,7 @@ import io.otedama.accounting.RestoreHistory;
 import io.otedama.coin.BackupGap;
 import io.otedama.coin.CoinAccounting;
 import io.otedama.internal.FutureResults;
+import io.otedama.internal.Log;
 import io.otedama.ledger.HistoryGap;
 import io.otedama.operator.OperatorLedger;
 import io.otedama.operator.RestoreReports;
@@ -16,8 +17,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Keeps an old copy of one coin's ledger from being quietly healthy: opens a restore at the copy's first start, and
@@ -26,7 +25,7 @@ import org.slf4j.LoggerFactory;
 final class RestoreWatch {
 
     private static final String DEPRECATED_REMEDY = "Finish the steps of the restore, then run ledger close-restore.";
-    private static final Logger LOG = LoggerFactory.getLogger(RestoreWatch.class);
+    private static final Log LOG = Log.of(RestoreWatch.class);
 
     private final CoinAccounting coin;
     private final RestoreHistory history;

@@ -3,14 +3,13 @@ package io.otedama.engine;
 import io.otedama.MergedCoin;
 import io.otedama.PoolConfig;
 import io.otedama.chain.Network;
+import io.otedama.internal.Log;
 import io.otedama.upstream.WorkSources;
 import java.util.List;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Warnings about a pool that can start but is probably not configured as intended. */
 final class SetupWarnings {
-    private static final Logger LOG = LoggerFactory.getLogger(SetupWarnings.class);
+    private static final Log LOG = Log.of(SetupWarnings.class);
 
     private SetupWarnings() {}
 

@@ -2,6 +2,7 @@ package io.otedama.engine;
 
 import io.otedama.event.EventBus;
 import io.otedama.event.PoolEvent;
+import io.otedama.internal.Log;
 import io.otedama.job.Solution;
 import io.otedama.security.detect.AlarmKind;
 import io.otedama.spi.MetricsSink;
@@ -14,12 +15,10 @@ import java.util.EnumMap;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Reports upstream pool activity as metrics, events and alarms. */
 final class UpstreamEvents implements SourceObserver {
-    private static final Logger LOG = LoggerFactory.getLogger(UpstreamEvents.class);
+    private static final Log LOG = Log.of(UpstreamEvents.class);
 
     private final EventBus events;
     private final AttackWatch attacks;

@@ -1,15 +1,14 @@
 package io.otedama.engine;
 
 import io.otedama.chain.Network;
+import io.otedama.internal.Log;
 import io.otedama.payout.PayoutTerms;
 import io.otedama.spi.ComponentHealth;
 import java.util.Optional;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** The health of a pool that records balances or customer accounts in a journal that does not survive a restart. */
 final class VolatileLedger {
-    private static final Logger LOG = LoggerFactory.getLogger(VolatileLedger.class);
+    private static final Log LOG = Log.of(VolatileLedger.class);
     private static final String NAME = "durability";
     private static final String DETAIL =
             "The journal is in memory: unpaid balances and customer accounts are lost when the pool stops";

@@ -7,6 +7,7 @@ import io.otedama.chain.Hash256;
 import io.otedama.error.PoolException;
 import io.otedama.funds.FundsReading.Scan;
 import io.otedama.internal.FutureResults;
+import io.otedama.internal.Log;
 import io.otedama.ledger.PaymentBook.Payment;
 import io.otedama.payment.PayoutHolds;
 import io.otedama.payment.PayoutRun;
@@ -22,12 +23,10 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Compares one coin's ledger with its wallet on request. Thread-safe. */
 public final class FundsAudit implements SurplusSource {
-    private static final Logger LOG = LoggerFactory.getLogger(FundsAudit.class);
+    private static final Log LOG = Log.of(FundsAudit.class);
 
     private final AuditedCoin coin;
     private final PayoutRun payouts;

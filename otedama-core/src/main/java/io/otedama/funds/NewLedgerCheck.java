@@ -2,14 +2,13 @@ package io.otedama.funds;
 
 import io.otedama.accounting.LedgerOrigin;
 import io.otedama.chain.Hash256;
+import io.otedama.internal.Log;
 import io.otedama.payment.context.EarlierLedger;
 import io.otedama.spi.ComponentHealth;
 import io.otedama.spi.FundsRecord;
 import io.otedama.spi.Wallet;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Notices a new, empty ledger beside a wallet that a pool has used before, as when the data volume was not mounted. The
@@ -21,7 +20,7 @@ public final class NewLedgerCheck {
             "If the pool has a ledger, stop it, and mount its data directory or restore a backup. If you mean to start"
                     + " without the earlier balances, run ledger confirm-new.";
 
-    private static final Logger LOG = LoggerFactory.getLogger(NewLedgerCheck.class);
+    private static final Log LOG = Log.of(NewLedgerCheck.class);
 
     private final AuditedCoin coin;
     private boolean arePaymentsChecked;

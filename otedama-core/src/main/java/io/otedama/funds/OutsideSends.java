@@ -2,6 +2,7 @@ package io.otedama.funds;
 
 import io.otedama.chain.CoinUnit;
 import io.otedama.chain.Hash256;
+import io.otedama.internal.Log;
 import io.otedama.payment.WalletAccess;
 import io.otedama.spi.PaymentOutput;
 import io.otedama.spi.Wallet;
@@ -10,15 +11,13 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Names the transactions that others send from the wallet. Comparing amounts cannot reveal them while coins that belong to no
  * account cover them. The history is read only after the wallet has lost more than the ledger. Confined to the payment thread.
  */
 final class OutsideSends {
-    private static final Logger LOG = LoggerFactory.getLogger(OutsideSends.class);
+    private static final Log LOG = Log.of(OutsideSends.class);
     private static final long RECENT_MS = TimeUnit.DAYS.toMillis(1);
 
     /** A wallet may date a transaction by its block, whose time can be this far ahead of the pool's clock. */

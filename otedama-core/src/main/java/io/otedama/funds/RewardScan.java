@@ -3,6 +3,7 @@ package io.otedama.funds;
 import io.otedama.accounting.Accounting;
 import io.otedama.accounting.RecoveredRewards.Reward;
 import io.otedama.chain.Hash256;
+import io.otedama.internal.Log;
 import io.otedama.internal.RecentMap;
 import io.otedama.payment.WalletAccess;
 import io.otedama.spi.ChainView.BlockPosition;
@@ -19,8 +20,6 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Finds the rewards of this pool that the wallet has and the ledger lacks, and books each to {@code pool:unassigned} once
@@ -30,7 +29,7 @@ import org.slf4j.LoggerFactory;
  * gained money that the ledger does not explain.
  */
 final class RewardScan {
-    private static final Logger LOG = LoggerFactory.getLogger(RewardScan.class);
+    private static final Log LOG = Log.of(RewardScan.class);
     private static final Duration RESCAN_INTERVAL = Duration.ofHours(6);
 
     /** How many blocks are read if the ledger has no checkpoint yet. */

@@ -3,6 +3,7 @@ package io.otedama.history;
 import io.otedama.error.JournalException;
 import io.otedama.error.StoreException;
 import io.otedama.internal.BackgroundPause;
+import io.otedama.internal.Log;
 import io.otedama.internal.SafeClose;
 import io.otedama.internal.StoreFailure;
 import io.otedama.internal.Threads;
@@ -17,8 +18,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Keeps a {@link QueryStore} up to date with a journal, on its own thread. It reads only durable records and shares no
@@ -44,7 +43,7 @@ public final class StoreFollower implements AutoCloseable {
     /** The maximum number of records in one transaction, including all shares. */
     static final int MAX_BATCH_SEQUENCES = 1 << 20;
 
-    private static final Logger LOG = LoggerFactory.getLogger(StoreFollower.class);
+    private static final Log LOG = Log.of(StoreFollower.class);
     private static final String NAME = "store";
     private static final long MAX_RETRY_MS = 10_000;
     private static final long LOG_INTERVAL_NS = TimeUnit.SECONDS.toNanos(60);

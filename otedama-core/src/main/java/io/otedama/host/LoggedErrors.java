@@ -3,16 +3,15 @@ package io.otedama.host;
 import io.otedama.error.ErrorHandler;
 import io.otedama.error.PoolException;
 import io.otedama.internal.JournalEndedException;
+import io.otedama.internal.Log;
 import io.otedama.security.RepeatLog;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The default error handler, which logs errors. Expected ones, such as a full disk or an unreachable node, take one
  * line and repeat at most once a minute; unexpected ones include a stack trace. Thread-safe.
  */
 public final class LoggedErrors implements ErrorHandler {
-    private static final Logger LOG = LoggerFactory.getLogger(LoggedErrors.class);
+    private static final Log LOG = Log.of(LoggedErrors.class);
 
     private final RepeatLog repeats = new RepeatLog(LOG);
 

@@ -8,7 +8,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.LoggerFactory;
 
 /**
  * Checks that the application's class path has compatible versions of Netty and the Stratum V2 cryptography libraries.
@@ -81,7 +80,7 @@ public final class Libraries {
                     "Otedama needs Netty 4.2, and the class path has " + describeNetty(caller) + ". " + NETTY_REMEDY);
         }
         if (Set.copyOf(versions.values()).size() > 1) {
-            LoggerFactory.getLogger(caller)
+            Log.of(caller)
                     .warn(
                             "Netty's jars should all have one version, but found {}. {}",
                             describeNetty(caller),

@@ -5,7 +5,6 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
 
 /**
  * Saves to a store every {@value #ROUND_MS} ms and at shutdown, on its own thread. Mining does not depend on the store,
@@ -21,14 +20,14 @@ public final class PeriodicSave {
     private static final long SAVE_WAIT_MS = 5_000;
 
     private final String storeName;
-    private final Logger log;
+    private final Log log;
     private final ScheduledExecutorService scheduler;
     private volatile @Nullable String lastError;
     private boolean started;
     private boolean closed;
 
     /** @param storeName the store's name in the log */
-    public PeriodicSave(String storeName, String threadName, Logger log) {
+    public PeriodicSave(String storeName, String threadName, Log log) {
         this.storeName = storeName;
         this.log = log;
         this.scheduler = Threads.scheduler(threadName);

@@ -4,12 +4,10 @@ import java.util.List;
 import java.util.concurrent.ThreadFactory;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Closes resources without throwing: a failure is logged, so that the remaining resources still get closed. */
 public final class SafeClose {
-    private static final Logger LOG = LoggerFactory.getLogger(SafeClose.class);
+    private static final Log LOG = Log.of(SafeClose.class);
     private static final ThreadFactory THREADS = Threads.expendables("otedama-close");
     private static final long TIMEOUT_MS = 10_000;
 

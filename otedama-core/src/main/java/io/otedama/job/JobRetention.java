@@ -4,6 +4,7 @@ import io.otedama.annotation.Internal;
 import io.otedama.chain.BlockTemplate;
 import io.otedama.chain.TemplateTransaction;
 import io.otedama.error.MemoryShortage;
+import io.otedama.internal.Log;
 import io.otedama.spi.ComponentHealth;
 import io.otedama.spi.PoolClock;
 import java.time.Duration;
@@ -14,8 +15,6 @@ import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Bounds the heap that a {@link JobTable} retains. Each job keeps its template's transactions, because a share on it may solve
@@ -24,7 +23,7 @@ import org.slf4j.LoggerFactory;
  */
 @Internal
 public final class JobRetention {
-    private static final Logger LOG = LoggerFactory.getLogger(JobRetention.class);
+    private static final Log LOG = Log.of(JobRetention.class);
     private static final int KEPT_TEMPLATES = 2;
 
     /** The heap that a transaction takes beside its data: its record, its array's header and two hashes. */

@@ -3,6 +3,7 @@ package io.otedama.job;
 import io.otedama.annotation.Internal;
 import io.otedama.chain.BlockTemplate;
 import io.otedama.error.ErrorHandler;
+import io.otedama.internal.Log;
 import io.otedama.internal.Threads;
 import io.otedama.spi.MiningJob.Purpose;
 import io.otedama.spi.PoolClock;
@@ -17,8 +18,6 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Decides when to issue a new job, on its own thread (the job thread).
@@ -38,7 +37,7 @@ import org.slf4j.LoggerFactory;
  */
 @Internal
 public final class TemplateFollower implements TemplateListener, AutoCloseable {
-    private static final Logger LOG = LoggerFactory.getLogger(TemplateFollower.class);
+    private static final Log LOG = Log.of(TemplateFollower.class);
     private static final String JOBS = "jobs";
     private static final long TICK_MS = 200;
     private static final long RETRY_NS = TimeUnit.SECONDS.toNanos(1);

@@ -5,6 +5,7 @@ import io.otedama.block.BlockSender;
 import io.otedama.chain.Hash256;
 import io.otedama.error.ErrorHandler;
 import io.otedama.internal.Directories;
+import io.otedama.internal.Log;
 import io.otedama.spi.BlockSubmitter;
 import io.otedama.spi.ComponentHealth;
 import io.otedama.spi.ComponentHealth.Status;
@@ -22,15 +23,13 @@ import java.util.Locale;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Passes the solved blocks of one merge-mined chain to its {@link BlockSender}, and counts those that its daemon does
  * not accept.
  */
 final class ChildBlocks {
-    private static final Logger LOG = LoggerFactory.getLogger(ChildBlocks.class);
+    private static final Log LOG = Log.of(ChildBlocks.class);
 
     private final int chainIndex;
     private final MergedChain chain;

@@ -4,6 +4,7 @@ import io.otedama.chain.Hash256;
 import io.otedama.chain.Network;
 import io.otedama.chain.Target;
 import io.otedama.internal.ChainIds;
+import io.otedama.internal.Log;
 import io.otedama.internal.Threads;
 import io.otedama.spi.ComponentHealth;
 import io.otedama.spi.MergedWork;
@@ -12,8 +13,6 @@ import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Polls one merge-mined chain's daemon for the current block on a dedicated thread, so that nothing else waits for it.
@@ -35,7 +34,7 @@ final class ChildWatch implements AutoCloseable {
     private static final int MAX_FALSE_ALARMS = 3;
 
     private static final long CLOSE_WAIT_MS = 1_000;
-    private static final Logger LOG = LoggerFactory.getLogger(ChildWatch.class);
+    private static final Log LOG = Log.of(ChildWatch.class);
 
     private final MergedChain chain;
     private final Consumer<MergedWork> onWorkChanged;

@@ -3,6 +3,7 @@ package io.otedama.merged;
 import io.otedama.annotation.Internal;
 import io.otedama.chain.Hash256;
 import io.otedama.error.ErrorHandler;
+import io.otedama.internal.Log;
 import io.otedama.internal.RecentMap;
 import io.otedama.internal.Threads;
 import io.otedama.job.MergedCommitment;
@@ -21,8 +22,6 @@ import java.util.Set;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadPoolExecutor;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Coordinates merged mining: polls the auxiliary chains' daemons, supplies the commitment for each job, and submits the
@@ -32,7 +31,7 @@ import org.slf4j.LoggerFactory;
 public final class MergedMining implements AutoCloseable {
     private static final int MAX_RECENT_SOLUTIONS = 4096;
     private static final long CLOSE_WAIT_MS = 3_000;
-    private static final Logger LOG = LoggerFactory.getLogger(MergedMining.class);
+    private static final Log LOG = Log.of(MergedMining.class);
 
     private final List<MergedChain> chains;
     private final List<ChildWatch> watches = new ArrayList<>();

@@ -7,16 +7,15 @@ import io.otedama.chain.CoinUnit;
 import io.otedama.chain.Network;
 import io.otedama.internal.FutureResults;
 import io.otedama.internal.LittleEndian;
+import io.otedama.internal.Log;
 import io.otedama.ledger.AccountTable;
 import io.otedama.spi.CorrectionRecord;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Transfers an unpaid balance from one account to another, as far as the {@link CorrectionRules} allow. */
 public record CorrectionAction(Correction correction) implements OperatorAction<CorrectionReport> {
-    private static final Logger LOG = LoggerFactory.getLogger(CorrectionAction.class);
+    private static final Log LOG = Log.of(CorrectionAction.class);
 
     @Override
     public boolean countsEachTime() {

@@ -1,5 +1,6 @@
 package io.otedama.outcome;
 
+import io.otedama.internal.Log;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -10,15 +11,13 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Makes a call that may hang on another thread, so that the checks continue without its result. At most one call is
  * outstanding. Not thread-safe.
  */
 final class BoundedCall<T> {
-    private static final Logger LOG = LoggerFactory.getLogger(OutcomeChecks.class);
+    private static final Log LOG = Log.of(OutcomeChecks.class);
 
     private final Executor executor;
     private final long timeoutMs;

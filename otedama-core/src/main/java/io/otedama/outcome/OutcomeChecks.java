@@ -3,6 +3,7 @@ package io.otedama.outcome;
 import io.otedama.chain.Hash256;
 import io.otedama.error.ErrorHandler;
 import io.otedama.internal.FutureResults;
+import io.otedama.internal.Log;
 import io.otedama.internal.Threads;
 import io.otedama.job.Job;
 import io.otedama.spi.ClientClass;
@@ -19,8 +20,6 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Runs the outcome checks once a minute, on a thread of their own. Thread-safe.
@@ -28,7 +27,7 @@ import org.slf4j.LoggerFactory;
  * <p>A ledger with more than 10,000 balances is read less often, down to every ten minutes.
  */
 public final class OutcomeChecks implements AutoCloseable {
-    private static final Logger LOG = LoggerFactory.getLogger(OutcomeChecks.class);
+    private static final Log LOG = Log.of(OutcomeChecks.class);
     private static final long PERIOD_MS = TimeUnit.MINUTES.toMillis(1);
 
     /** The statistics treat each period as independent evidence, so periods must not be much shorter than planned. */

@@ -1,6 +1,7 @@
 package io.otedama.payment;
 
 import io.otedama.accounting.Accounting;
+import io.otedama.internal.Log;
 import io.otedama.payment.context.PaymentContext;
 import io.otedama.payment.context.PaymentTransactions;
 import io.otedama.spi.PaymentNoteRecord;
@@ -9,8 +10,6 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Journals which UTXOs the wallet is about to lock. The daemon keeps those locks if the pool is killed before it has
@@ -19,7 +18,7 @@ import org.slf4j.LoggerFactory;
  * <p>The notes count until a payment or an empty note follows them. Confined to the payment thread.
  */
 final class AnnouncedLocks {
-    private static final Logger LOG = LoggerFactory.getLogger(AnnouncedLocks.class);
+    private static final Log LOG = Log.of(AnnouncedLocks.class);
 
     /** Enough to tell apart the UTXOs that one wallet has locked. */
     private static final int TXID_DIGITS = 12;

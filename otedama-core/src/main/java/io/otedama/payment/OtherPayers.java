@@ -1,6 +1,7 @@
 package io.otedama.payment;
 
 import io.otedama.error.PoolException;
+import io.otedama.internal.Log;
 import io.otedama.internal.Threads;
 import io.otedama.payment.context.Obstacle;
 import io.otedama.payment.context.ObstacleException.PaymentsWaitException;
@@ -12,8 +13,6 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ThreadLocalRandom;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Serialises payments when several programs use one wallet, such as a pool and a copy of its data directory.
@@ -27,7 +26,7 @@ final class OtherPayers {
     /** How long a foreign lock counts as a payment in progress. */
     static final Duration FOREIGN_LOCK_TIMEOUT = Duration.ofSeconds(20);
 
-    private static final Logger LOG = LoggerFactory.getLogger(OtherPayers.class);
+    private static final Log LOG = Log.of(OtherPayers.class);
     private static final Duration MAX_WAIT = Duration.ofMinutes(1);
     private static final int MIN_BACKOFF_MS = 50;
     private static final int BASE_MAX_BACKOFF_MS = 300;

@@ -5,6 +5,7 @@ import io.otedama.chain.Network;
 import io.otedama.error.ErrorHandler;
 import io.otedama.error.PoolException;
 import io.otedama.internal.FailureStreak;
+import io.otedama.internal.Log;
 import io.otedama.payment.PayoutStatus.State;
 import io.otedama.payment.context.Obstacle;
 import io.otedama.payment.context.Obstacle.Occurrence;
@@ -21,8 +22,6 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The body of the payout loop that {@link PayoutRun} runs. One iteration of that loop is called a round, which is
@@ -41,7 +40,7 @@ import org.slf4j.LoggerFactory;
  * </pre>
  */
 final class PayoutRounds {
-    private static final Logger LOG = LoggerFactory.getLogger(PayoutRounds.class);
+    private static final Log LOG = Log.of(PayoutRounds.class);
 
     private final PaymentContext context;
     private final PaymentLedger ledger;

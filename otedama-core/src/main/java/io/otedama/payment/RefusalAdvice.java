@@ -2,6 +2,7 @@ package io.otedama.payment;
 
 import io.otedama.accounting.Accounting;
 import io.otedama.chain.Hex;
+import io.otedama.internal.Log;
 import io.otedama.internal.Sha256;
 import io.otedama.ledger.Bucket;
 import io.otedama.ledger.Ledger;
@@ -17,8 +18,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * What the operator can do about a signer's refusals.
@@ -27,7 +26,7 @@ import org.slf4j.LoggerFactory;
  * @param furtherCommands the commands for all other addresses
  */
 record RefusalAdvice(String detail, List<String> furtherCommands) {
-    private static final Logger LOG = LoggerFactory.getLogger(RefusalAdvice.class);
+    private static final Log LOG = Log.of(RefusalAdvice.class);
 
     /** Few enough for a chat notification. */
     private static final int ADDRESSES_IN_DETAIL = 10;

@@ -7,6 +7,7 @@ import io.otedama.accounting.RewardCredits.Income;
 import io.otedama.chain.Hash256;
 import io.otedama.error.PoolException;
 import io.otedama.internal.FailureStreak;
+import io.otedama.internal.Log;
 import io.otedama.payment.context.Obstacle;
 import io.otedama.payment.context.Obstacle.Occurrence;
 import io.otedama.payment.context.ObstacleException;
@@ -28,15 +29,13 @@ import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Tells the signer who was credited for each reward that it lists as undivided. That list is the only cursor, so a crash
  * or a failover loses nothing. Confined to the payment thread, except for {@link #lastingFailure}.
  */
 final class RewardDivider {
-    private static final Logger LOG = LoggerFactory.getLogger(RewardDivider.class);
+    private static final Log LOG = Log.of(RewardDivider.class);
 
     /** The pause after a failed replay, which may have kept payments waiting for long. */
     private static final Duration REPLAY_PAUSE = Duration.ofMinutes(10);

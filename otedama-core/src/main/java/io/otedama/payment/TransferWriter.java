@@ -9,6 +9,7 @@ import io.otedama.chain.CoinUnit;
 import io.otedama.chain.Hash256;
 import io.otedama.error.JournalException;
 import io.otedama.error.PoolException;
+import io.otedama.internal.Log;
 import io.otedama.ledger.Bucket;
 import io.otedama.payment.PayoutPlan.Batch;
 import io.otedama.payment.PayoutPlan.Transfer;
@@ -27,12 +28,10 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.stream.IntStream;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Journals the transfers of a payout run or of a booking, and the returns of stopped ones. Methods block. */
 final class TransferWriter {
-    private static final Logger LOG = LoggerFactory.getLogger(TransferWriter.class);
+    private static final Log LOG = Log.of(TransferWriter.class);
 
     private static final String RETURN_REASON = "unpaid transfer returned: account on hold or payout addresses changed";
 

@@ -3,14 +3,13 @@ package io.otedama.pipeline;
 import io.otedama.annotation.Internal;
 import io.otedama.chain.BlockHeader;
 import io.otedama.chain.Hash256;
+import io.otedama.internal.Log;
 import io.otedama.pow.PowHasher;
 import io.otedama.pow.ProofOfWork;
 import java.util.Arrays;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Random;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
 
 /**
@@ -19,7 +18,7 @@ import org.slf4j.event.Level;
  */
 @Internal
 public final class HashTrial {
-    private static final Logger LOG = LoggerFactory.getLogger(HashTrial.class);
+    private static final Log LOG = Log.of(HashTrial.class);
 
     /** The first few hundred rounds only warm up the JIT compiler. */
     private static final int ROUNDS = 1_000;

@@ -2,6 +2,7 @@ package io.otedama.pipeline;
 
 import io.otedama.accounting.Accounting;
 import io.otedama.annotation.Internal;
+import io.otedama.internal.Log;
 import io.otedama.ledger.AccountTable;
 import io.otedama.ledger.Bucket;
 import io.otedama.payout.PayoutBook;
@@ -9,8 +10,6 @@ import io.otedama.payout.ReserveBudget;
 import io.otedama.spi.ComponentHealth;
 import java.math.BigInteger;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Tracks the two conditions under which the pool rejects all valid shares: an exhausted pay-per-share reserve and a
@@ -22,7 +21,7 @@ public final class Refusals {
     public static final String RESERVE_REMEDY =
             "Send more coins to the wallet. Raise reserve= in payout by that amount, and restart.";
 
-    private static final Logger LOG = LoggerFactory.getLogger(Refusals.class);
+    private static final Log LOG = Log.of(Refusals.class);
     private static final String RESERVE = "reserve";
     private static final String EXHAUSTED_MESSAGE =
             "the payout reserve is exhausted: all shares of the pool's own jobs are rejected until it finds a block. "

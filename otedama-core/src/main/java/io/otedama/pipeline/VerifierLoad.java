@@ -1,13 +1,12 @@
 package io.otedama.pipeline;
 
+import io.otedama.internal.Log;
 import io.otedama.spi.ComponentHealth;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.IntSupplier;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Measures the demand on the threads that verify expensive shares, and limits every session's share rate when they
@@ -18,7 +17,7 @@ import org.slf4j.LoggerFactory;
  * there is spare capacity the interval shrinks every minute, and the limit ends once it restricts no session.
  */
 final class VerifierLoad {
-    private static final Logger LOG = LoggerFactory.getLogger(VerifierLoad.class);
+    private static final Log LOG = Log.of(VerifierLoad.class);
 
     /** Long enough that random bursts at 70 % utilization do not look like overload, even at 25 hashes a second. */
     static final long WINDOW_NS = TimeUnit.SECONDS.toNanos(10);

@@ -6,6 +6,7 @@ import io.otedama.block.BlockListener.TrackedBlock;
 import io.otedama.coin.CoinAccounting;
 import io.otedama.internal.FutureResults;
 import io.otedama.internal.LittleEndian;
+import io.otedama.internal.Log;
 import io.otedama.ledger.BlockBook;
 import io.otedama.pipeline.RemoteBatch;
 import io.otedama.session.Worker;
@@ -28,15 +29,13 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Books one batch of a regional server. It starts from the ledger's position and skips blocks that the ledger has, so it
  * can be repeated after any failure.
  */
 final class BatchBooking {
-    private static final Logger LOG = LoggerFactory.getLogger(BatchBooking.class);
+    private static final Log LOG = Log.of(BatchBooking.class);
     private static final int UNKNOWN_WORKER = -1;
 
     /** Servers mine on while the main pool restarts with another scheme, so this much earlier work is expected. */

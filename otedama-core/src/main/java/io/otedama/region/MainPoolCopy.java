@@ -2,6 +2,7 @@ package io.otedama.region;
 
 import io.otedama.internal.ByteArrays;
 import io.otedama.internal.CheckedFile;
+import io.otedama.internal.Log;
 import io.otedama.internal.WholeFile;
 import io.otedama.ledger.StateReader;
 import io.otedama.ledger.StateWriter;
@@ -14,15 +15,13 @@ import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * What a regional server remembers of its main pool, so that it can start while that is unreachable. Losing the file
  * loses nothing else. One thread updates it, and any thread may read it.
  */
 final class MainPoolCopy {
-    private static final Logger LOG = LoggerFactory.getLogger(MainPoolCopy.class);
+    private static final Log LOG = Log.of(MainPoolCopy.class);
     private static final CheckedFile FORMAT = new CheckedFile("OTDMMAIN", 1, 0);
     private static final long SAVE_INTERVAL_MS = 60_000;
     private static final long MARK_INTERVAL_MS = TimeUnit.HOURS.toMillis(1);

@@ -5,6 +5,7 @@ import io.otedama.accounting.RegionBook;
 import io.otedama.accounting.RegionBook.OwnRun;
 import io.otedama.accounting.RunIds;
 import io.otedama.error.PoolException;
+import io.otedama.internal.Log;
 import io.otedama.internal.Threads;
 import io.otedama.spi.ComponentHealth;
 import io.otedama.spi.PoolClock;
@@ -21,8 +22,6 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * A regional server's connection to its main pool, for one run. It is opened before the pool is assembled, because that
@@ -33,7 +32,7 @@ public final class MainPoolLink implements AutoCloseable {
     /** The name of its health component. */
     public static final String NAME = "main pool";
 
-    private static final Logger LOG = LoggerFactory.getLogger(MainPoolLink.class);
+    private static final Log LOG = Log.of(MainPoolLink.class);
     private static final long TICK_MS = 100;
     private static final int MAX_REPLIES_PER_TICK = 64;
     private static final long POLL_NS = TimeUnit.MILLISECONDS.toNanos(10);

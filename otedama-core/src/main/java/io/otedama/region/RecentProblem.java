@@ -1,15 +1,14 @@
 package io.otedama.region;
 
+import io.otedama.internal.Log;
 import io.otedama.spi.PoolClock;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** A problem that counts as present until it has not recurred for a minute, and is logged once a minute. Thread-safe. */
 final class RecentProblem {
-    private static final Logger LOG = LoggerFactory.getLogger(RecentProblem.class);
+    private static final Log LOG = Log.of(RecentProblem.class);
     private static final long LASTS_NS = TimeUnit.MINUTES.toNanos(1);
 
     private final PoolClock clock;

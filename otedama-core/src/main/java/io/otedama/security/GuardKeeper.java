@@ -1,11 +1,10 @@
 package io.otedama.security;
 
 import io.otedama.annotation.Internal;
+import io.otedama.internal.Log;
 import io.otedama.internal.PeriodicSave;
 import io.otedama.spi.ComponentHealth;
 import io.otedama.spi.GuardStore;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Restores a {@link Guard}'s bans and scores from a {@link GuardStore} at startup, and saves changes on its own thread.
@@ -26,7 +25,7 @@ public final class GuardKeeper implements AutoCloseable {
     static final int SCORE_SAVE_ROUNDS = 12;
 
     private static final String NAME = "guard store";
-    private static final Logger LOG = LoggerFactory.getLogger(GuardKeeper.class);
+    private static final Log LOG = Log.of(GuardKeeper.class);
 
     private final Guard guard;
     private final GuardStore store;

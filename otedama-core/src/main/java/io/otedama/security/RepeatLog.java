@@ -1,6 +1,7 @@
 package io.otedama.security;
 
 import io.otedama.annotation.Internal;
+import io.otedama.internal.Log;
 import io.otedama.internal.Timeouts;
 import java.util.HashMap;
 import java.util.Map;
@@ -23,7 +24,7 @@ public final class RepeatLog {
     private static final int MAX_TEXT_CHARS = 256;
     private static final String OVERFLOW_KIND = "";
 
-    private final Logger log;
+    private final Log log;
     private final Executor summaryExecutor;
     private final Map<String, Repeats> repeatsByKind = new HashMap<>();
 
@@ -42,11 +43,16 @@ public final class RepeatLog {
 
     @SuppressWarnings("exports") // a caller that has a logger reads org.slf4j already
     public RepeatLog(Logger log) {
+        this(Log.of(log));
+    }
+
+    @SuppressWarnings("exports") // for Otedama's own modules
+    public RepeatLog(Log log) {
         this(log, Timeouts.after(TimeUnit.MINUTES.toMillis(1)));
     }
 
     /** @param summaryExecutor an executor that runs each task after a delay of one minute */
-    RepeatLog(Logger log, Executor summaryExecutor) {
+    RepeatLog(Log log, Executor summaryExecutor) {
         this.log = log;
         this.summaryExecutor = summaryExecutor;
     }
@@ -92,7 +98,7 @@ public final class RepeatLog {
     }
 
     private void logCollapsed(Level level, String kind, String text, @Nullable Throwable cause) {
-        if (!log.isEnabledForLevel(level)) {
+        if (!log.isEnabled(level)) {
             return;
         }
         synchronized (repeatsByKind) {
@@ -106,7 +112,7 @@ public final class RepeatLog {
             repeatsByKind.put(key, new Repeats(level, text));
             summaryExecutor.execute(() -> logSummary(key));
         }
-        log.atLevel(level).setCause(cause).log(text);
+        log.atLevel(level).log(text, cause == null ? new Object[0] : new Object[] {cause});
     }
 
     private void logSummary(String kind) {

@@ -2,6 +2,7 @@ package io.otedama.security;
 
 import io.otedama.annotation.Internal;
 import io.otedama.error.PoolException;
+import io.otedama.internal.Log;
 import io.otedama.internal.WholeFile;
 import java.io.IOException;
 import java.io.InputStream;
@@ -17,7 +18,6 @@ import java.util.EnumSet;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Predicate;
-import org.slf4j.LoggerFactory;
 
 /**
  * Creates and reads files that hold secrets. New files are accessible only to their owner, and reading rejects a file
@@ -149,7 +149,7 @@ public final class SecretFile {
     }
 
     private static void logExposed(Path file) {
-        LoggerFactory.getLogger(SecretFile.class)
+        Log.of(SecretFile.class)
                 .warn(
                         "Other users of this host can access the secret in {}, because its disk keeps no Unix permissions. {}",
                         file,

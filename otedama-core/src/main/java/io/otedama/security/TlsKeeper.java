@@ -3,6 +3,7 @@ package io.otedama.security;
 import io.otedama.annotation.Internal;
 import io.otedama.error.ConfigurationException;
 import io.otedama.error.PoolException;
+import io.otedama.internal.Log;
 import io.otedama.internal.Threads;
 import io.otedama.spi.ComponentHealth;
 import io.otedama.spi.ComponentHealth.Status;
@@ -19,8 +20,6 @@ import java.util.concurrent.TimeUnit;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Serves a TLS certificate and reloads it when its files change, without a restart. A valid new certificate is used for
@@ -41,7 +40,7 @@ public final class TlsKeeper implements AutoCloseable {
     public static final String EXPIRES_FACT = "certificateExpiresAt";
 
     private static final String NAME = "tls certificate";
-    private static final Logger LOG = LoggerFactory.getLogger(TlsKeeper.class);
+    private static final Log LOG = Log.of(TlsKeeper.class);
 
     private final TlsFiles files;
     private final PoolClock clock;

@@ -2,6 +2,7 @@ package io.otedama.session;
 
 import io.otedama.annotation.Internal;
 import io.otedama.chain.ShareTarget;
+import io.otedama.internal.Log;
 import io.otedama.security.RepeatLog;
 import io.otedama.security.TokenBucket;
 import io.otedama.security.WorkerNames;
@@ -13,7 +14,6 @@ import java.util.Queue;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.LoggerFactory;
 
 /**
  * The workers behind a proxy that logs in once and names a worker in each share. All of them belong to the login's
@@ -36,7 +36,7 @@ public final class ProxiedWorkers {
 
     private static final long EXPIRY_NS = TimeUnit.HOURS.toNanos(1);
     private static final long SWEEP_INTERVAL_NS = TimeUnit.MINUTES.toNanos(1);
-    private static final RepeatLog LOG = new RepeatLog(LoggerFactory.getLogger(ProxiedWorkers.class));
+    private static final RepeatLog LOG = new RepeatLog(Log.of(ProxiedWorkers.class));
 
     /** A tree, because the miner chooses the keys and could make their hash codes collide. */
     private final Map<ByteBuffer, Entry> byName = new TreeMap<>();

@@ -3,6 +3,7 @@ package io.otedama.session;
 import io.otedama.chain.Difficulty;
 import io.otedama.chain.ShareTarget;
 import io.otedama.chain.Target;
+import io.otedama.internal.Log;
 import io.otedama.job.JobTable;
 import io.otedama.security.RepeatLog;
 import io.otedama.spi.Firmware;
@@ -11,7 +12,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.LoggerFactory;
 
 /**
  * The share difficulty of one session: the one that is wanted, the one in force, and the one that each job was sent
@@ -53,7 +53,7 @@ import org.slf4j.LoggerFactory;
  * difficulty above the network's.
  */
 final class SessionDifficulty {
-    private static final RepeatLog LOG = new RepeatLog(LoggerFactory.getLogger(SessionDifficulty.class));
+    private static final RepeatLog LOG = new RepeatLog(Log.of(SessionDifficulty.class));
 
     private final SessionTerms terms;
     private final PortDifficulty port;

@@ -1,13 +1,12 @@
 package io.otedama.session;
 
 import io.otedama.annotation.Internal;
+import io.otedama.internal.Log;
 import io.otedama.internal.PeriodicSave;
 import io.otedama.spi.ComponentHealth;
 import io.otedama.spi.PoolClock;
 import io.otedama.spi.SessionStore;
 import io.otedama.spi.WorkerState;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Persists worker state (last difficulty, share counts) in a {@link SessionStore} from a background thread, and
@@ -34,7 +33,7 @@ public final class SessionKeeper implements AutoCloseable {
     static final int SMALL_STORE_WORKERS = 1_000;
 
     private static final String NAME = "session store";
-    private static final Logger LOG = LoggerFactory.getLogger(SessionKeeper.class);
+    private static final Log LOG = Log.of(SessionKeeper.class);
 
     private final SessionStore store;
     private final WorkerTable workers;

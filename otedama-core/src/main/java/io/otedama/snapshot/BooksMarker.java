@@ -5,12 +5,11 @@ import io.otedama.chain.Hash256;
 import io.otedama.error.PoolException;
 import io.otedama.internal.JournalEndedException;
 import io.otedama.internal.LittleEndian;
+import io.otedama.internal.Log;
 import io.otedama.pipeline.SharePipeline;
 import io.otedama.snapshot.SnapshotProof.Claim;
 import io.otedama.spi.LedgerSnapshot;
 import io.otedama.spi.SnapshotRecord;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
 
 /**
@@ -19,7 +18,7 @@ import org.slf4j.event.Level;
  */
 @Internal
 public final class BooksMarker {
-    private static final Logger LOG = LoggerFactory.getLogger(BooksMarker.class);
+    private static final Log LOG = Log.of(BooksMarker.class);
 
     private BooksMarker() {}
 

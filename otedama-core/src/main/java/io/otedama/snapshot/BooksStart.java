@@ -5,6 +5,7 @@ import io.otedama.annotation.Internal;
 import io.otedama.chain.Hash256;
 import io.otedama.chain.Network;
 import io.otedama.error.JournalException;
+import io.otedama.internal.Log;
 import io.otedama.spi.BootRecord;
 import io.otedama.spi.InMemoryJournal;
 import io.otedama.spi.JournalCursor;
@@ -16,8 +17,6 @@ import io.otedama.spi.ShareJournal;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Chooses and restores the snapshot from which a starting pool replays its journal, and checks that both belong to
@@ -26,7 +25,7 @@ import org.slf4j.LoggerFactory;
 @Internal
 @SuppressWarnings("exports") // only other packages of this module use it
 public final class BooksStart {
-    private static final Logger LOG = LoggerFactory.getLogger(BooksStart.class);
+    private static final Log LOG = Log.of(BooksStart.class);
 
     /** How many records are searched for a BOOT record. Every run begins with one. */
     private static final int MAX_RECORDS_BEFORE_BOOT = 1_000;

@@ -7,6 +7,7 @@ import io.otedama.chain.Hash256;
 import io.otedama.chain.Network;
 import io.otedama.error.JournalException;
 import io.otedama.error.LedgerStoreException;
+import io.otedama.internal.Log;
 import io.otedama.spi.LedgerSnapshot;
 import io.otedama.spi.LedgerStore;
 import io.otedama.spi.MergedRecord;
@@ -19,8 +20,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Takes snapshots on a follower node of a cluster. The leader's SNAPSHOT records give the sequence and the digest, and
@@ -28,7 +27,7 @@ import org.slf4j.LoggerFactory;
  */
 @Internal
 public final class FollowedSnapshots {
-    private static final Logger LOG = LoggerFactory.getLogger(FollowedSnapshots.class);
+    private static final Log LOG = Log.of(FollowedSnapshots.class);
 
     private final ShareJournal journal;
     private final LedgerStore store;

@@ -1,13 +1,12 @@
 package io.otedama.snapshot;
 
 import io.otedama.annotation.Internal;
+import io.otedama.internal.Log;
 import io.otedama.spi.JournalCursor;
 import io.otedama.spi.JournalSource;
 import io.otedama.spi.RecordView;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongConsumer;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * A journal wrapper that reports the reader's progress, so that a long replay at start-up is not mistaken for a hang.
@@ -20,7 +19,7 @@ public record ProgressJournal(JournalSource journal, long intervalNanos, LongCon
     /** The number of records between two checks of the clock. */
     static final int CLOCK_CHECK_RECORDS = 1_024;
 
-    private static final Logger LOG = LoggerFactory.getLogger(ProgressJournal.class);
+    private static final Log LOG = Log.of(ProgressJournal.class);
     private static final long LOG_INTERVAL_NS = TimeUnit.SECONDS.toNanos(10);
 
     /**

@@ -7,6 +7,7 @@ import io.otedama.error.LedgerStoreException;
 import io.otedama.error.PoolException;
 import io.otedama.internal.BackgroundPause;
 import io.otedama.internal.JournalEndedException;
+import io.otedama.internal.Log;
 import io.otedama.internal.Threads;
 import io.otedama.pipeline.SharePipeline;
 import io.otedama.snapshot.SnapshotProof.Claim;
@@ -23,8 +24,6 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongConsumer;
 import java.util.stream.Stream;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Takes ledger snapshots on its own thread as the {@link SnapshotPolicy} requires, and tells the journal which records
@@ -56,7 +55,7 @@ public final class SnapshotKeeper implements AutoCloseable {
 
     private static final long STOP_TIMEOUT_MS = 30_000;
     private static final String NAME = "ledger snapshots";
-    private static final Logger LOG = LoggerFactory.getLogger(SnapshotKeeper.class);
+    private static final Log LOG = Log.of(SnapshotKeeper.class);
 
     private final LedgerStore store;
     private final SnapshotPolicy policy;

@@ -1,13 +1,12 @@
 package io.otedama.trial;
 
 import io.otedama.chain.BlockTemplate;
+import io.otedama.internal.Log;
 import io.otedama.spi.RedundantTemplates;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Moves the pool away from a source of templates that fail their trials, and back once it is repaired.
@@ -23,7 +22,7 @@ final class SourceChoice {
     /** Returning to a source whose fault comes and goes risks a block, while staying on the standby costs nothing. */
     private static final int PASSES_TO_RETURN = 3;
 
-    private static final Logger LOG = LoggerFactory.getLogger(SourceChoice.class);
+    private static final Log LOG = Log.of(SourceChoice.class);
 
     private final RedundantTemplates templates;
     private final Function<BlockTemplate, Verdicts> judge;

@@ -2,6 +2,7 @@ package io.otedama.trial;
 
 import io.otedama.chain.CoinUnit;
 import io.otedama.chain.Network;
+import io.otedama.internal.Log;
 import io.otedama.internal.RecentMap;
 import io.otedama.spi.ComponentHealth;
 import io.otedama.spi.TrialStatus;
@@ -20,8 +21,6 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Turns the results of the trials so far into health and status. Not thread-safe. */
 final class TrialResults {
@@ -29,7 +28,7 @@ final class TrialResults {
     /** The number of intervals with shares but without a verdict that degrades health. */
     static final int MAX_MISSED_INTERVALS = 3;
 
-    private static final Logger LOG = LoggerFactory.getLogger(TrialResults.class);
+    private static final Log LOG = Log.of(TrialResults.class);
 
     private final Network chain;
     private final Rejections ofAudit = new Rejections();

@@ -8,6 +8,7 @@ import io.otedama.chain.CoinUnit;
 import io.otedama.chain.Network;
 import io.otedama.error.NodeException;
 import io.otedama.error.PoolException;
+import io.otedama.internal.Log;
 import io.otedama.spi.BlockSubmitter;
 import io.otedama.spi.CoinbaseSplitSource.CoinbaseSplit;
 import io.otedama.spi.PaymentOutput;
@@ -20,13 +21,11 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Has one assembled block judged by the output audit and by each node in turn. Blocks up to the nodes' time-outs. */
 final class TrialRunner {
 
-    private static final Logger LOG = LoggerFactory.getLogger(TrialRunner.class);
+    private static final Log LOG = Log.of(TrialRunner.class);
 
     private final TrialBlocks.Sources sources;
 

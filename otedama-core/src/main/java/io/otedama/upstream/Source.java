@@ -3,14 +3,13 @@ package io.otedama.upstream;
 import io.otedama.chain.BlockTemplate;
 import io.otedama.chain.Difficulty;
 import io.otedama.chain.Hash256;
+import io.otedama.internal.Log;
 import io.otedama.spi.ComponentHealth;
 import io.otedama.spi.UpstreamVerdict;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * A configured work source (an upstream pool or the pool's own nodes) with its health and its share of the mining time.
@@ -18,7 +17,7 @@ import org.slf4j.LoggerFactory;
  */
 abstract class Source implements SourceRotation.Candidate {
 
-    private static final Logger LOG = LoggerFactory.getLogger(SourceSwitch.class);
+    private static final Log LOG = Log.of(SourceSwitch.class);
 
     /** How long an idle source may be unreachable before the operator is warned. */
     private static final long IDLE_GRACE_NS = TimeUnit.MINUTES.toNanos(2);

@@ -3,6 +3,7 @@ package io.otedama.upstream;
 import io.otedama.annotation.Internal;
 import io.otedama.chain.BlockTemplate;
 import io.otedama.chain.Hash256;
+import io.otedama.internal.Log;
 import io.otedama.job.Job;
 import io.otedama.spi.ComponentHealth;
 import io.otedama.spi.UpstreamVerdict;
@@ -13,8 +14,6 @@ import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Runs a pool's work sources: checks their health, lets {@code SourceRotation} choose one, and has it issue jobs.
@@ -25,7 +24,7 @@ import org.slf4j.LoggerFactory;
 @Internal
 public final class SourceSwitch {
 
-    private static final Logger LOG = LoggerFactory.getLogger(SourceSwitch.class);
+    private static final Log LOG = Log.of(SourceSwitch.class);
     private static final String COMPONENT = "upstreams";
     private static final long SURVEY_INTERVAL_NS = TimeUnit.SECONDS.toNanos(1);
 

@@ -4,6 +4,7 @@ import io.otedama.chain.Difficulty;
 import io.otedama.chain.Hash256;
 import io.otedama.chain.Work;
 import io.otedama.internal.ByteArrays;
+import io.otedama.internal.Log;
 import io.otedama.internal.RecentMap;
 import io.otedama.job.Solution;
 import io.otedama.security.RepeatLog;
@@ -17,7 +18,6 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.LoggerFactory;
 
 /**
  * An upstream pool as a source: assesses its health and issues jobs from its work. The methods that {@link IssuedWork}
@@ -53,7 +53,7 @@ final class UpstreamSource extends Source {
     private final Verdicts verdicts = new Verdicts();
     private final ShareAudit audit;
     private final UpstreamDifficulty difficulty;
-    private final RepeatLog log = new RepeatLog(LoggerFactory.getLogger(SourceSwitch.class));
+    private final RepeatLog log = new RepeatLog(Log.of(SourceSwitch.class));
     private final Set<Hash256> forwardedBlocks = RecentMap.synchronizedSet(MAX_TRACKED_HASHES);
 
     /**

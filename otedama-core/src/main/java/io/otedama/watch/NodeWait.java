@@ -3,6 +3,7 @@ package io.otedama.watch;
 import io.otedama.chain.Network;
 import io.otedama.error.NodeException;
 import io.otedama.error.PoolException;
+import io.otedama.internal.Log;
 import io.otedama.internal.Threads;
 import io.otedama.job.JobTable;
 import io.otedama.spi.CoinNode;
@@ -10,8 +11,6 @@ import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Waits during startup for the node to report its network and supply the first template. Each wait has its own timeout,
@@ -20,7 +19,7 @@ import org.slf4j.LoggerFactory;
  * syncing, which takes days.
  */
 public final class NodeWait {
-    private static final Logger LOG = LoggerFactory.getLogger(NodeWait.class);
+    private static final Log LOG = Log.of(NodeWait.class);
     private static final long NETWORK_RETRY_MS = 300;
     private static final long JOB_POLL_MS = 10;
 

@@ -1,6 +1,7 @@
 package io.otedama.watch;
 
 import io.otedama.error.ErrorHandler;
+import io.otedama.internal.Log;
 import io.otedama.internal.Threads;
 import io.otedama.session.FrontEnd;
 import java.time.Duration;
@@ -10,15 +11,13 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongPredicate;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Closes the mining ports while there is no valid work, and reopens them when there is. A miner that keeps receiving
  * stale jobs would never fail over to its backup pool. Checks run on one background thread.
  */
 public final class PortWatch implements AutoCloseable {
-    private static final Logger LOG = LoggerFactory.getLogger(PortWatch.class);
+    private static final Log LOG = Log.of(PortWatch.class);
     private static final long CHECK_INTERVAL_MS = 500;
     private static final long CLOSE_TIMEOUT_MS = 5_000;
 

@@ -7,6 +7,7 @@ import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.LoggerContext;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
+import io.otedama.internal.Log;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Queue;
@@ -18,7 +19,7 @@ class RepeatLogTest {
     private final Logger logger = new LoggerContext().getLogger("test");
     private final ListAppender<ILoggingEvent> appender = new ListAppender<>();
     private final Queue<Runnable> scheduledTasks = new ArrayDeque<>();
-    private final RepeatLog log = new RepeatLog(logger, scheduledTasks::add);
+    private final RepeatLog log = new RepeatLog(Log.of(logger), scheduledTasks::add);
 
     @BeforeEach
     void attachAppender() {
@@ -64,7 +65,7 @@ class RepeatLogTest {
     @Test
     void testLoggingConfigurationSuppressesSummaries() {
         Logger shared = (Logger) LoggerFactory.getLogger(RepeatLogTest.class);
-        RepeatLog repeats = new RepeatLog(shared, scheduledTasks::add);
+        RepeatLog repeats = new RepeatLog(Log.of(shared), scheduledTasks::add);
         shared.addAppender(appender);
         repeats.error("x", "failed", null);
         repeats.error("x", "failed", null);

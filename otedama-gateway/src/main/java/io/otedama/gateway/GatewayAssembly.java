@@ -58,6 +58,7 @@ import io.otedama.gateway.view.RangeCharts;
 import io.otedama.gateway.view.SampledHistory;
 import io.otedama.gateway.ws.LiveHub;
 import io.otedama.gateway.ws.LiveRoute;
+import io.otedama.internal.Log;
 import io.otedama.security.RepeatLog;
 import io.otedama.spi.PoolClock;
 import io.otedama.spi.PoolControl;
@@ -73,15 +74,13 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Creates and connects the services that the HTTP routes use, and runs the gateway's once-a-second tasks. It is used
  * both when the gateway runs its own HTTP server and when it is mounted on the application's server.
  */
 final class GatewayAssembly implements AutoCloseable {
-    private static final Logger LOG = LoggerFactory.getLogger(Gateway.class);
+    private static final Log LOG = Log.of(Gateway.class);
     private static final long TICK_MILLIS = 1_000;
 
     private final Vertx vertx;

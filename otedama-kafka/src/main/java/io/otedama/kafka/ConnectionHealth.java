@@ -1,14 +1,13 @@
 package io.otedama.kafka;
 
+import io.otedama.internal.Log;
 import io.otedama.spi.ComponentHealth;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Turns an endpoint's failures into health, and logs only changes. An outage degrades, since mining continues. Thread-safe. */
 final class ConnectionHealth {
-    private static final Logger LOG = LoggerFactory.getLogger(KafkaTransport.class);
+    private static final Log LOG = Log.of(KafkaTransport.class);
 
     /** Long enough for a send on the new connection to have failed again. */
     private static final Duration PROBATION = ClientSettings.DELIVERY_TIMEOUT.plusSeconds(5);

@@ -4,6 +4,7 @@ import io.otedama.annotation.Internal;
 import io.otedama.chain.Hash256;
 import io.otedama.chain.Network;
 import io.otedama.error.NodeException;
+import io.otedama.internal.Log;
 import io.otedama.internal.RecentMap;
 import io.otedama.node.rpc.ChainState;
 import io.otedama.node.rpc.CoinRpc;
@@ -27,8 +28,6 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * A {@link MergedNode} backed by one or more daemons of a merge-mined chain (such as Dogecoin Core or Namecoin Core),
@@ -53,7 +52,7 @@ public final class CoreMergedNode implements MergedNode {
     private static final int MAX_FAILOVER_LAG_BLOCKS = 6;
 
     private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
-    private static final Logger LOG = LoggerFactory.getLogger(CoreMergedNode.class);
+    private static final Log LOG = Log.of(CoreMergedNode.class);
 
     private final DaemonGroup daemons;
     private final ChainView chain;

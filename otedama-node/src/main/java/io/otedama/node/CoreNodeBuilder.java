@@ -11,6 +11,7 @@ import io.otedama.internal.Backoff;
 import io.otedama.internal.BoundedFile;
 import io.otedama.internal.ConfigChecks;
 import io.otedama.internal.HostPorts;
+import io.otedama.internal.Log;
 import io.otedama.internal.OptionalLibrary;
 import io.otedama.node.rpc.NodeEndpoint;
 import io.otedama.security.RepeatLog;
@@ -29,8 +30,6 @@ import java.util.SplittableRandom;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Builds a {@link CoreNode}. Call {@code endpoint} and {@code zmqBlocks} once per daemon, and
@@ -40,7 +39,7 @@ public final class CoreNodeBuilder {
     /** The maximum number of endpoints. */
     public static final int MAX_NODES = 16;
 
-    private static final Logger LOG = LoggerFactory.getLogger(CoreNode.class);
+    private static final Log LOG = Log.of(CoreNode.class);
     private static final Pattern ZMQ_ADDRESS = Pattern.compile("tcp://[^\\s@*]+:([0-9]{1,5})");
     private static final int JITTER_PERCENT = 50;
 

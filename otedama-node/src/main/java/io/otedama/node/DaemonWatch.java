@@ -4,6 +4,7 @@ import io.otedama.chain.Hash256;
 import io.otedama.chain.Network;
 import io.otedama.error.ErrorHandler;
 import io.otedama.error.NodeException;
+import io.otedama.internal.Log;
 import io.otedama.internal.Threads;
 import io.otedama.internal.Timeline;
 import io.otedama.node.notify.TipHint;
@@ -22,8 +23,6 @@ import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Monitors every daemon periodically: whether it is reachable, on the pool's chain and synchronized, and at which
@@ -31,7 +30,7 @@ import org.slf4j.LoggerFactory;
  * TipHint} when a daemon becomes usable. Runs on one thread.
  */
 final class DaemonWatch {
-    private static final Logger LOG = LoggerFactory.getLogger(DaemonWatch.class);
+    private static final Log LOG = Log.of(DaemonWatch.class);
     private static final String THREAD_NAME = "otedama-node-watch";
 
     /**

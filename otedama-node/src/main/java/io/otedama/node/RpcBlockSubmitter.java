@@ -4,6 +4,7 @@ import io.otedama.chain.BlockHeader;
 import io.otedama.chain.Hash256;
 import io.otedama.chain.Network;
 import io.otedama.error.NodeException;
+import io.otedama.internal.Log;
 import io.otedama.node.rpc.CoinRpc;
 import io.otedama.node.rpc.ForbiddenException;
 import io.otedama.node.rpc.RpcException;
@@ -14,8 +15,6 @@ import io.otedama.spi.SubmitResult;
 import io.otedama.spi.SubmitResult.Outcome;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Submits blocks to one daemon with {@code submitblock}. It is usable from construction to close, independently of the
@@ -40,7 +39,7 @@ final class RpcBlockSubmitter implements BlockSubmitter {
      */
     private static final String DUPLICATE = "duplicate";
 
-    private static final Logger LOG = LoggerFactory.getLogger(RpcBlockSubmitter.class);
+    private static final Log LOG = Log.of(RpcBlockSubmitter.class);
 
     private final CoinDaemon daemon;
     private final ChainGuard guard;

@@ -7,6 +7,7 @@ import io.otedama.chain.TemplateTransaction;
 import io.otedama.error.ErrorHandler;
 import io.otedama.error.MemoryShortage;
 import io.otedama.error.NodeException;
+import io.otedama.internal.Log;
 import io.otedama.internal.Threads;
 import io.otedama.node.notify.LongPoll;
 import io.otedama.node.notify.TipHint;
@@ -28,8 +29,6 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Fetches block templates and delivers them to listeners. A single thread does all the work, so listeners receive one
@@ -45,7 +44,7 @@ import org.slf4j.LoggerFactory;
  * one.
  */
 final class TemplateFeed implements TemplateSource, RedundantTemplates {
-    private static final Logger LOG = LoggerFactory.getLogger(TemplateFeed.class);
+    private static final Log LOG = Log.of(TemplateFeed.class);
     private static final String THREAD_NAME = "otedama-node-feed";
     private static final String LISTENER = "template listener";
 

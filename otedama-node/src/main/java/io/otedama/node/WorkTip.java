@@ -3,13 +3,12 @@ package io.otedama.node;
 import io.otedama.chain.BlockTemplate;
 import io.otedama.chain.Hash256;
 import io.otedama.error.NodeException;
+import io.otedama.internal.Log;
 import io.otedama.node.rpc.HeaderState;
 import java.math.BigInteger;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Tracks the block that miners build on, for the primary or a merge-mined chain, and the daemon that reported it. Not
@@ -36,7 +35,7 @@ import org.slf4j.LoggerFactory;
  * work. A chain loses work only when an operator, or a rule that not all nodes enforce, invalidates blocks.
  */
 final class WorkTip {
-    private static final Logger LOG = LoggerFactory.getLogger(WorkTip.class);
+    private static final Log LOG = Log.of(WorkTip.class);
     private static final HeaderState UNKNOWN = new HeaderState(0, 0);
 
     /** How a template relates to the current work. */

@@ -6,6 +6,7 @@ import io.otedama.chain.Hash256;
 import io.otedama.chain.Sha256d;
 import io.otedama.chain.Target;
 import io.otedama.chain.TemplateTransaction;
+import io.otedama.internal.Log;
 import io.otedama.internal.MemoryBudget;
 import io.otedama.internal.RecentMap;
 import io.otedama.p2p.OwnNodes.SubmitResponse;
@@ -40,8 +41,6 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Relays found blocks between this pool and its peer pools. It runs entirely on the given executor's thread and takes
@@ -83,7 +82,7 @@ final class BlockExchange {
     /** The rate limit cost of a headers request, in blocks. Each header takes one request to our daemon. */
     private static final int HEADERS_COST = 4;
 
-    private static final Logger LOG = LoggerFactory.getLogger(BlockExchange.class);
+    private static final Log LOG = Log.of(BlockExchange.class);
 
     private final FetchContext context;
     private final ProofCheck proofCheck;

@@ -2,6 +2,7 @@ package io.otedama.p2p;
 
 import io.otedama.chain.BlockHeader;
 import io.otedama.chain.Hash256;
+import io.otedama.internal.Log;
 import io.otedama.p2p.OwnNodes.BlockStatus;
 import io.otedama.p2p.link.Link;
 import io.otedama.p2p.wire.LinkMessage.Tip;
@@ -11,8 +12,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Ensures that this pool's daemons have the blocks that peer pools build on. It periodically checks whether their chain
@@ -40,7 +39,7 @@ final class BlockFetch {
      */
     private static final int MAX_SOURCES = 2;
 
-    private static final Logger LOG = LoggerFactory.getLogger(BlockFetch.class);
+    private static final Log LOG = Log.of(BlockFetch.class);
 
     private final FetchContext context;
     private final Map<Link, Branch> branches = new LinkedHashMap<>();

@@ -5,6 +5,7 @@ import io.otedama.chain.BlockTemplate;
 import io.otedama.chain.Hash256;
 import io.otedama.chain.Network;
 import io.otedama.internal.Libraries;
+import io.otedama.internal.Log;
 import io.otedama.internal.Threads;
 import io.otedama.p2p.link.Greeting;
 import io.otedama.p2p.link.Link;
@@ -39,8 +40,6 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Connects this pool to peer pools that authenticate each other by public key. Found blocks reach the network through
@@ -61,7 +60,7 @@ public final class Federation implements BlockRelay {
 
     private static final String NAME = "federation";
     private static final long TICK_MS = 500;
-    private static final Logger LOG = LoggerFactory.getLogger(Federation.class);
+    private static final Log LOG = Log.of(Federation.class);
 
     private final TlsIdentity identity;
     private volatile List<Member> members;

@@ -3,6 +3,7 @@ package io.otedama.p2p;
 import io.otedama.block.NodeSubmitter;
 import io.otedama.chain.Hash256;
 import io.otedama.error.NodeException;
+import io.otedama.internal.Log;
 import io.otedama.internal.RecentMap;
 import io.otedama.p2p.OwnNodes.SubmitResponse;
 import io.otedama.spi.BlockHolding;
@@ -17,8 +18,6 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * One of this pool's daemons as the federation uses it: submits peer pools' blocks and reports which blocks the
@@ -26,7 +25,7 @@ import org.slf4j.LoggerFactory;
  * changes, since an operator or a reorganization may then have made the block acceptable. Thread-safe.
  */
 final class OwnDaemon {
-    private static final Logger LOG = LoggerFactory.getLogger(OwnDaemon.class);
+    private static final Log LOG = Log.of(OwnDaemon.class);
 
     /** The maximum number of rejected blocks and their descendants to remember. */
     static final int MAX_REJECTED = 4_096;

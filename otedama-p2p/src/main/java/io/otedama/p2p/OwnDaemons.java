@@ -3,6 +3,7 @@ package io.otedama.p2p;
 import io.otedama.block.NodeSubmitter;
 import io.otedama.chain.Hash256;
 import io.otedama.error.NodeException;
+import io.otedama.internal.Log;
 import io.otedama.internal.MemoryBudget;
 import io.otedama.internal.Threads;
 import io.otedama.p2p.OwnNodes.SubmitResponse;
@@ -27,8 +28,6 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Submits peer pools' blocks to this pool's daemons, one block at a time. The pool's own blocks use separate threads
@@ -55,7 +54,7 @@ final class OwnDaemons implements OwnNodes, AutoCloseable {
     private static final long OTHER_DAEMONS_TIMEOUT_MS = 15_000;
 
     private static final long CLOSE_WAIT_MS = 3_000;
-    private static final Logger LOG = LoggerFactory.getLogger(OwnDaemons.class);
+    private static final Log LOG = Log.of(OwnDaemons.class);
 
     private final Supplier<List<BlockSubmitter>> submitters;
     private final ChainView chain;

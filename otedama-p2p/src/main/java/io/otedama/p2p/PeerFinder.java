@@ -1,5 +1,6 @@
 package io.otedama.p2p;
 
+import io.otedama.internal.Log;
 import io.otedama.p2p.dht.AddressBook;
 import io.otedama.p2p.dht.Dht;
 import io.otedama.p2p.link.Contact;
@@ -16,15 +17,13 @@ import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Looks up unconnected peer pools in the DHT: those without a configured address and those that have moved. A
  * successful lookup contacts the peer, which establishes its link. Runs on the federation's thread.
  */
 final class PeerFinder {
-    private static final Logger LOG = LoggerFactory.getLogger(PeerFinder.class);
+    private static final Log LOG = Log.of(PeerFinder.class);
     private static final long TICK_MS = 1_000;
     private static final long SAVE_INTERVAL_MS = 600_000;
     private static final long MAX_RETRY_DELAY_MS = 60_000;

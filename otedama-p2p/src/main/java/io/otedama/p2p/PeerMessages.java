@@ -2,6 +2,7 @@ package io.otedama.p2p;
 
 import io.otedama.chain.Hash256;
 import io.otedama.chain.Sha256d;
+import io.otedama.internal.Log;
 import io.otedama.p2p.gossip.Gossip;
 import io.otedama.p2p.link.Contact;
 import io.otedama.p2p.link.Link;
@@ -19,7 +20,6 @@ import io.otedama.p2p.wire.LinkMessage.Tip;
 import io.otedama.p2p.wire.SignedRecord;
 import io.otedama.security.RepeatLog;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.LoggerFactory;
 
 /**
  * Handles peer messages other than directly relayed blocks: gossip of fallback offers and of other peers' blocks, and
@@ -30,7 +30,7 @@ final class PeerMessages implements BlockExchange.Forwarder {
     private final OfferBook offers;
     private final OwnOffer ownOffer;
     private final TipProofs proofs;
-    private final RepeatLog log = new RepeatLog(LoggerFactory.getLogger(PeerMessages.class));
+    private final RepeatLog log = new RepeatLog(Log.of(PeerMessages.class));
 
     PeerMessages(ProtocolContext context, OfferBook offers, OwnOffer ownOffer, TipProofs proofs) {
         this.gossip = new Gossip(context);

@@ -1,5 +1,6 @@
 package io.otedama.p2p;
 
+import io.otedama.internal.Log;
 import io.otedama.internal.MemoryBudget;
 import io.otedama.internal.Threads;
 import java.util.HashMap;
@@ -7,15 +8,13 @@ import java.util.Map;
 import java.util.concurrent.Executor;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The federation's thread and its task queue. Tasks from peer pools are bounded; the pool's own tasks are always
  * accepted, and its found blocks have priority. Thread-safe.
  */
 final class WorkQueue implements Executor, AutoCloseable {
-    private static final Logger LOG = LoggerFactory.getLogger(Federation.class);
+    private static final Log LOG = Log.of(Federation.class);
 
     /** The memory limit for queued peer messages. */
     static final long MAX_BYTES = MemoryBudget.partOfHeap(8, 64L * 1024 * 1024);

@@ -1,15 +1,14 @@
 package io.otedama.pool;
 
 import io.otedama.error.MemoryShortage;
+import io.otedama.internal.Log;
 import io.otedama.internal.ThreadWatch;
 import io.otedama.pool.console.ExitCode;
 import io.otedama.pool.console.StopSignal;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Stops a command or an embedded pool as failed when one of its threads dies, so that its supervisor restarts it. Thread-safe. */
 final class FatalErrors {
-    private static final Logger LOG = LoggerFactory.getLogger(FatalErrors.class);
+    private static final Log LOG = Log.of(FatalErrors.class);
 
     private final StopSignal stop;
     private volatile boolean hasFailed;

@@ -2,14 +2,13 @@ package io.otedama.pool;
 
 import io.otedama.error.StoreException;
 import io.otedama.gateway.remote.ReportedPool;
+import io.otedama.internal.Log;
 import io.otedama.internal.ThreadWatch;
 import io.otedama.pool.console.ExitCode;
 import io.otedama.pool.console.PoolCommand;
 import io.otedama.pool.run.GatewayRun;
 import io.otedama.pool.settings.GatewayOptions;
 import io.otedama.storage.jdbc.PostgresStore;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
@@ -26,7 +25,7 @@ import picocli.CommandLine.Mixin;
             "Prints 'http: listening on HOST:PORT'. Stops on SIGINT and SIGTERM."
         })
 final class GatewayCommand extends PoolCommand {
-    private static final Logger LOG = LoggerFactory.getLogger(GatewayCommand.class);
+    private static final Log LOG = Log.of(GatewayCommand.class);
 
     @Mixin
     private final GatewayOptions options = new GatewayOptions();

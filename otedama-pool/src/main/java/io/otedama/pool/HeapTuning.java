@@ -2,10 +2,10 @@ package io.otedama.pool;
 
 import com.sun.management.HotSpotDiagnosticMXBean;
 import com.sun.management.VMOption;
+import io.otedama.internal.Log;
 import java.lang.management.ManagementFactory;
 import java.util.List;
 import java.util.Map;
-import org.slf4j.LoggerFactory;
 
 /**
  * Makes G1 return unused heap to the system in a JVM that was started without {@code jvm.options}, as by {@code java
@@ -33,7 +33,7 @@ final class HeapTuning {
                 OPTIONS.forEach(option -> jvm.setVMOption(option.getKey(), option.getValue()));
             }
         } catch (LinkageError | RuntimeException e) {
-            LoggerFactory.getLogger(HeapTuning.class).debug("This JVM's heap options cannot be set at run time", e);
+            Log.of(HeapTuning.class).debug("This JVM's heap options cannot be set at run time", e);
         }
     }
 

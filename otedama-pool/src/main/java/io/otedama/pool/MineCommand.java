@@ -4,6 +4,7 @@ import io.otedama.chain.Difficulty;
 import io.otedama.error.ConfigurationException;
 import io.otedama.error.PoolException;
 import io.otedama.internal.HostPorts;
+import io.otedama.internal.Log;
 import io.otedama.pipeline.HashTrial;
 import io.otedama.pool.console.ExitCode;
 import io.otedama.pool.console.LiveLine;
@@ -40,8 +41,6 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -177,7 +176,7 @@ final class MineCommand extends PoolCommand {
 
     /** One run of the CPU miner over either protocol, with its progress log. */
     private final class MiningRun implements ClientListener, Sv2Listener {
-        private static final Logger LOG = LoggerFactory.getLogger(MineCommand.class);
+        private static final Log LOG = Log.of(MineCommand.class);
         private static final Pattern TLS = Pattern.compile("(?i)(ssl|tls)://");
         private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
         private static final Duration REPORT_INTERVAL = Duration.ofSeconds(10);

@@ -1,6 +1,7 @@
 package io.otedama.pool;
 
 import io.otedama.error.PoolException;
+import io.otedama.internal.Log;
 import io.otedama.internal.Threads;
 import io.otedama.p2p.Federation;
 import io.otedama.pool.settings.FederationSettings;
@@ -14,8 +15,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Reloads {@code federation.members} when the settings file changes, so that peer pools can be added and removed
@@ -23,7 +22,7 @@ import org.slf4j.LoggerFactory;
  */
 final class PeerListReloader implements AutoCloseable {
     private static final long POLL_INTERVAL_MS = 5_000;
-    private static final Logger LOG = LoggerFactory.getLogger(PeerListReloader.class);
+    private static final Log LOG = Log.of(PeerListReloader.class);
 
     private final @Nullable Path file;
     private final Supplier<@Nullable FederationSettings> settings;

@@ -7,6 +7,7 @@ import io.otedama.chain.CoinUnit;
 import io.otedama.chain.Network;
 import io.otedama.error.ConfigurationException;
 import io.otedama.error.PoolException;
+import io.otedama.internal.Log;
 import io.otedama.internal.ThreadWatch;
 import io.otedama.pool.check.EarlierDataCheck;
 import io.otedama.pool.check.IgnoredLedger;
@@ -28,8 +29,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The life cycle behind {@code run} and {@code Otedama}. A standalone pool runs until it is stopped; a cluster
@@ -37,7 +36,7 @@ import org.slf4j.LoggerFactory;
  * change. One thread calls {@link #run}.
  */
 public final class PoolLife {
-    private static final Logger LOG = LoggerFactory.getLogger(RunCommand.class);
+    private static final Log LOG = Log.of(RunCommand.class);
 
     private final PoolSettings settings;
     private final PoolOptions options;

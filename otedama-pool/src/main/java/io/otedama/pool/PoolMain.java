@@ -3,6 +3,7 @@ package io.otedama.pool;
 import io.otedama.error.ConfigurationException;
 import io.otedama.error.PoolException;
 import io.otedama.internal.Directories;
+import io.otedama.internal.Log;
 import io.otedama.node.CoreNode;
 import io.otedama.pool.check.CheckCommand;
 import io.otedama.pool.console.CommandGroup;
@@ -62,7 +63,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -324,8 +324,7 @@ public final class PoolMain extends CommandGroup {
         if (e instanceof PoolException) {
             return fail(ExitCode.FAILURE, e.getMessage());
         }
-        LoggerFactory.getLogger(PoolMain.class)
-                .error("Unexpected internal error. Please report it with this stack trace", e);
+        Log.of(PoolMain.class).error("Unexpected internal error. Please report it with this stack trace", e);
         return ExitCode.FAILURE;
     }
 

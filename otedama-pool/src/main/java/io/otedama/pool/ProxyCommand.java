@@ -1,6 +1,7 @@
 package io.otedama.pool;
 
 import io.otedama.error.ConfigurationException;
+import io.otedama.internal.Log;
 import io.otedama.pool.console.ExitCode;
 import io.otedama.pool.console.PoolCommand;
 import io.otedama.pool.input.ListenAddress;
@@ -15,8 +16,6 @@ import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.UnaryOperator;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -35,7 +34,7 @@ import picocli.CommandLine.Option;
             "Stops on SIGINT and SIGTERM."
         })
 final class ProxyCommand extends PoolCommand {
-    private static final Logger LOG = LoggerFactory.getLogger(ProxyCommand.class);
+    private static final Log LOG = Log.of(ProxyCommand.class);
 
     @Option(
             names = "--listen",

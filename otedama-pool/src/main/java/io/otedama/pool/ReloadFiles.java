@@ -3,6 +3,7 @@ package io.otedama.pool;
 import io.otedama.error.PoolException;
 import io.otedama.internal.Directories;
 import io.otedama.internal.HeldFile;
+import io.otedama.internal.Log;
 import io.otedama.internal.SafeClose;
 import io.otedama.internal.WholeFile;
 import java.io.IOException;
@@ -15,8 +16,6 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The files in the data directory through which the processes of a reload, and the {@code serve} script, communicate.
@@ -31,7 +30,7 @@ import org.slf4j.LoggerFactory;
  * can run without them, so I/O errors are only logged. Thread-safe.
  */
 final class ReloadFiles implements AutoCloseable {
-    private static final Logger LOG = LoggerFactory.getLogger(RunCommand.class);
+    private static final Log LOG = Log.of(RunCommand.class);
     private static final long SELF = ProcessHandle.current().pid();
     private static final Pattern SERVING = Pattern.compile("reload-serving-(\\d{1,18})\\.lock");
 

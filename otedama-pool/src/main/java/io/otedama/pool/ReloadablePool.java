@@ -2,6 +2,7 @@ package io.otedama.pool;
 
 import io.otedama.error.ConfigurationException;
 import io.otedama.error.PoolException;
+import io.otedama.internal.Log;
 import io.otedama.internal.SafeClose;
 import io.otedama.internal.Threads;
 import io.otedama.pool.console.CommandOutput;
@@ -18,8 +19,6 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The pool of the {@code run} command, and the old pool's side of a {@link Replacement}. No check can prove that the
@@ -34,7 +33,7 @@ import org.slf4j.LoggerFactory;
  * <p>One thread calls {@link #run}.
  */
 final class ReloadablePool {
-    private static final Logger LOG = LoggerFactory.getLogger(RunCommand.class);
+    private static final Log LOG = Log.of(RunCommand.class);
     private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
 
     private final LoadedSettings loaded;

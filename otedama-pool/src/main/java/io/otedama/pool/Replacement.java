@@ -2,6 +2,7 @@ package io.otedama.pool;
 
 import io.otedama.error.ConfigurationException;
 import io.otedama.error.PoolException;
+import io.otedama.internal.Log;
 import io.otedama.internal.SafeClose;
 import io.otedama.internal.Threads;
 import io.otedama.internal.Timeouts;
@@ -29,8 +30,6 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Takes the data directory and the Stratum ports over from a running pool, so that no miner's connection is refused.
@@ -49,7 +48,7 @@ final class Replacement implements AutoCloseable {
     /** How long miners wait for the new pool. It is half of the time that cgminer waits for a response. */
     static final Duration MAX_WAIT = Duration.ofSeconds(30);
 
-    private static final Logger LOG = LoggerFactory.getLogger(RunCommand.class);
+    private static final Log LOG = Log.of(RunCommand.class);
 
     /** Connections are refused for up to this long on a port that cannot be shared. */
     private static final Duration POLL_INTERVAL = Duration.ofMillis(1);

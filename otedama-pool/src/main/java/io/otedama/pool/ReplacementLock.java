@@ -1,5 +1,6 @@
 package io.otedama.pool;
 
+import io.otedama.internal.Log;
 import io.otedama.internal.SafeClose;
 import io.otedama.internal.Timeouts;
 import io.otedama.pool.console.StopSignal;
@@ -11,15 +12,13 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Makes the processes that replace the pool of one data directory take turns. After two quick reloads, both would
  * otherwise listen on its ports, although only one can get the journal. Closing is thread-safe and idempotent.
  */
 final class ReplacementLock implements AutoCloseable {
-    private static final Logger LOG = LoggerFactory.getLogger(RunCommand.class);
+    private static final Log LOG = Log.of(RunCommand.class);
     private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
 
     private final Path data;

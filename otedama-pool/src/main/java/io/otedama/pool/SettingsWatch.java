@@ -2,6 +2,7 @@ package io.otedama.pool;
 
 import io.otedama.chain.Chains;
 import io.otedama.error.PoolException;
+import io.otedama.internal.Log;
 import io.otedama.pool.check.StartCheck;
 import io.otedama.pool.settings.PoolOptions;
 import io.otedama.spi.ComponentHealth;
@@ -9,8 +10,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Reports what would turn the next restart into an outage: changed settings or input files that fail the checks, or a
@@ -26,7 +25,7 @@ final class SettingsWatch {
     static final int LATE_REPORT_POLLS = 2;
 
     private static final String COMPONENT = "settings";
-    private static final Logger LOG = LoggerFactory.getLogger(SettingsWatch.class);
+    private static final Log LOG = Log.of(SettingsWatch.class);
 
     private final LoadedSettings running;
     private final PoolOptions options;

@@ -5,6 +5,7 @@ import io.otedama.chain.CoinUnit;
 import io.otedama.chain.Difficulty;
 import io.otedama.chain.Network;
 import io.otedama.error.ConfigProblem;
+import io.otedama.internal.Log;
 import io.otedama.payment.PaymentPolicy;
 import io.otedama.pool.check.StartCheck;
 import io.otedama.pool.input.ListenAddress;
@@ -32,15 +33,13 @@ import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Logs a summary of the configuration once the pool has started, followed by warnings about problems that would only
  * show later, such as a wallet that cannot pay.
  */
 public final class StartReport {
-    private static final Logger LOG = LoggerFactory.getLogger(RunCommand.class);
+    private static final Log LOG = Log.of(RunCommand.class);
 
     private final PoolSettings settings;
     private final Problems problems;

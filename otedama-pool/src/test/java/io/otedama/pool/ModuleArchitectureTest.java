@@ -10,6 +10,7 @@ import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.library.dependencies.SliceAssignment;
 import com.tngtech.archunit.library.dependencies.SliceIdentifier;
 import io.otedama.PoolState;
+import io.otedama.internal.Log;
 import io.otedama.security.detect.AlarmKind;
 import io.otedama.testkit.HouseRules;
 import java.io.IOException;
@@ -24,6 +25,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.slf4j.event.Level;
 
 /** Checks the dependencies between modules. The core's internal structure has its own architecture test. */
 class ModuleArchitectureTest {
@@ -191,6 +193,9 @@ class ModuleArchitectureTest {
                         "org.slf4j..",
                         "io.otedama.node..",
                         "io.otedama.spi")
+                .orShould()
+                .dependOnClassesThat()
+                .belongToAnyOf(Log.class)
                 .check(CLASSES);
     }
 
@@ -255,6 +260,21 @@ class ModuleArchitectureTest {
                 .check(CLASSES);
     }
 
+    /** The console package configures the runnable pool's own Logback. */
+    @Test
+    void everythingLogsThroughTheLogThatNeverThrows() {
+        noClasses()
+                .that()
+                .doNotBelongToAnyOf(Log.class)
+                .and()
+                .resideOutsideOfPackage("io.otedama.pool.console")
+                .should()
+                .accessClassesThat(JavaClass.Predicates.resideInAPackage("org.slf4j..")
+                        .and(DescribedPredicate.not(JavaClass.Predicates.equivalentTo(Level.class))))
+                .because("an application's logging can throw; use io.otedama.internal.Log")
+                .check(CLASSES);
+    }
+
     @Test
     void classNamesFollowTheNamingRules() {
         assertThat(HouseRules.badlyNamed(CLASSES)).isEmpty();
@@ -281,8 +301,11 @@ class ModuleArchitectureTest {
     void onlyThePoolModuleSleepsOrPrints() {
         JavaClasses modules = CLASSES.that(DescribedPredicate.describe("of a module", type -> !belongsTo(POOL, type)));
         assertThat(HouseRules.offenders(modules, HouseRules.sleepsOrPrints()))
-                .as("the contracts print seeds, and their child process its progress")
-                .containsExactly("io.otedama.contract.SessionStoreProcess", "io.otedama.contract.internal.Seeds");
+                .as("the contracts print seeds, their child process its progress, and the log its own failure")
+                .containsExactly(
+                        "io.otedama.contract.SessionStoreProcess",
+                        "io.otedama.contract.internal.Seeds",
+                        "io.otedama.internal.Log");
     }
 
     private static boolean belongsTo(String module, JavaClass type) {

@@ -3,6 +3,7 @@ package io.otedama.signer;
 import io.otedama.chain.CoinUnit;
 import io.otedama.chain.Network;
 import io.otedama.error.NodeException;
+import io.otedama.internal.Log;
 import io.otedama.internal.RecentMap;
 import io.otedama.signer.SignerNotice.Kind;
 import io.otedama.signer.policy.Amounts;
@@ -18,12 +19,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Decides what the operator is notified of, and how often. It has no influence on what is signed. Thread-safe. */
 final class SignerAlerts {
-    private static final Logger LOG = LoggerFactory.getLogger(SignerAlerts.class);
+    private static final Log LOG = Log.of(SignerAlerts.class);
     private static final long HOUR_NS = TimeUnit.HOURS.toNanos(1);
     private static final long DAY_NS = TimeUnit.DAYS.toNanos(1);
     private static final int MAX_SUBJECTS = 200_000;

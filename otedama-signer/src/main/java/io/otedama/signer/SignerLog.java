@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.otedama.error.PoolException;
 import io.otedama.internal.ByteArrays;
+import io.otedama.internal.Log;
 import io.otedama.internal.WholeFile;
 import io.otedama.signer.policy.Event;
 import io.otedama.signer.policy.SignerPolicy;
@@ -24,8 +25,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The signer's append-only file, and the policy state that results from it.
@@ -34,7 +33,7 @@ import org.slf4j.LoggerFactory;
  * works inside {@link #locked}, which first applies what the others have appended.
  */
 final class SignerLog {
-    private static final Logger LOG = LoggerFactory.getLogger(SignerLog.class);
+    private static final Log LOG = Log.of(SignerLog.class);
     private static final String NAME = "signer.log";
 
     /** A file lock excludes only other processes. There is one entry for each data directory that this one has used. */

@@ -2,6 +2,7 @@ package io.otedama.signer;
 
 import io.otedama.error.PoolException;
 import io.otedama.internal.HostPorts;
+import io.otedama.internal.Log;
 import io.otedama.internal.SafeClose;
 import io.otedama.internal.Threads;
 import io.otedama.signer.RpcMethods.Response;
@@ -34,15 +35,13 @@ import org.apache.hc.core5.http.impl.io.HttpService;
 import org.apache.hc.core5.http.io.entity.StringEntity;
 import org.apache.hc.core5.http.message.BasicClassicHttpResponse;
 import org.apache.hc.core5.http.protocol.HttpCoreContext;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Serves HTTP over mutual TLS, with one thread for each connection. Thread-safe. */
 final class SignerServer implements AutoCloseable {
     /** A pool uses one or two. */
     static final int MAX_CONNECTIONS = 32;
 
-    private static final Logger LOG = LoggerFactory.getLogger(SignerServer.class);
+    private static final Log LOG = Log.of(SignerServer.class);
     private static final int READ_TIMEOUT_MS = 30_000;
     private static final int ACCEPT_RETRY_MS = 100;
 

@@ -8,6 +8,7 @@ import io.otedama.chain.Hash256;
 import io.otedama.chain.Hex;
 import io.otedama.chain.Network;
 import io.otedama.error.NodeException;
+import io.otedama.internal.Log;
 import io.otedama.node.rpc.JsonRpcClient;
 import io.otedama.node.rpc.RpcException;
 import io.otedama.node.rpc.RpcLimits;
@@ -21,12 +22,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** The signer's own node and its wallet, which are trusted. A failed call throws a {@link NodeException}. Thread-safe. */
 final class WalletDaemon implements AutoCloseable {
-    private static final Logger LOG = LoggerFactory.getLogger(WalletDaemon.class);
+    private static final Log LOG = Log.of(WalletDaemon.class);
 
     /** Listing the history can take minutes while a large payment is unconfirmed. */
     private static final Duration HISTORY_TIMEOUT = Duration.ofMinutes(5);

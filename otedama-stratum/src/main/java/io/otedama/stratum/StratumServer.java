@@ -2,6 +2,7 @@ package io.otedama.stratum;
 
 import io.otedama.annotation.Internal;
 import io.otedama.internal.Libraries;
+import io.otedama.internal.Log;
 import io.otedama.internal.SafeClose;
 import io.otedama.security.TlsKeeper;
 import io.otedama.session.FrontEnd;
@@ -15,8 +16,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * A Stratum V1 server, which also serves Stratum V2 if configured. Pass it to a pool as a front end, or manage it like
@@ -30,7 +29,7 @@ import org.slf4j.LoggerFactory;
  * }</pre>
  */
 public final class StratumServer implements FrontEnd {
-    private static final Logger LOG = LoggerFactory.getLogger(StratumServer.class);
+    private static final Log LOG = Log.of(StratumServer.class);
 
     private final StratumConfig config;
     private @Nullable MinerIngress ingress;

@@ -4,6 +4,7 @@ import io.otedama.accounting.Accounting;
 import io.otedama.accounting.CoinbaseClaims.Payment;
 import io.otedama.chain.Hash256;
 import io.otedama.chain.Network;
+import io.otedama.internal.Log;
 import io.otedama.ledger.BlockBook;
 import io.otedama.spi.ChainView;
 import io.otedama.spi.JournalSource;
@@ -12,7 +13,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
-import org.slf4j.Logger;
 
 /** All that {@link MissingCoinbases} may use of a running coin. Implementations are thread-safe, and may block. */
 public interface CoinAccess {
@@ -39,7 +39,7 @@ public interface CoinAccess {
     PoolClock clock();
 
     /** Logs a warning with the coin's label. */
-    void warn(Logger log, String text);
+    void warn(Log log, String text);
 
     /**
      * Recomputes the ledger as of a record; the caller closes it.

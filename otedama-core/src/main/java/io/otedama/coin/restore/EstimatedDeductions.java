@@ -3,14 +3,13 @@ package io.otedama.coin.restore;
 import io.otedama.accounting.CoinbaseClaims.Payment;
 import io.otedama.chain.CoinUnit;
 import io.otedama.chain.Hash256;
+import io.otedama.internal.Log;
 import io.otedama.spi.ComponentHealth;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Reports what {@link MissingCoinbases} has deducted from balances although it may have been the miners' part of the
@@ -18,7 +17,7 @@ import org.slf4j.LoggerFactory;
  */
 final class EstimatedDeductions {
     private static final Duration REPORTED = Duration.ofDays(1);
-    private static final Logger LOG = LoggerFactory.getLogger(EstimatedDeductions.class);
+    private static final Log LOG = Log.of(EstimatedDeductions.class);
 
     private final CoinAccess coin;
     private final Map<Hash256, Long> byBlock = new LinkedHashMap<>();

@@ -8,6 +8,7 @@ import io.otedama.block.ChainCoinbase.Tip;
 import io.otedama.chain.Hash256;
 import io.otedama.coin.restore.BackupBalances.CoinbaseBreakdown;
 import io.otedama.error.PoolException;
+import io.otedama.internal.Log;
 import io.otedama.internal.Threads;
 import io.otedama.ledger.BlockBook;
 import io.otedama.spi.CoinbaseSplitSource;
@@ -21,8 +22,6 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Records the coinbases that a restored backup lacks, so that the balances they paid are not paid again. Until that is
@@ -40,7 +39,7 @@ public final class MissingCoinbases implements AutoCloseable {
     /** The tolerance for boot numbers, which are start times taken on a host whose clock may have been ahead. */
     private static final long CLOCK_SLACK_MS = TimeUnit.DAYS.toMillis(1);
 
-    private static final Logger LOG = LoggerFactory.getLogger(MissingCoinbases.class);
+    private static final Log LOG = Log.of(MissingCoinbases.class);
 
     private final CoinAccess coin;
     private final byte[] poolScript;

@@ -3,11 +3,10 @@ package io.otedama.coin.restore;
 import io.otedama.accounting.RestoreOffsets;
 import io.otedama.chain.CoinUnit;
 import io.otedama.chain.Network;
+import io.otedama.internal.Log;
 import io.otedama.spi.ComponentHealth;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Reports the late offsets, doubled credits and reductions that one coin's {@link RestoreOffsets} has found. Only the log
@@ -22,7 +21,7 @@ public final class OffsetCredits {
             + " one that the backup lacks, credit that amount again with ledger correct --additional. Otherwise this"
             + " report ends after a day.";
     private static final String REDUCED_CAUSE = "the wallet had paid that money to other miners before a restore";
-    private static final Logger LOG = LoggerFactory.getLogger(OffsetCredits.class);
+    private static final Log LOG = Log.of(OffsetCredits.class);
 
     private final Network chain;
     private volatile Map<String, Long> amounts = Map.of();

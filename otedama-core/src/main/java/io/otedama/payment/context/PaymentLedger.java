@@ -8,6 +8,7 @@ import io.otedama.error.JournalException;
 import io.otedama.error.PoolException;
 import io.otedama.internal.FutureResults;
 import io.otedama.internal.LittleEndian;
+import io.otedama.internal.Log;
 import io.otedama.ledger.AccountTable;
 import io.otedama.ledger.BlockBook;
 import io.otedama.ledger.Bucket;
@@ -41,10 +42,6 @@ import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-import org.slf4j.helpers.NOPLogger;
-import org.slf4j.spi.LoggingEventBuilder;
 
 /**
  * The payment code's access to the ledger and journal of one coin. Queries and writes pass through the pipeline in
@@ -52,7 +49,7 @@ import org.slf4j.spi.LoggingEventBuilder;
  * payout loop writes it again. Thread-safe; methods block.
  */
 public final class PaymentLedger {
-    private static final Logger LOG = LoggerFactory.getLogger(PaymentLedger.class);
+    private static final Log LOG = Log.of(PaymentLedger.class);
 
     /** The timeout for a query or a write. */
     public static final long TIMEOUT_MS = FutureResults.DEFAULT_TIMEOUT_MS;
@@ -70,7 +67,7 @@ public final class PaymentLedger {
     private final Network network;
     private final PoolClock clock;
     private final long timeoutMs;
-    private final Logger logger;
+    private final Log logger;
     private final LedgerHistory history;
 
     public PaymentLedger(BooksGate pipeline, Network network, PoolClock clock, long timeoutMs) {
@@ -89,7 +86,7 @@ public final class PaymentLedger {
         this.network = network;
         this.clock = clock;
         this.timeoutMs = timeoutMs;
-        this.logger = isCopy() ? NOPLogger.NOP_LOGGER : LOG; // Nothing really happens to a copy.
+        this.logger = isCopy() ? Log.NONE : LOG; // Nothing really happens to a copy.
         this.history = new LedgerHistory(this, pipeline, oldestState);
     }
 
@@ -201,7 +198,7 @@ public final class PaymentLedger {
     }
 
     /** Starts a log line about a payment. It names the chain because each coin numbers its payments from 1. */
-    public LoggingEventBuilder log(Hash256 txid) {
+    public Log.Line log(Hash256 txid) {
         return logger.atInfo().addKeyValue("chain", network.name()).addKeyValue("txid", txid);
     }
 

@@ -2,6 +2,7 @@ package io.otedama.payment.repair;
 
 import io.otedama.accounting.Accounting;
 import io.otedama.error.PoolException;
+import io.otedama.internal.Log;
 import io.otedama.ledger.BlockBook;
 import io.otedama.payment.context.PaymentLedger;
 import io.otedama.spi.BlockRecord.Status;
@@ -10,8 +11,6 @@ import io.otedama.spi.ReversalRecord;
 import io.otedama.spi.ReversalRecord.CoinbasePayment;
 import java.util.List;
 import java.util.Optional;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Makes the coinbase payments of a lost block owed again, when the operator has decided to pay its miners at the pool's
@@ -19,7 +18,7 @@ import org.slf4j.LoggerFactory;
  */
 final class CoinbaseReissue {
     private static final String REASON = "the block is lost, and the pool pays its miners";
-    private static final Logger LOG = LoggerFactory.getLogger(CoinbaseReissue.class);
+    private static final Log LOG = Log.of(CoinbaseReissue.class);
 
     private final PaymentLedger ledger;
 

@@ -3,6 +3,7 @@ package io.otedama.payment.repair;
 import io.otedama.accounting.MinerScripts;
 import io.otedama.chain.Hash256;
 import io.otedama.chain.Sha256d;
+import io.otedama.internal.Log;
 import io.otedama.payment.context.PaymentLedger;
 import io.otedama.spi.WalletSend;
 import java.nio.ByteBuffer;
@@ -11,8 +12,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Remembers wallet transactions that paid no miner at the time they were made, such as the operator's withdrawals. Anyone
@@ -23,7 +22,7 @@ import org.slf4j.LoggerFactory;
  * wallet has paid. Confined to the payment thread.
  */
 final class WithdrawalNotes {
-    private static final Logger LOG = LoggerFactory.getLogger(WithdrawalNotes.class);
+    private static final Log LOG = Log.of(WithdrawalNotes.class);
 
     private final PaymentLedger ledger;
 

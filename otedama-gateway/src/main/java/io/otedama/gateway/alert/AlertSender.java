@@ -1,18 +1,17 @@
 package io.otedama.gateway.alert;
 
 import io.otedama.account.Contacts;
+import io.otedama.internal.Log;
 import io.otedama.security.RepeatLog;
 import io.otedama.spi.PoolClock;
 import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Sends the messages of one channel. {@link #sendNext} is confined to one thread. */
 final class AlertSender {
-    private static final Logger LOG = LoggerFactory.getLogger(AlertSender.class);
+    private static final Log LOG = Log.of(AlertSender.class);
 
     private final RepeatLog log = new RepeatLog(LOG);
     private final Channel channel;

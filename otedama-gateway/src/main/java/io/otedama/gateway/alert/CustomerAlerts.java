@@ -6,6 +6,7 @@ import io.otedama.chain.Network;
 import io.otedama.error.PoolException;
 import io.otedama.event.PoolEvent;
 import io.otedama.event.PoolListener;
+import io.otedama.internal.Log;
 import io.otedama.internal.Threads;
 import io.otedama.spi.AccountRecord;
 import io.otedama.spi.ComponentHealth;
@@ -30,8 +31,6 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Turns what happens to an account into alerts for its contacts, and runs their delivery. Thread-safe. */
 public final class CustomerAlerts implements PoolListener, AutoCloseable {
@@ -48,7 +47,7 @@ public final class CustomerAlerts implements PoolListener, AutoCloseable {
 
     private static final long CLOSE_TIMEOUT_MS = 2_000;
     private static final int MAX_NAMED_ACCOUNTS = 10;
-    private static final Logger LOG = LoggerFactory.getLogger(CustomerAlerts.class);
+    private static final Log LOG = Log.of(CustomerAlerts.class);
 
     private final ContactBook book;
     private final AlertQueue queue;

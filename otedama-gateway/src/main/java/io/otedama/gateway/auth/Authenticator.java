@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.otedama.activity.Actor;
 import io.otedama.error.PoolException;
+import io.otedama.internal.Log;
 import io.otedama.spi.PoolClock;
 import io.otedama.spi.SharedCredentials;
 import java.nio.charset.StandardCharsets;
@@ -15,12 +16,10 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Verifies a bearer credential, whether it is an API key or a token. Thread-safe. */
 public final class Authenticator {
-    private static final Logger LOG = LoggerFactory.getLogger(Authenticator.class);
+    private static final Log LOG = Log.of(Authenticator.class);
 
     private static final ObjectMapper JSON = new ObjectMapper();
 

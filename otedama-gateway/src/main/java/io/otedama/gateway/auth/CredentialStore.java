@@ -9,6 +9,7 @@ import com.fasterxml.jackson.annotation.PropertyAccessor;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.otedama.error.PoolException;
+import io.otedama.internal.Log;
 import io.otedama.spi.PoolClock;
 import io.otedama.spi.SharedCredentials.Role;
 import java.io.IOException;
@@ -25,8 +26,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The persistent list of all issued keys and tokens, each with the credential that created it. Only listed credentials
@@ -34,7 +33,7 @@ import org.slf4j.LoggerFactory;
  * disk I/O.
  */
 final class CredentialStore {
-    private static final Logger LOG = LoggerFactory.getLogger(CredentialStore.class);
+    private static final Log LOG = Log.of(CredentialStore.class);
     static final ObjectMapper JSON = new ObjectMapper().setVisibility(PropertyAccessor.IS_GETTER, Visibility.NONE);
     private static final long SAVE_INTERVAL_MILLIS = 60_000;
 

@@ -1,5 +1,6 @@
 package io.otedama.gateway.http;
 
+import io.otedama.internal.Log;
 import io.otedama.security.AddressRange;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.net.SocketAddress;
@@ -12,8 +13,6 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Determines a request's client IP address: the peer's, or the forwarded one if the peer is a trusted reverse proxy. {@code
@@ -28,7 +27,7 @@ public final class Addresses {
     /** The headers by which reverse proxies name their client. */
     private static final List<String> PROXY_HEADERS = List.of(FORWARDED, "Forwarded", "X-Real-IP");
 
-    private static final Logger LOG = LoggerFactory.getLogger(Addresses.class);
+    private static final Log LOG = Log.of(Addresses.class);
 
     private final List<AddressRange> proxies;
     private final AtomicBoolean warned = new AtomicBoolean();

@@ -8,6 +8,7 @@ import io.otedama.gateway.auth.Caller;
 import io.otedama.gateway.auth.Watchers;
 import io.otedama.gateway.view.HistoryViews.BusyException;
 import io.otedama.gateway.view.PictureCache.NotStartedException;
+import io.otedama.internal.Log;
 import io.otedama.operator.FieldConflictException;
 import io.otedama.operator.OperatorHoldException;
 import io.otedama.security.RepeatLog;
@@ -24,15 +25,13 @@ import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Checks a request on the event loop, runs its handler on a worker thread, and writes the response back on the event loop. */
 final class ApiDispatcher {
     /** The path parameters that name an account or worker. The guard's routes also use the name as it was typed. */
     private static final List<String> NAME_PARAMETERS = List.of("account", "name");
 
-    private static final Logger LOG = LoggerFactory.getLogger(ApiDispatcher.class);
+    private static final Log LOG = Log.of(ApiDispatcher.class);
     private static final String BEARER = "Bearer ";
 
     /** Basic credentials are meant for a reverse proxy, which may forward the header. */

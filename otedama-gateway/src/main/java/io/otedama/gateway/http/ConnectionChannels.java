@@ -1,10 +1,10 @@
 package io.otedama.gateway.http;
 
 import io.netty.channel.Channel;
+import io.otedama.internal.Log;
 import io.vertx.core.http.HttpConnection;
 import io.vertx.core.net.impl.ConnectionBase;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.LoggerFactory;
 
 /** Finds the Netty channel of an HTTP connection, for which Vert.x has no public API. Thread-safe. */
 public interface ConnectionChannels {
@@ -23,7 +23,7 @@ public interface ConnectionChannels {
         if (vertx.isExported(internals, gateway)) {
             return connection -> connection instanceof ConnectionBase base ? base.channel() : null;
         }
-        LoggerFactory.getLogger(ConnectionChannels.class)
+        Log.of(ConnectionChannels.class)
                 .warn(
                         "The mounted gateway closes every WebSocket, because it cannot enforce their limits. Start Java"
                                 + " with --add-exports {}/{}={}",

@@ -2,6 +2,7 @@ package io.otedama.gateway.notify;
 
 import io.otedama.PoolHealth;
 import io.otedama.annotation.Internal;
+import io.otedama.internal.Log;
 import io.otedama.internal.Threads;
 import io.otedama.security.RepeatLog;
 import io.otedama.spi.ShareJournal;
@@ -12,7 +13,6 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
-import org.slf4j.LoggerFactory;
 
 /**
  * Replaces the {@link Notifier} on a cluster node that is not the leader. While another node is the leader, that node
@@ -21,7 +21,7 @@ import org.slf4j.LoggerFactory;
  */
 @Internal
 public final class FollowerNotifier implements AutoCloseable {
-    private static final RepeatLog REPEAT_LOG = new RepeatLog(LoggerFactory.getLogger(Notifier.class));
+    private static final RepeatLog REPEAT_LOG = new RepeatLog(Log.of(Notifier.class));
 
     private final Supplier<PoolHealth> health;
     private final BooleanSupplier isFollower;

@@ -9,6 +9,7 @@ import io.otedama.gateway.notify.Delivery.DeliveryRejectedException;
 import io.otedama.gateway.notify.Delivery.DeliveryRejectedException.Scope;
 import io.otedama.gateway.notify.NotifyTarget.Form;
 import io.otedama.gateway.view.PoolCard;
+import io.otedama.internal.Log;
 import io.otedama.internal.Sha256;
 import io.otedama.security.RepeatLog;
 import io.otedama.spi.PoolClock;
@@ -41,8 +42,6 @@ import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.UnaryOperator;
 import javax.crypto.spec.SecretKeySpec;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Posts notifications to a webhook, ntfy, Discord or Telegram. It follows no redirects, so that only the operator decides
@@ -52,7 +51,7 @@ final class HttpDelivery implements Delivery {
     /** The header that carries the HMAC-SHA256 of the body, keyed with the target's secret. */
     static final String SIGNATURE_HEADER = "Otedama-Signature";
 
-    private static final Logger LOG = LoggerFactory.getLogger(HttpDelivery.class);
+    private static final Log LOG = Log.of(HttpDelivery.class);
     private static final String VERSION = PoolCard.of("").version();
     private static final String TELEGRAM = "https://api.telegram.org";
     private static final ObjectMapper JSON = new ObjectMapper();

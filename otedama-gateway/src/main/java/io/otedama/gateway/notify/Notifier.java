@@ -7,6 +7,7 @@ import io.otedama.error.PoolException;
 import io.otedama.gateway.alert.Channel;
 import io.otedama.gateway.alert.CustomerAlerts;
 import io.otedama.gateway.alert.Subscriptions;
+import io.otedama.internal.Log;
 import io.otedama.internal.SafeClose;
 import io.otedama.internal.Threads;
 import io.otedama.security.RepeatLog;
@@ -26,8 +27,6 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Sends a pool's notifications to {@link NotifyTarget}s. It reads the journal on its own threads and never delays the pool.
@@ -38,7 +37,7 @@ public final class Notifier implements AutoCloseable {
     static final long POLL_MS = 1_000;
     static final long CLOSE_TIMEOUT_MS = 5_000;
 
-    private static final Logger LOG = LoggerFactory.getLogger(Notifier.class);
+    private static final Log LOG = Log.of(Notifier.class);
     private static final String NAME = "news";
 
     private final Pool pool;

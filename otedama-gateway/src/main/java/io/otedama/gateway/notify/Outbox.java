@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.otedama.gateway.notify.HealthNotifications.ReportedIssue;
 import io.otedama.gateway.notify.Notification.Kind;
+import io.otedama.internal.Log;
 import io.otedama.internal.WholeFile;
 import io.otedama.spi.PoolClock;
 import java.io.IOException;
@@ -20,8 +21,6 @@ import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The queue of undelivered notifications for all recipients. It is saved to disk, together with the position up to
@@ -32,7 +31,7 @@ import org.slf4j.LoggerFactory;
  * the operator when the disk hangs.
  */
 final class Outbox implements AutoCloseable {
-    private static final Logger LOG = LoggerFactory.getLogger(Outbox.class);
+    private static final Log LOG = Log.of(Outbox.class);
     private static final ObjectMapper JSON = new ObjectMapper();
 
     /** The maximum number of records that must be reread after a crash. */

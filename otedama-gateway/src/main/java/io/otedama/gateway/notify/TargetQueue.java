@@ -5,6 +5,7 @@ import io.otedama.gateway.notify.Delivery.DeliveryRejectedException.Scope;
 import io.otedama.gateway.notify.Notification.Kind;
 import io.otedama.gateway.notify.NotifyTarget.Form;
 import io.otedama.internal.Backoff;
+import io.otedama.internal.Log;
 import io.otedama.internal.Threads;
 import io.otedama.security.RepeatLog;
 import io.otedama.spi.ComponentHealth;
@@ -20,8 +21,6 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Sends the queued notifications of one recipient ({@link NotifyTarget}), such as a webhook or an e-mail address. Each
@@ -39,7 +38,7 @@ final class TargetQueue implements AutoCloseable {
     /** A message is dropped after this many permanent rejections. */
     static final int MAX_REJECTIONS = 3;
 
-    private static final Logger LOG = LoggerFactory.getLogger(TargetQueue.class);
+    private static final Log LOG = Log.of(TargetQueue.class);
     private static final RepeatLog REPEAT_LOG = new RepeatLog(LOG);
     private static final String NAME = "receiver";
     private static final long POLL_MS = 500;

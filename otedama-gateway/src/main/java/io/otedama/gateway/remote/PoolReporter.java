@@ -9,6 +9,7 @@ import io.otedama.event.PoolListener;
 import io.otedama.gateway.view.EventRing;
 import io.otedama.gateway.view.EventView;
 import io.otedama.gateway.view.PoolSource;
+import io.otedama.internal.Log;
 import io.otedama.internal.Threads;
 import io.otedama.security.RepeatLog;
 import io.otedama.spi.AccountIssue;
@@ -20,8 +21,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Writes the pool's live state to a {@link ReportStore} every second, for gateways on other hosts. The worker and block lists
@@ -34,7 +33,7 @@ public final class PoolReporter implements PoolListener, AutoCloseable {
     static final String LISTS_REPORT = "lists";
     static final String ACCOUNT_EVENTS_REPORT = "account-events";
 
-    private static final Logger LOG = LoggerFactory.getLogger(PoolReporter.class);
+    private static final Log LOG = Log.of(PoolReporter.class);
     private static final long PERIOD_MS = 1_000;
     private static final long CLOSE_TIMEOUT_MS = 2_000;
 

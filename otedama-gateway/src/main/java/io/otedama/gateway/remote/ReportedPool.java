@@ -16,6 +16,7 @@ import io.otedama.gateway.view.KnownAccounts;
 import io.otedama.gateway.view.PoolCard;
 import io.otedama.gateway.view.PoolSource;
 import io.otedama.gateway.view.SourceView;
+import io.otedama.internal.Log;
 import io.otedama.internal.Threads;
 import io.otedama.security.RepeatLog;
 import io.otedama.spi.AccountIssue;
@@ -34,15 +35,13 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * A {@link PoolSource} for a pool on another host, backed by its query store and its reports. Thread-safe; its own thread
  * polls for reports from {@link #start} to {@link #close}.
  */
 public final class ReportedPool implements PoolSource, AutoCloseable {
-    private static final Logger LOG = LoggerFactory.getLogger(ReportedPool.class);
+    private static final Log LOG = Log.of(ReportedPool.class);
     private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
     private static final long CLOSE_TIMEOUT_MS = 10_000;
 

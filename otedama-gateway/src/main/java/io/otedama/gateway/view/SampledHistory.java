@@ -1,6 +1,7 @@
 package io.otedama.gateway.view;
 
 import io.otedama.gateway.view.HistoryViews.SeriesView;
+import io.otedama.internal.Log;
 import io.otedama.internal.WholeFile;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
@@ -17,8 +18,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Hashrate history per worker, which the query store does not keep. It is sampled every five minutes into one ring buffer per
@@ -31,7 +30,7 @@ public final class SampledHistory {
     /** The name under which the whole pool is sampled; no worker has it. */
     static final String POOL = "";
 
-    private static final Logger LOG = LoggerFactory.getLogger(SampledHistory.class);
+    private static final Log LOG = Log.of(SampledHistory.class);
     private static final int FORMAT = 1;
     private static final int MAX_WORKERS = 20_000;
 

@@ -13,6 +13,7 @@ import io.otedama.gateway.view.EventRing;
 import io.otedama.gateway.view.EventView;
 import io.otedama.gateway.view.MinerDetailView;
 import io.otedama.gateway.view.PoolViews;
+import io.otedama.internal.Log;
 import io.otedama.security.RepeatLog;
 import io.otedama.spi.PoolClock;
 import java.net.InetAddress;
@@ -29,8 +30,6 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Holds all WebSocket clients, handles their messages and broadcasts updates. Thread-safe; {@link #tick} must be called from
@@ -52,7 +51,7 @@ public final class LiveHub {
     static final int GOING_AWAY = 1001;
 
     private static final String NO_SCOPE = "this topic needs a token with the required scope";
-    private static final Logger LOG = LoggerFactory.getLogger(LiveHub.class);
+    private static final Log LOG = Log.of(LiveHub.class);
 
     private final ApiContext apiContext;
     private final PoolViews views;

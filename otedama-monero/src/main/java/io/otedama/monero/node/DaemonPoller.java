@@ -1,13 +1,12 @@
 package io.otedama.monero.node;
 
 import io.otedama.error.NodeException;
+import io.otedama.internal.Log;
 import io.otedama.monero.rpc.SyncState;
 import io.otedama.spi.ComponentHealth;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Polls one daemon for its chain tip and fetches its templates, because {@code monerod} has no long poll. Each daemon
@@ -15,7 +14,7 @@ import org.slf4j.LoggerFactory;
  * thread-safe.
  */
 final class DaemonPoller {
-    private static final Logger LOG = LoggerFactory.getLogger(DaemonPoller.class);
+    private static final Log LOG = Log.of(DaemonPoller.class);
 
     /** The template refresh interval, which determines how soon new transactions and their fees reach the miners. */
     private static final long TEMPLATE_REFRESH_NS = TimeUnit.SECONDS.toNanos(10);

@@ -5,6 +5,7 @@ import io.otedama.chain.Hash256;
 import io.otedama.chain.Network;
 import io.otedama.error.ConfigurationException;
 import io.otedama.error.NodeException;
+import io.otedama.internal.Log;
 import io.otedama.internal.Threads;
 import io.otedama.monero.chain.MoneroAddresses;
 import io.otedama.monero.randomx.RandomX;
@@ -30,12 +31,10 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** One or more {@code monerod} of the same network, with failover. Found blocks go to all of them. Thread-safe. */
 public final class MoneroNode implements CoinNode {
-    private static final Logger LOG = LoggerFactory.getLogger(MoneroNode.class);
+    private static final Log LOG = Log.of(MoneroNode.class);
     private static final String NAME = "node";
     private static final long POLL_NS = TimeUnit.MILLISECONDS.toNanos(500);
     private static final long CLOSE_TIMEOUT_MS = 5_000;

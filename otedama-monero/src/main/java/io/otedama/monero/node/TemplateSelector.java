@@ -1,13 +1,12 @@
 package io.otedama.monero.node;
 
+import io.otedama.internal.Log;
 import io.otedama.monero.node.DaemonPoller.Work;
 import io.otedama.monero.randomx.RandomX;
 import io.otedama.spi.TemplateListener;
 import io.otedama.spi.TemplateUpdate;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Publishes the template of the daemon with the most chain work, preferring the earlier of equal ones. The template's
@@ -15,7 +14,7 @@ import org.slf4j.LoggerFactory;
  * withdrawn, because a daemon that has not been upgraded would offer work on a dead chain. Thread-safe.
  */
 final class TemplateSelector {
-    private static final Logger LOG = LoggerFactory.getLogger(TemplateSelector.class);
+    private static final Log LOG = Log.of(TemplateSelector.class);
 
     private final List<DaemonPoller> pollers;
     private final RandomX randomX;

@@ -1,6 +1,7 @@
 package io.otedama.monero.randomx;
 
 import io.otedama.error.ConfigurationException;
+import io.otedama.internal.Log;
 import io.otedama.internal.Threads;
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
@@ -9,8 +10,6 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.concurrent.ExecutorService;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Keeps the previous, current and next RandomX seed ready, so that no share ever waits for a seed to be prepared. In
@@ -21,7 +20,7 @@ public final class RandomX implements AutoCloseable {
     /** The name by which the system finds {@code librandomx}. */
     public static final String SYSTEM_LIBRARY = "randomx";
 
-    private static final Logger LOG = LoggerFactory.getLogger(RandomX.class);
+    private static final Log LOG = Log.of(RandomX.class);
     private static final int MAX_CACHED_SEEDS = 3;
     private static final long CLOSE_TIMEOUT_MS = 10_000;
 

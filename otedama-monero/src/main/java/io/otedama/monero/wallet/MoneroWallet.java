@@ -8,6 +8,7 @@ import io.otedama.error.ConfigurationException;
 import io.otedama.error.NodeException;
 import io.otedama.error.WalletException;
 import io.otedama.error.WalletException.Reason;
+import io.otedama.internal.Log;
 import io.otedama.monero.chain.TransactionBlob;
 import io.otedama.monero.rpc.MoneroRpcException;
 import io.otedama.monero.wallet.Daemon.Transaction;
@@ -41,8 +42,6 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * A {@link Wallet} on account 0 of {@code monero-wallet-rpc}. An input is identified by its key image, as {@code
@@ -50,7 +49,7 @@ import org.slf4j.LoggerFactory;
  * secret. Called by one thread at a time, except for {@link #health} and {@link #close}.
  */
 public final class MoneroWallet implements Wallet, AutoCloseable {
-    private static final Logger LOG = LoggerFactory.getLogger(MoneroWallet.class);
+    private static final Log LOG = Log.of(MoneroWallet.class);
     private static final String COMPONENT = "wallet";
 
     /** Outputs are spendable at this depth, because the network treats deeper reorganisations as exceptional. */

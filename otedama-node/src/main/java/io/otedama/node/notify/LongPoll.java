@@ -4,12 +4,11 @@ import io.otedama.chain.Hash256;
 import io.otedama.error.ErrorHandler;
 import io.otedama.error.NodeException;
 import io.otedama.internal.Backoff;
+import io.otedama.internal.Log;
 import io.otedama.internal.Threads;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Keeps one long poll open at the active daemon, on a single thread. It polls the latest target passed to {@link
@@ -17,7 +16,7 @@ import org.slf4j.LoggerFactory;
  * a template and calls {@code follow} with the new tip, so there is at most one hint per fetch.
  */
 public final class LongPoll implements AutoCloseable {
-    private static final Logger LOG = LoggerFactory.getLogger(LongPoll.class);
+    private static final Log LOG = Log.of(LongPoll.class);
     private static final String THREAD_NAME = "otedama-node-longpoll";
     private static final long CLOSE_TIMEOUT_MS = TimeUnit.SECONDS.toMillis(5);
     private static final long JOIN_MS = 50;

@@ -5,6 +5,7 @@ import io.otedama.chain.Hex;
 import io.otedama.error.ErrorHandler;
 import io.otedama.error.NodeException;
 import io.otedama.internal.LittleEndian;
+import io.otedama.internal.Log;
 import java.net.Inet4Address;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
@@ -15,8 +16,6 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.zeromq.SocketType;
 import org.zeromq.ZContext;
 import org.zeromq.ZMQ;
@@ -32,7 +31,7 @@ import org.zeromq.ZMQ;
  * </pre>
  */
 final class ZmqFeed {
-    private static final Logger LOG = LoggerFactory.getLogger(ZmqFeed.class);
+    private static final Log LOG = Log.of(ZmqFeed.class);
 
     static final String TOPIC = "hashblock";
 

@@ -8,14 +8,13 @@ import io.github.resilience4j.core.IntervalFunction;
 import io.otedama.annotation.Internal;
 import io.otedama.error.NodeException;
 import io.otedama.error.PoolException;
+import io.otedama.internal.Log;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.time.ZoneOffset;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The circuit breaker of one daemon. After repeated failures it blocks further calls, lets a single probe through after
@@ -31,7 +30,7 @@ import org.slf4j.LoggerFactory;
  */
 @Internal
 public final class CallCircuit implements CallGate {
-    private static final Logger LOG = LoggerFactory.getLogger(CallCircuit.class);
+    private static final Log LOG = Log.of(CallCircuit.class);
     private static final int HALF_OPEN_PROBES = 1;
     private static final int PERCENT = 100;
 

@@ -3,6 +3,7 @@ package io.otedama.node.wallet;
 import io.otedama.chain.Address;
 import io.otedama.chain.Network;
 import io.otedama.internal.BoundedFile;
+import io.otedama.internal.Log;
 import io.otedama.spi.PaymentOutput;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -12,8 +13,6 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The change address of the next payment, reused by every attempt until a transaction that pays it is broadcast.
@@ -23,7 +22,7 @@ import org.slf4j.LoggerFactory;
  * find the change beyond that gap. Not thread-safe.
  */
 final class ChangeAddress {
-    private static final Logger LOG = LoggerFactory.getLogger(ChangeAddress.class);
+    private static final Log LOG = Log.of(ChangeAddress.class);
 
     private final WalletRpc rpc;
     private final Network network;

@@ -1,12 +1,11 @@
 package io.otedama.node.wallet;
 
 import io.otedama.error.WalletException;
+import io.otedama.internal.Log;
 import io.otedama.node.rpc.RpcException;
 import java.util.Arrays;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Unlocks an encrypted wallet for a single call. The wallet is locked again straight afterwards, even if the call fails
@@ -16,7 +15,7 @@ final class KeyUnlock {
     /** The wallet locks itself after this time if the process dies during the call. */
     static final int UNLOCK_SECONDS = 10;
 
-    private static final Logger LOG = LoggerFactory.getLogger(CoreWallet.class);
+    private static final Log LOG = Log.of(CoreWallet.class);
 
     private final WalletRpc rpc;
     private final @Nullable Supplier<char[]> passphrase;

@@ -3,6 +3,7 @@ package io.otedama.p2p.dht;
 import io.netty.buffer.Unpooled;
 import io.netty.handler.codec.CorruptedFrameException;
 import io.otedama.chain.Hex;
+import io.otedama.internal.Log;
 import io.otedama.internal.WholeFile;
 import io.otedama.p2p.wire.SignedRecord;
 import java.io.IOException;
@@ -12,8 +13,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Saves the last known addresses of other pools in a file, so that they can be found after a restart without asking
@@ -27,7 +26,7 @@ public final class AddressBook {
     /** The maximum number of records in the file. */
     public static final int MAX_RECORDS = 1_000;
 
-    private static final Logger LOG = LoggerFactory.getLogger(AddressBook.class);
+    private static final Log LOG = Log.of(AddressBook.class);
     private static final long MAX_FILE_BYTES = 4L * 1024 * 1024;
 
     private final Path file;

@@ -8,6 +8,7 @@ import io.netty.handler.ssl.SslHandler;
 import io.netty.handler.ssl.SslHandshakeCompletionEvent;
 import io.netty.handler.timeout.IdleState;
 import io.netty.handler.timeout.IdleStateEvent;
+import io.otedama.internal.Log;
 import io.otedama.p2p.wire.LinkMessage;
 import io.otedama.p2p.wire.LinkMessage.Hello;
 import io.otedama.p2p.wire.LinkMessage.Ping;
@@ -22,8 +23,6 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLPeerUnverifiedException;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Handles one peer connection: TLS handshake, key check, greeting, and then messages. Confined to its event loop,
@@ -39,7 +38,7 @@ final class LinkHandler extends SimpleChannelInboundHandler<ByteBuf> implements 
     static final String NOT_A_POOL =
             "that address is not a pool's federation.listen port: correct the address or the port";
 
-    private static final Logger LOG = LoggerFactory.getLogger(LinkHandler.class);
+    private static final Log LOG = Log.of(LinkHandler.class);
 
     private final Links links;
     private final SocketChannel channel;

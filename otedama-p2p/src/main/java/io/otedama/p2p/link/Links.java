@@ -14,6 +14,7 @@ import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.netty.channel.socket.nio.NioSocketChannel;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import io.otedama.error.ConfigurationException;
+import io.otedama.internal.Log;
 import io.otedama.internal.RecentMap;
 import io.otedama.p2p.wire.LinkMessage;
 import io.otedama.p2p.wire.LookupMessage;
@@ -36,7 +37,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.LoggerFactory;
 
 /**
  * Maintains one link to each peer pool: accepts inbound connections, makes outbound ones, and reconnects after a loss
@@ -58,7 +58,7 @@ public final class Links implements AutoCloseable {
     final HandshakeBudget handshakes = new HandshakeBudget(System.nanoTime());
 
     /** Rate-limited log for events that non-members cause or that peers cause repeatedly. */
-    final RepeatLog log = new RepeatLog(LoggerFactory.getLogger(Links.class));
+    final RepeatLog log = new RepeatLog(Log.of(Links.class));
 
     /** Identifies this process to its peers. */
     final long nonce = ThreadLocalRandom.current().nextLong();

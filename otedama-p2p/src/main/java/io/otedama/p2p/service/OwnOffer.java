@@ -2,6 +2,7 @@ package io.otedama.p2p.service;
 
 import io.otedama.chain.Hash256;
 import io.otedama.internal.Calls;
+import io.otedama.internal.Log;
 import io.otedama.p2p.link.Signer;
 import io.otedama.p2p.wire.ServiceOffer;
 import io.otedama.p2p.wire.SignedRecord;
@@ -10,8 +11,6 @@ import java.util.List;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Builds and signs this pool's offer to serve as a fallback for other pools' miners. Not thread-safe. */
 public final class OwnOffer {
@@ -22,7 +21,7 @@ public final class OwnOffer {
     static final long RENEW_INTERVAL_MS = 120_000;
 
     private static final int PERCENT = 100;
-    private static final Logger LOG = LoggerFactory.getLogger(OwnOffer.class);
+    private static final Log LOG = Log.of(OwnOffer.class);
 
     private final Signer signer;
     private final Hash256 scope;

@@ -4,6 +4,7 @@ import io.otedama.OfflineLedger;
 import io.otedama.coin.BackupGap;
 import io.otedama.error.ConfigurationException;
 import io.otedama.error.PoolException;
+import io.otedama.internal.Log;
 import io.otedama.internal.Threads;
 import io.otedama.pool.settings.BackupSettings;
 import io.otedama.pool.settings.DataDirectory;
@@ -28,8 +29,6 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Takes a cluster's continuous backup over for one of its nodes, and so ends the payments of all others. Not thread-safe.
@@ -40,7 +39,7 @@ import org.slf4j.LoggerFactory;
  * next start also searches the chain and the wallet for what the journal lacks.
  */
 public final class BackupFence implements AutoCloseable {
-    private static final Logger LOG = LoggerFactory.getLogger(BackupFence.class);
+    private static final Log LOG = Log.of(BackupFence.class);
 
     private final BackupStore store;
     private final Duration interval;

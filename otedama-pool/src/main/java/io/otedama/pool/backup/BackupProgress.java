@@ -1,6 +1,7 @@
 package io.otedama.pool.backup;
 
 import io.otedama.error.PoolException;
+import io.otedama.internal.Log;
 import io.otedama.spi.ComponentHealth;
 import io.otedama.spi.PoolClock;
 import io.otedama.spi.StorePosition;
@@ -8,15 +9,13 @@ import java.time.Duration;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * How far a continuous backup is, and what keeps it back. A record counts as backed up when the log has it and a complete base
  * precedes it. Thread-safe; futures are completed outside the lock, and after the position has advanced.
  */
 final class BackupProgress {
-    private static final Logger LOG = LoggerFactory.getLogger(BackupProgress.class);
+    private static final Log LOG = Log.of(BackupProgress.class);
     private static final String NAME = "backup";
     private static final Duration TOLERATED_LAG = Duration.ofMinutes(1);
 

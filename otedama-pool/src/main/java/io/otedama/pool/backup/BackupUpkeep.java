@@ -1,6 +1,7 @@
 package io.otedama.pool.backup;
 
 import io.otedama.internal.Backoff;
+import io.otedama.internal.Log;
 import io.otedama.internal.StoredTimes;
 import io.otedama.security.RepeatLog;
 import io.otedama.spi.PoolClock;
@@ -9,15 +10,13 @@ import java.time.Duration;
 import java.util.Set;
 import java.util.SplittableRandom;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Decides when a base is written and when the backup is proven, and replaces what a proof finds damaged. Only the clock makes
  * either due, so no number of callers can shorten the pause after a failure. Confined to one thread, apart from {@link #isDue}.
  */
 final class BackupUpkeep {
-    private static final Logger LOG = LoggerFactory.getLogger(BackupUpkeep.class);
+    private static final Log LOG = Log.of(BackupUpkeep.class);
     static final Duration PROOF_INTERVAL = Duration.ofHours(1);
     private static final Duration BASE_INTERVAL = Duration.ofDays(1);
 
@@ -28,7 +27,7 @@ final class BackupUpkeep {
     private static final Duration FULL_READ_INTERVAL = Duration.ofDays(1);
 
     private final BaseWriter bases;
-    private final BaseWriter.Log log;
+    private final BaseWriter.BaseLog log;
     private final @Nullable BackupProof proof;
     private final BackupProgress progress;
     private final PoolClock clock;
@@ -43,7 +42,7 @@ final class BackupUpkeep {
     /** @param proof null for a command, which only needs some complete base */
     BackupUpkeep(
             BaseWriter bases,
-            BaseWriter.Log log,
+            BaseWriter.BaseLog log,
             @Nullable BackupProof proof,
             BackupProgress progress,
             PoolClock clock) {

@@ -1,5 +1,6 @@
 package io.otedama.pool.backup;
 
+import io.otedama.internal.Log;
 import io.otedama.spi.JournalSource;
 import io.otedama.spi.PoolClock;
 import java.io.IOException;
@@ -10,16 +11,14 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Writes bases, and deletes what neither of the newest two needs. Confined to one thread. */
 final class BaseWriter {
-    private static final Logger LOG = LoggerFactory.getLogger(BaseWriter.class);
+    private static final Log LOG = Log.of(BaseWriter.class);
     private static final int KEPT_BASES = 2;
 
     /** The log that the bases belong to. */
-    interface Log {
+    interface BaseLog {
         /** Uploads the journal's durable records, and returns the log's end once they are confirmed. */
         LogLink sync() throws IOException;
 
@@ -39,7 +38,7 @@ final class BaseWriter {
     private final BackupStore store;
     private final JournalSource journal;
     private final Path data;
-    private final Log log;
+    private final BaseLog log;
     private final PoolClock clock;
 
     /** The chunks that were read back. It outlasts a failed attempt, so that the next one does not download them again. */
@@ -47,7 +46,7 @@ final class BaseWriter {
 
     private final Set<String> suspectChunks = new HashSet<>();
 
-    BaseWriter(BackupStore store, JournalSource journal, Path data, PoolClock clock, Log log) {
+    BaseWriter(BackupStore store, JournalSource journal, Path data, PoolClock clock, BaseLog log) {
         this.clock = clock;
         this.store = store;
         this.journal = journal;

@@ -3,6 +3,7 @@ package io.otedama.pool.backup;
 import io.otedama.error.ConfigurationException;
 import io.otedama.error.ErrorHandler;
 import io.otedama.error.PoolException;
+import io.otedama.internal.Log;
 import io.otedama.internal.Threads;
 import io.otedama.internal.Timeline;
 import io.otedama.pool.backup.LogWriter.SupersededException;
@@ -28,15 +29,13 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Copies a journal to a target for as long as its writer runs. One thread uploads the log, at an interval and whenever somebody
  * waits; another writes the bases and proves them. A target that fails or hangs delays only those who wait. Thread-safe.
  */
 public final class ContinuousBackup implements JournalBackup {
-    private static final Logger LOG = LoggerFactory.getLogger(ContinuousBackup.class);
+    private static final Log LOG = Log.of(ContinuousBackup.class);
     private static final String NAME = "backup";
     private static final Duration LAST_UPLOAD_WAIT = Duration.ofSeconds(3);
     private static final long CLOSE_WAIT_MS = 1_000;
@@ -413,7 +412,7 @@ public final class ContinuousBackup implements JournalBackup {
         Threads.shutdownAndWait(upkeepThread, CLOSE_WAIT_MS);
     }
 
-    private final class LogOfBases implements BaseWriter.Log {
+    private final class LogOfBases implements BaseWriter.BaseLog {
         @Override
         public LogLink sync() throws IOException {
             try {

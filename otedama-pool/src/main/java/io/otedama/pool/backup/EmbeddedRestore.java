@@ -3,6 +3,7 @@ package io.otedama.pool.backup;
 import io.otedama.error.ConfigurationException;
 import io.otedama.error.JournalException;
 import io.otedama.error.PoolException;
+import io.otedama.internal.Log;
 import io.otedama.pool.input.Problems;
 import io.otedama.pool.settings.BackupSettings;
 import io.otedama.pool.settings.CustomStores;
@@ -13,12 +14,10 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Objects;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Restores the continuous backup of an embedded pool, whose journal and target may be objects of its application. */
 public final class EmbeddedRestore {
-    private static final Logger LOG = LoggerFactory.getLogger(EmbeddedRestore.class);
+    private static final Log LOG = Log.of(EmbeddedRestore.class);
 
     private EmbeddedRestore() {}
 

@@ -2,6 +2,7 @@ package io.otedama.pool.backup;
 
 import io.otedama.error.JournalException;
 import io.otedama.internal.Directories;
+import io.otedama.internal.Log;
 import io.otedama.internal.SafeClose;
 import io.otedama.spi.ShareJournal;
 import io.otedama.storage.journal.Durability;
@@ -14,15 +15,13 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * A copy of an application's journal in the built-in format. With it, every backup has one format, and a base uploads only
  * the files that are new. It is updated for each base, and rebuilt if it is damaged or has another history. Thread-safe.
  */
 final class JournalMirror implements AutoCloseable {
-    private static final Logger LOG = LoggerFactory.getLogger(JournalMirror.class);
+    private static final Log LOG = Log.of(JournalMirror.class);
 
     private final ShareJournal original;
     private final Path directory;

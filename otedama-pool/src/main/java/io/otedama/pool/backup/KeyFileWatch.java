@@ -1,5 +1,6 @@
 package io.otedama.pool.backup;
 
+import io.otedama.internal.Log;
 import io.otedama.internal.WholeFile;
 import io.otedama.pool.settings.DataDirectory;
 import io.otedama.security.RepeatLog;
@@ -15,7 +16,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.LoggerFactory;
 
 /**
  * Reads the key files for the backup, and substitutes the last good content for one that is missing, empty or unreadable.
@@ -26,7 +26,7 @@ import org.slf4j.LoggerFactory;
  * credentials always count, because the old ones would undo later revocations.
  */
 final class KeyFileWatch {
-    private final RepeatLog repeats = new RepeatLog(LoggerFactory.getLogger(KeyFileWatch.class));
+    private final RepeatLog repeats = new RepeatLog(Log.of(KeyFileWatch.class));
     private final Path data;
     private final Path copies;
     private final List<Key> keys;

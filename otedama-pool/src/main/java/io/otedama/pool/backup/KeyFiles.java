@@ -1,5 +1,6 @@
 package io.otedama.pool.backup;
 
+import io.otedama.internal.Log;
 import io.otedama.internal.WholeFile;
 import io.otedama.ledger.StateReader;
 import io.otedama.ledger.StateWriter;
@@ -12,8 +13,6 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The keys and credentials in a data directory. They travel with the log, because a revoked credential must not come back
@@ -22,7 +21,7 @@ import org.slf4j.LoggerFactory;
  * @param contents by file name; a file that does not exist has no entry
  */
 record KeyFiles(Map<String, ByteBuffer> contents) {
-    private static final Logger LOG = LoggerFactory.getLogger(KeyFiles.class);
+    private static final Log LOG = Log.of(KeyFiles.class);
 
     static final String TOKEN_KEY = "gateway-token-key.json";
     static final String REVOKED_TOKENS = "gateway-revoked.json";

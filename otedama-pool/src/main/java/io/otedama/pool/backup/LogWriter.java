@@ -6,6 +6,7 @@ import io.otedama.activity.Position;
 import io.otedama.error.ConfigurationException;
 import io.otedama.error.JournalException;
 import io.otedama.error.PoolException;
+import io.otedama.internal.Log;
 import io.otedama.internal.SafeClose;
 import io.otedama.internal.Threads;
 import io.otedama.security.RepeatLog;
@@ -24,15 +25,13 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Claims a target and appends the journal's records to its log. The journal is the only queue, so after any failure the next
  * call continues where this one stopped. Confined to the backup's thread, unless a method says otherwise.
  */
 final class LogWriter implements AutoCloseable {
-    private static final Logger LOG = LoggerFactory.getLogger(LogWriter.class);
+    private static final Log LOG = Log.of(LogWriter.class);
 
     /** How long a higher claim without an upload may take to be withdrawn, which needs three requests. */
     private static final Duration RIVAL_WAIT = Duration.ofSeconds(5);

@@ -3,6 +3,7 @@ package io.otedama.pool.backup;
 import io.otedama.chain.Hash256;
 import io.otedama.error.ConfigurationException;
 import io.otedama.error.JournalException;
+import io.otedama.internal.Log;
 import io.otedama.internal.Threads;
 import io.otedama.internal.WholeFile;
 import io.otedama.pool.settings.DataDirectory;
@@ -16,15 +17,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Notes a recent record of an application's journal in the data directory, by which the next start recognises an empty, older
  * or foreign journal. It follows a running pool, because a journal is most likely to be replaced after a crash. Thread-safe.
  */
 final class PositionFile implements AutoCloseable {
-    private static final Logger LOG = LoggerFactory.getLogger(PositionFile.class);
+    private static final Log LOG = Log.of(PositionFile.class);
     private static final long INTERVAL_MS = 1_000;
     private static final long CLOSE_WAIT_MS = 3_000;
 

@@ -1,15 +1,14 @@
 package io.otedama.pool.backup;
 
+import io.otedama.internal.Log;
 import io.otedama.spi.PoolClock;
 import java.time.Duration;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** The age and the outcome of this writer's {@link BackupProof}. Thread-safe. */
 final class ProofStatus {
-    private static final Logger LOG = LoggerFactory.getLogger(ProofStatus.class);
+    private static final Log LOG = Log.of(ProofStatus.class);
     private static final Duration TOLERATED_AGE = BackupUpkeep.PROOF_INTERVAL.multipliedBy(3);
 
     private final PoolClock clock;

@@ -1,6 +1,7 @@
 package io.otedama.pool.backup;
 
 import io.otedama.error.ConfigurationException;
+import io.otedama.internal.Log;
 import io.otedama.internal.Threads;
 import io.otedama.spi.PoolClock;
 import java.io.IOException;
@@ -11,15 +12,13 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Keeps a restored copy from taking a target over while its original is running. Every writer extends the log at the interval
  * that its claim names, so a log that stands still for longer has no writer. Thread-safe.
  */
 final class WriterWatch {
-    private static final Logger LOG = LoggerFactory.getLogger(WriterWatch.class);
+    private static final Log LOG = Log.of(WriterWatch.class);
     private static final Pattern INTERVAL = Pattern.compile(", uploading every (\\d{1,2}) s$");
     private static final Duration MARGIN = Duration.ofSeconds(2);
 

@@ -2,6 +2,7 @@ package io.otedama.pool.check;
 
 import io.otedama.chain.Network;
 import io.otedama.error.NodeException;
+import io.otedama.internal.Log;
 import io.otedama.node.CoreNode;
 import io.otedama.node.DaemonAge;
 import io.otedama.node.rpc.CoinRpc;
@@ -21,12 +22,10 @@ import java.util.List;
 import java.util.Objects;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Checks the nodes and the wallet of a Bitcoin-like coin over Bitcoin Core's RPC interface. */
 final class BitcoinCheck implements CoinCheck {
-    private static final Logger LOG = LoggerFactory.getLogger(BitcoinCheck.class);
+    private static final Log LOG = Log.of(BitcoinCheck.class);
     private static final int CONNECT_MS = 2_000;
 
     private final BitcoinSettings coin;

@@ -6,6 +6,7 @@ import io.otedama.error.JournalException;
 import io.otedama.error.PoolException;
 import io.otedama.funds.NewLedgerCheck;
 import io.otedama.internal.DetachedCall;
+import io.otedama.internal.Log;
 import io.otedama.internal.SafeClose;
 import io.otedama.pool.input.Problems;
 import io.otedama.pool.settings.DataDirectory;
@@ -26,8 +27,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Looks for an existing ledger in other directories when a pool is about to start with a new, empty one. A relative
@@ -43,7 +42,7 @@ public final class EarlierDataCheck {
 
     private static final String THREAD = "otedama-ledger-search";
 
-    private static final Logger LOG = LoggerFactory.getLogger(EarlierDataCheck.class);
+    private static final Log LOG = Log.of(EarlierDataCheck.class);
 
     private EarlierDataCheck() {}
 

@@ -3,6 +3,7 @@ package io.otedama.pool.check;
 import io.otedama.OfflineLedger;
 import io.otedama.chain.Address;
 import io.otedama.error.PoolException;
+import io.otedama.internal.Log;
 import io.otedama.pool.input.Problems;
 import io.otedama.pool.settings.DataDirectory;
 import io.otedama.pool.settings.PoolSettings;
@@ -13,8 +14,6 @@ import io.otedama.storage.snapshot.FileLedgerStore;
 import java.nio.file.Path;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Finds a ledger that the pool no longer opens. Only a pool with {@code payout} has a default data directory, so
@@ -24,7 +23,7 @@ public final class IgnoredLedger {
     private static final String REMEDY = "Set payout again and restart the pool. To end payouts on purpose, set payout"
             + " to none. If that ledger is another pool's, set data to a new directory";
 
-    private static final Logger LOG = LoggerFactory.getLogger(IgnoredLedger.class);
+    private static final Log LOG = Log.of(IgnoredLedger.class);
 
     private IgnoredLedger() {}
 

@@ -8,6 +8,7 @@ import io.otedama.error.ConfigurationException;
 import io.otedama.error.JournalException;
 import io.otedama.error.StoreException;
 import io.otedama.internal.Directories;
+import io.otedama.internal.Log;
 import io.otedama.internal.StoreFailure;
 import io.otedama.payout.PayoutTerms;
 import io.otedama.pool.input.Problems;
@@ -26,8 +27,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Checks that the pool can resume from the journal in its data directory and write to its PostgreSQL query store. It
@@ -36,7 +35,7 @@ import org.slf4j.LoggerFactory;
 final class JournalCheck {
     private static final String DATA = "data";
 
-    private static final Logger LOG = LoggerFactory.getLogger(JournalCheck.class);
+    private static final Log LOG = Log.of(JournalCheck.class);
 
     private final PoolSettings settings;
     private final Problems problems;

@@ -3,6 +3,7 @@ package io.otedama.pool.check;
 import io.otedama.error.ConfigurationException;
 import io.otedama.error.NodeException;
 import io.otedama.internal.ChainIds;
+import io.otedama.internal.Log;
 import io.otedama.node.CoreMergedNode;
 import io.otedama.node.CoreNode;
 import io.otedama.node.CoreNodeBuilder;
@@ -18,14 +19,12 @@ import io.otedama.pool.settings.MergedSettings;
 import io.otedama.pool.settings.PayingWallet;
 import io.otedama.spi.MergedWork;
 import java.util.List;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Checks the nodes and the wallet of one merge-mined chain. Blocks up to the RPC timeouts.
  */
 final class MergedCheck {
-    private static final Logger LOG = LoggerFactory.getLogger(MergedCheck.class);
+    private static final Log LOG = Log.of(MergedCheck.class);
 
     private final MergedSettings coin;
     private final Problems problems;

@@ -3,6 +3,7 @@ package io.otedama.pool.check;
 import io.otedama.chain.Hash256;
 import io.otedama.chain.Network;
 import io.otedama.error.NodeException;
+import io.otedama.internal.Log;
 import io.otedama.node.BlockTrial;
 import io.otedama.node.ChainSearch;
 import io.otedama.node.DaemonAge;
@@ -21,8 +22,6 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * What {@code check} learned from one node: its chain, sync state, version and block template.
@@ -43,7 +42,7 @@ record NodeReport(
         Work work,
         @Nullable NodeException failure,
         DaemonAge.@Nullable Doubt age) {
-    private static final Logger LOG = LoggerFactory.getLogger(NodeReport.class);
+    private static final Log LOG = Log.of(NodeReport.class);
     private static final String ISOLATED_HINT =
             ". If it never finishes syncing, it has no good peers, enforces a rule that other nodes "
                     + "do not, or its chain has stalled (docs/reference/chains.md)";

@@ -3,6 +3,7 @@ package io.otedama.pool.check;
 import io.otedama.chain.Network;
 import io.otedama.coin.PayoutSchemeChange;
 import io.otedama.error.ConfigurationException;
+import io.otedama.internal.Log;
 import io.otedama.p2p.Federation;
 import io.otedama.pipeline.HashTrial;
 import io.otedama.pool.console.CommandOutput;
@@ -18,15 +19,13 @@ import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Validates the settings against the host, the nodes and the wallet without starting a pool, for {@code check} and
  * {@code init}. Blocks up to the RPC time-outs; not thread-safe.
  */
 public final class PoolCheck {
-    private static final Logger LOG = LoggerFactory.getLogger(PoolCheck.class);
+    private static final Log LOG = Log.of(PoolCheck.class);
 
     private final PoolOptions options;
     private final CommandOutput output;

@@ -3,6 +3,7 @@ package io.otedama.pool.check;
 import io.otedama.chain.Network;
 import io.otedama.error.NodeException;
 import io.otedama.error.PoolException;
+import io.otedama.internal.Log;
 import io.otedama.node.rpc.JsonRpcClient;
 import io.otedama.node.rpc.NodeEndpoint;
 import io.otedama.node.rpc.RpcLimits;
@@ -34,15 +35,13 @@ import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Checks a regional server or a main pool: its key, the broker, and whether a server fits its main pool. It changes no
  * file, and does not disturb a running server of the same name. Blocks; not thread-safe.
  */
 final class RegionCheck {
-    private static final Logger LOG = LoggerFactory.getLogger(RegionCheck.class);
+    private static final Log LOG = Log.of(RegionCheck.class);
     private static final Duration REPLY_TIMEOUT = Duration.ofSeconds(30);
 
     private final PoolSettings settings;

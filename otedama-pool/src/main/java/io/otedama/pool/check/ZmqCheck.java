@@ -2,6 +2,7 @@ package io.otedama.pool.check;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.otedama.error.NodeException;
+import io.otedama.internal.Log;
 import io.otedama.node.rpc.JsonRpcClient;
 import io.otedama.node.rpc.NodeEndpoint;
 import io.otedama.node.rpc.RpcLimits;
@@ -10,8 +11,6 @@ import io.otedama.pool.settings.BitcoinSettings;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Finds {@code zmq} addresses at which a node publishes other topics than {@code hashblock}. Such a port accepts the
@@ -20,7 +19,7 @@ import org.slf4j.LoggerFactory;
  */
 final class ZmqCheck {
     private static final String HASHBLOCK = "pubhashblock";
-    private static final Logger LOG = LoggerFactory.getLogger(ZmqCheck.class);
+    private static final Log LOG = Log.of(ZmqCheck.class);
 
     private ZmqCheck() {}
 

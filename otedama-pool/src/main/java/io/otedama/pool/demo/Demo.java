@@ -8,6 +8,7 @@ import io.otedama.RegionStatus;
 import io.otedama.WorkerSnapshot;
 import io.otedama.chain.Amount;
 import io.otedama.chain.Network;
+import io.otedama.internal.Log;
 import io.otedama.pool.console.CommandOutput;
 import io.otedama.pool.console.LiveLine;
 import io.otedama.pool.console.StopSignal;
@@ -22,8 +23,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The single-pool demo: starts a chain, a pool and miners, mines until it is stopped and prints a summary.
@@ -33,7 +32,7 @@ import org.slf4j.LoggerFactory;
  * </pre>
  */
 final class Demo extends DemoRun {
-    private static final Logger LOG = LoggerFactory.getLogger(Demo.class);
+    private static final Log LOG = Log.of(Demo.class);
 
     /** The target block interval: slow enough to watch each block, and fast enough that three do not take long. */
     private static final long MILLIS_PER_BLOCK = 1_200;

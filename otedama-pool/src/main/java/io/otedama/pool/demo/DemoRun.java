@@ -2,6 +2,7 @@ package io.otedama.pool.demo;
 
 import io.otedama.error.PoolException;
 import io.otedama.internal.Directories;
+import io.otedama.internal.Log;
 import io.otedama.pool.console.CommandOutput;
 import io.otedama.pool.console.LiveLine;
 import io.otedama.pool.console.StopSignal;
@@ -10,8 +11,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The base class of the demos. It holds the settings, the miners' throttle and the output, and prints the final
@@ -20,7 +19,7 @@ import org.slf4j.LoggerFactory;
 abstract class DemoRun {
     static final Duration REDRAW_INTERVAL = Duration.ofMillis(500);
 
-    private static final Logger LOG = LoggerFactory.getLogger(DemoRun.class);
+    private static final Log LOG = Log.of(DemoRun.class);
 
     final DemoSettings settings;
     final CommandOutput output;

@@ -15,6 +15,7 @@ import io.otedama.error.ConfigProblem;
 import io.otedama.error.ConfigurationException;
 import io.otedama.error.PoolException;
 import io.otedama.internal.BoundedFile;
+import io.otedama.internal.Log;
 import io.otedama.internal.OptionalLibrary;
 import io.otedama.ledger.LedgerPosition;
 import io.otedama.payment.PayoutRun;
@@ -47,8 +48,6 @@ import java.util.Properties;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.atomic.AtomicBoolean;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * A complete mining pool inside your application: Stratum server, journal, ledger, payouts, dashboard and
@@ -74,7 +73,7 @@ import org.slf4j.LoggerFactory;
  * leader. At other times their methods throw {@link IllegalStateException}.
  */
 public final class Otedama implements AutoCloseable, PoolLauncher.Instance {
-    private static final Logger LOG = LoggerFactory.getLogger(Otedama.class);
+    private static final Log LOG = Log.of(Otedama.class);
 
     private final StopSignal stop = new StopSignal();
     private final CompletableFuture<Void> started = new CompletableFuture<>();

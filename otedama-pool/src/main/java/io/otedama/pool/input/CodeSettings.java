@@ -1,5 +1,6 @@
 package io.otedama.pool.input;
 
+import io.otedama.internal.Log;
 import io.otedama.pool.input.EnvironmentSettings.Text;
 import java.math.BigDecimal;
 import java.util.ArrayList;
@@ -14,8 +15,6 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Settings that an embedding application sets in Java code, stored under the dotted keys of {@code pool.yaml}. They
@@ -23,7 +22,7 @@ import org.slf4j.LoggerFactory;
  * both sources. Strings are taken literally: a password may contain <code>${</code> or a comma. Not thread-safe.
  */
 public final class CodeSettings {
-    private static final Logger LOG = LoggerFactory.getLogger(CodeSettings.class);
+    private static final Log LOG = Log.of(CodeSettings.class);
 
     /** The values in call order, so that the last call wins. A null value removes the key. */
     private final Map<String, @Nullable Object> values = new LinkedHashMap<>();

@@ -1,5 +1,6 @@
 package io.otedama.pool.input;
 
+import io.otedama.internal.Log;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -7,8 +8,6 @@ import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * A list of sections in which one key identifies each entry, as {@code chain} does in {@code merged}.
@@ -20,7 +19,7 @@ import org.slf4j.LoggerFactory;
  */
 public record NamedEntries(
         String key, String nameKey, UnaryOperator<String> canonical, Map<String, Set<String>> conflicts) {
-    private static final Logger LOG = LoggerFactory.getLogger(NamedEntries.class);
+    private static final Log LOG = Log.of(NamedEntries.class);
 
     /** Creates a list whose names have only one spelling. */
     public NamedEntries(String key, String nameKey, Map<String, Set<String>> conflicts) {

@@ -4,6 +4,7 @@ import io.otedama.chain.SavedText;
 import io.otedama.error.ConfigurationException;
 import io.otedama.error.MemoryShortage;
 import io.otedama.internal.BoundedFile;
+import io.otedama.internal.Log;
 import io.otedama.internal.MemoryBudget;
 import java.io.IOException;
 import java.io.StringReader;
@@ -20,8 +21,6 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.StreamSupport;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.yaml.snakeyaml.DumperOptions;
 import org.yaml.snakeyaml.LoaderOptions;
 import org.yaml.snakeyaml.Yaml;
@@ -47,7 +46,7 @@ public final class YamlFile {
     /** A parsed value takes hundreds of bytes, however short it is. */
     private static final long MAX_VALUES = MemoryBudget.SPARE_BYTES / 512;
 
-    private static final Logger LOG = LoggerFactory.getLogger(YamlFile.class);
+    private static final Log LOG = Log.of(YamlFile.class);
     private static final int MAX_DEPTH = 10;
 
     /** Matches from the start of a line to its value. */

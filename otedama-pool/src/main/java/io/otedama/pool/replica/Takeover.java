@@ -3,6 +3,7 @@ package io.otedama.pool.replica;
 import io.otedama.coin.BackupGap;
 import io.otedama.error.ConfigurationException;
 import io.otedama.error.PoolException;
+import io.otedama.internal.Log;
 import io.otedama.internal.Threads;
 import io.otedama.internal.WholeFile;
 import io.otedama.pool.backup.BackupAge;
@@ -26,8 +27,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Makes one node of a cluster that has lost its quorum the founder of a new one. Whoever holds the journal's lock runs it: the
@@ -45,7 +44,7 @@ import org.slf4j.LoggerFactory;
  * If it has, only a new command continues, or a supervisor's restarts would take the pool away during the cluster's next stop.
  */
 public final class Takeover {
-    private static final Logger LOG = LoggerFactory.getLogger(Takeover.class);
+    private static final Log LOG = Log.of(Takeover.class);
     private static final String UNFENCED = "unfenced";
     private static final String HALTED = "halted";
     private static final String UNFENCED_REMEDY =

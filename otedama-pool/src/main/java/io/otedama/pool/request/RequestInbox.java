@@ -7,6 +7,7 @@ import io.otedama.error.MemoryShortage;
 import io.otedama.error.PoolException;
 import io.otedama.internal.BoundedFile;
 import io.otedama.internal.Directories;
+import io.otedama.internal.Log;
 import io.otedama.internal.MemoryBudget;
 import io.otedama.internal.Threads;
 import io.otedama.pool.request.RequestCodec.Request;
@@ -21,12 +22,10 @@ import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Applies the operator actions that commands send to a running pool, one at a time and on its own thread. */
 public final class RequestInbox implements AutoCloseable {
-    private static final Logger LOG = LoggerFactory.getLogger(RequestInbox.class);
+    private static final Log LOG = Log.of(RequestInbox.class);
 
     /** A request takes several times its size while it is parsed. */
     private static final int MAX_REQUEST_BYTES = (int) Math.min(RequestCodec.MAX_BYTES, MemoryBudget.SPARE_BYTES / 6);

@@ -2,6 +2,7 @@ package io.otedama.pool.request;
 
 import io.otedama.error.PoolException;
 import io.otedama.internal.Directories;
+import io.otedama.internal.Log;
 import io.otedama.internal.Threads;
 import io.otedama.pool.settings.DataDirectory;
 import io.otedama.security.RepeatLog;
@@ -11,12 +12,10 @@ import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Passes the requests of {@code replica take-over} to the running cluster node, one at a time and on its own thread. */
 public final class TakeoverInbox implements AutoCloseable {
-    private static final Logger LOG = LoggerFactory.getLogger(TakeoverInbox.class);
+    private static final Log LOG = Log.of(TakeoverInbox.class);
     private static final String FENCED = "fenced";
     private static final String UNFENCED = "unfenced";
     private static final long POLL_MS = 250;

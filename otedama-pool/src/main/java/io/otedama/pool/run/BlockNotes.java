@@ -6,6 +6,7 @@ import io.otedama.block.BlockClaim;
 import io.otedama.error.PoolException;
 import io.otedama.internal.BoundedFile;
 import io.otedama.internal.Directories;
+import io.otedama.internal.Log;
 import io.otedama.merged.AuxPowRules;
 import io.otedama.pool.settings.DataDirectory;
 import java.io.IOException;
@@ -21,8 +22,6 @@ import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Passes block claims from a former cluster leader to the current one, so that a block found just before a failover is
@@ -35,7 +34,7 @@ import org.slf4j.LoggerFactory;
 public final class BlockNotes {
     private static final String CLAIM_GLOB = "*.claim";
     private static final Pattern MERGED = Pattern.compile("merged ([0-9]{1,9}) (\\S+)");
-    private static final Logger LOG = LoggerFactory.getLogger(BlockNotes.class);
+    private static final Log LOG = Log.of(BlockNotes.class);
 
     private BlockNotes() {}
 

@@ -3,6 +3,7 @@ package io.otedama.pool.run;
 import io.otedama.PoolHealth;
 import io.otedama.error.ConfigurationException;
 import io.otedama.error.PoolException;
+import io.otedama.internal.Log;
 import io.otedama.pool.backup.BackupFence;
 import io.otedama.pool.console.CommandOutput;
 import io.otedama.pool.console.StopSignal;
@@ -36,15 +37,13 @@ import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * A node of a high-availability cluster. Each time it becomes the leader it assembles a pool, which the caller must
  * close when the leadership ends. Not thread-safe, except for {@link #health}.
  */
 public final class ClusterNode implements AutoCloseable {
-    private static final Logger LOG = LoggerFactory.getLogger(ClusterNode.class);
+    private static final Log LOG = Log.of(ClusterNode.class);
     private static final Duration JOIN_RETRY_DELAY = Duration.ofSeconds(1);
     private static final Duration BACKUP_WAIT = Duration.ofSeconds(3);
 

@@ -3,15 +3,14 @@ package io.otedama.pool.run;
 import io.otedama.chain.CoinUnit;
 import io.otedama.event.PoolEvent;
 import io.otedama.event.PoolListener;
+import io.otedama.internal.Log;
 import io.otedama.security.RepeatLog;
 import java.time.Instant;
 import java.util.function.Supplier;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Logs blocks, bans, alarms and changes of payout addresses. Runs on the pool's event thread. */
 public final class EventLog implements PoolListener {
-    private static final Logger LOG = LoggerFactory.getLogger(EventLog.class);
+    private static final Log LOG = Log.of(EventLog.class);
 
     private final RepeatLog repeatLog = new RepeatLog(LOG);
 

@@ -1,5 +1,6 @@
 package io.otedama.pool.run;
 
+import io.otedama.internal.Log;
 import io.otedama.internal.Threads;
 import io.otedama.internal.WholeFile;
 import io.otedama.p2p.Federation;
@@ -13,8 +14,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Keeps the state of the peer pools in a JSON file next to the federation key, for {@code federation show} to read.
@@ -31,7 +30,7 @@ public final class FederationStatusFile implements AutoCloseable {
 
     private static final long WRITE_INTERVAL_MS = 1_000;
     private static final long CLOSE_WAIT_MS = 5_000;
-    private static final Logger LOG = LoggerFactory.getLogger(FederationStatusFile.class);
+    private static final Log LOG = Log.of(FederationStatusFile.class);
 
     private final Federation federation;
     private final Path file;

@@ -2,6 +2,7 @@ package io.otedama.pool.run;
 
 import io.otedama.error.PoolException;
 import io.otedama.gateway.notify.FollowerNotifier;
+import io.otedama.internal.Log;
 import io.otedama.internal.SafeClose;
 import io.otedama.internal.Threads;
 import io.otedama.internal.Timeline;
@@ -22,8 +23,6 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The services of a cluster node while it is a follower. It serves health and metrics, keeps ledger snapshots and its
@@ -31,7 +30,7 @@ import org.slf4j.LoggerFactory;
  * the cluster has no leader.
  */
 final class FollowerServices implements AutoCloseable {
-    private static final Logger LOG = LoggerFactory.getLogger(FollowerServices.class);
+    private static final Log LOG = Log.of(FollowerServices.class);
     private static final long POLL_INTERVAL_S = 1;
     private static final long RETRY_INTERVAL_S = 60;
 

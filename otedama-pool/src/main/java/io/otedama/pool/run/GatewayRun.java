@@ -13,6 +13,7 @@ import io.otedama.gateway.view.PoolCard;
 import io.otedama.gateway.view.PoolSite;
 import io.otedama.gateway.view.PoolSource;
 import io.otedama.gateway.view.StratumEndpoint;
+import io.otedama.internal.Log;
 import io.otedama.internal.MemoryBudget;
 import io.otedama.internal.WholeFile;
 import io.otedama.payout.PayoutTerms;
@@ -42,15 +43,13 @@ import java.util.TreeMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The HTTP gateway (dashboard, API, metrics and health) of one pool run. {@link #open} and {@link #close} are
  * thread-safe; use the other methods from one thread.
  */
 public final class GatewayRun implements AutoCloseable {
-    private static final Logger LOG = LoggerFactory.getLogger(GatewayRun.class);
+    private static final Log LOG = Log.of(GatewayRun.class);
 
     private final @Nullable HttpPort port;
     private final @Nullable Path data;

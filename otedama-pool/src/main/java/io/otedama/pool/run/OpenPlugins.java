@@ -8,6 +8,7 @@ import io.otedama.error.PoolException;
 import io.otedama.event.PoolListener;
 import io.otedama.host.HostMetrics;
 import io.otedama.host.LoggedErrors;
+import io.otedama.internal.Log;
 import io.otedama.internal.Providers;
 import io.otedama.internal.SafeClose;
 import io.otedama.internal.Threads;
@@ -36,15 +37,13 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Opens and closes the login, listener and metrics plug-ins of one pool run. A plug-in's exception is reported with
  * the name of its jar and with its secret parameters masked. Thread-safe.
  */
 public final class OpenPlugins implements AutoCloseable {
-    private static final Logger LOG = LoggerFactory.getLogger(OpenPlugins.class);
+    private static final Log LOG = Log.of(OpenPlugins.class);
 
     private final PluginSettings settings;
     private final Duration startTimeout;

@@ -9,6 +9,7 @@ import io.otedama.error.ErrorHandler;
 import io.otedama.error.MemoryShortage;
 import io.otedama.error.PoolException;
 import io.otedama.gateway.notify.Notifier;
+import io.otedama.internal.Log;
 import io.otedama.internal.Threads;
 import io.otedama.internal.VertxLibraries;
 import io.otedama.node.ChainSearch;
@@ -45,8 +46,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * A pool and the services around it, built from {@link PoolSettings} but not yet started. The pool owns the Stratum
@@ -74,7 +73,7 @@ public record PoolAssembly(
         @Nullable MainPoolLink mainPool,
         StartupSync sync) {
 
-    private static final Logger LOG = LoggerFactory.getLogger(PoolAssembly.class);
+    private static final Log LOG = Log.of(PoolAssembly.class);
 
     /**
      * Assembles a pool that is neither a cluster node nor a regional server.

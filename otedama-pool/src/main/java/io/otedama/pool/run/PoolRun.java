@@ -10,6 +10,7 @@ import io.otedama.gateway.alert.Subscriptions;
 import io.otedama.gateway.notify.Notifier;
 import io.otedama.gateway.remote.PoolReporter;
 import io.otedama.gateway.view.PoolSource;
+import io.otedama.internal.Log;
 import io.otedama.internal.SafeClose;
 import io.otedama.internal.Threads;
 import io.otedama.internal.Timeouts;
@@ -33,15 +34,13 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * One run of an assembled pool: starts it, prints the addresses that it listens on, and signals when it should end.
  * Not thread-safe.
  */
 public final class PoolRun implements AutoCloseable {
-    private static final Logger LOG = LoggerFactory.getLogger(PoolRun.class);
+    private static final Log LOG = Log.of(PoolRun.class);
     private static final Set<String> LISTEN_KEYS = Set.of("stratum.listen", "http.listen", "federation.listen");
 
     private static final long HTTP_START_DELAY_MS = 5_000;

@@ -2,6 +2,7 @@ package io.otedama.pool.run;
 
 import io.otedama.PoolHealth;
 import io.otedama.error.PoolException;
+import io.otedama.internal.Log;
 import io.otedama.pool.console.CommandOutput;
 import io.otedama.pool.console.StopSignal;
 import io.otedama.pool.settings.DataDirectory;
@@ -21,15 +22,13 @@ import java.util.Objects;
 import java.util.function.BooleanSupplier;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * A regional server between its runs. It gets the main pool's settings and assembles a pool with them, which the caller
  * must close when they are outdated. Not thread-safe, except for {@link #health}.
  */
 public final class RegionalServer {
-    private static final Logger LOG = LoggerFactory.getLogger(RegionalServer.class);
+    private static final Log LOG = Log.of(RegionalServer.class);
     private static final Duration POLL_INTERVAL = Duration.ofMillis(20);
     private static final Duration LOG_INTERVAL = Duration.ofMinutes(1);
 

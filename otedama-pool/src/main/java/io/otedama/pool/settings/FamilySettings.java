@@ -6,6 +6,7 @@ import io.otedama.chain.Network;
 import io.otedama.error.ErrorHandler;
 import io.otedama.family.CoinFamilies;
 import io.otedama.family.CoinFamily;
+import io.otedama.internal.Log;
 import io.otedama.internal.UrlAuthority;
 import io.otedama.payment.PaymentPolicy;
 import io.otedama.plugin.PluginParameters;
@@ -20,8 +21,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The settings of a pool that mines a coin not derived from Bitcoin, such as Monero, through a {@link CoinFamily}: the
@@ -44,7 +43,7 @@ public record FamilySettings(
 
     private static final String WALLET = "wallet";
     private static final String NO_SIGNER = "the signer reads only Bitcoin-style transactions";
-    private static final Logger LOG = LoggerFactory.getLogger(FamilySettings.class);
+    private static final Log LOG = Log.of(FamilySettings.class);
 
     /** Keys that only Bitcoin-like chains support, each with the reason. */
     private static final Map<String, String> BITCOIN_ONLY = Map.ofEntries(

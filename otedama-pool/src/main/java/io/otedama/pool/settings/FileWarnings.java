@@ -1,5 +1,6 @@
 package io.otedama.pool.settings;
 
+import io.otedama.internal.Log;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -10,15 +11,13 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Logs warnings about a settings file that is valid but probably not as intended: a password in a world-readable file,
  * or a key without a value.
  */
 final class FileWarnings {
-    private static final Logger LOG = LoggerFactory.getLogger(PoolOptions.class);
+    private static final Log LOG = Log.of(PoolOptions.class);
     private static final Pattern SECRET_KEY = Pattern.compile("(?i)(?:password|passphrase|secret)[^.]*$");
     private static final Pattern SECRET_IN_URL =
             Pattern.compile("://[^/@:]*:(?!\\$\\{\\w*}@)[^/]+@|(?:password|passphrase|secret)=(?!['\"]?\\$\\{)");

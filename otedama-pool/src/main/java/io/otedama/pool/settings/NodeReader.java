@@ -5,6 +5,7 @@ import io.otedama.chain.SavedText;
 import io.otedama.error.ConfigProblem;
 import io.otedama.error.ConfigurationException;
 import io.otedama.internal.BoundedFile;
+import io.otedama.internal.Log;
 import io.otedama.node.CoreNode;
 import io.otedama.node.CoreNodeBuilder;
 import io.otedama.node.rpc.NodeEndpoint;
@@ -22,8 +23,6 @@ import java.util.Objects;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Reads {@code nodes} and {@code zmq}. A node is a URL with user and password, or a section with {@code url} and either
@@ -37,7 +36,7 @@ public final class NodeReader {
     /** Distinguishes a chain definition from an unrelated text file of the same name. */
     private static final Pattern DATED = Pattern.compile("(?m)^\\h*checked:");
 
-    private static final Logger LOG = LoggerFactory.getLogger(NodeReader.class);
+    private static final Log LOG = Log.of(NodeReader.class);
 
     private NodeReader() {}
 

@@ -2,17 +2,16 @@ package io.otedama.pool.settings;
 
 import io.otedama.error.ConfigurationException;
 import io.otedama.internal.ExplicitValues;
+import io.otedama.internal.Log;
 import io.otedama.payout.PayoutTerms;
 import io.otedama.pool.input.Section;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Reads {@code payout}, which an application may have set as an object over the text in its settings file. */
 final class PayoutReader {
     private static final String KEY = "payout";
     private static final String FEE = "feeBasisPoints";
-    private static final Logger LOG = LoggerFactory.getLogger(PayoutReader.class);
+    private static final Log LOG = Log.of(PayoutReader.class);
 
     private PayoutReader() {}
 

@@ -2,6 +2,7 @@ package io.otedama.pool.settings;
 
 import io.otedama.error.ConfigProblem;
 import io.otedama.error.ConfigurationException;
+import io.otedama.internal.Log;
 import io.otedama.internal.Providers;
 import io.otedama.plugin.Plugin;
 import io.otedama.plugin.PluginParameters;
@@ -19,8 +20,6 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * A plug-in that the settings select, configured but not yet opened. Its {@code toString} reveals no secret.
@@ -30,7 +29,7 @@ import org.slf4j.LoggerFactory;
  * @param opener the result of {@link Plugin#configure}, which opens the plug-in
  */
 public record PluginChoice<O>(String key, String origin, O opener, PluginParameters parameters) {
-    private static final Logger LOG = LoggerFactory.getLogger(PluginChoice.class);
+    private static final Log LOG = Log.of(PluginChoice.class);
     private static final int MAX_CAUSES = 4;
 
     /** Matches one comma-separated part. A comma inside a quoted value is not a separator. */

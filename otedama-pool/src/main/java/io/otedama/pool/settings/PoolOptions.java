@@ -1,5 +1,6 @@
 package io.otedama.pool.settings;
 
+import io.otedama.internal.Log;
 import io.otedama.internal.OptionalLibrary;
 import io.otedama.node.rpc.NodeEndpoint;
 import io.otedama.pool.input.CodeSettings;
@@ -19,8 +20,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import picocli.CommandLine.Option;
 
 /**
@@ -32,7 +31,7 @@ public final class PoolOptions extends SharedOptions {
     /** The settings file that {@code init} writes, and that commands read when they are given no settings. */
     public static final Path DEFAULT_FILE = Path.of("pool.yaml");
 
-    private static final Logger LOG = LoggerFactory.getLogger(PoolOptions.class);
+    private static final Log LOG = Log.of(PoolOptions.class);
 
     @Option(
             names = {"-c", "--config"},

@@ -18,6 +18,7 @@ import static io.otedama.internal.OptionalLibrary.ZMQ;
 import io.otedama.error.ConfigProblem;
 import io.otedama.error.ConfigurationException;
 import io.otedama.gateway.notify.NotifyTarget;
+import io.otedama.internal.Log;
 import io.otedama.internal.OptionalLibrary;
 import io.otedama.pool.input.Section;
 import io.otedama.stratum.upstream.StratumUpstream;
@@ -34,8 +35,6 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Which setting needs which {@link OptionalLibrary}. It looks at the settings as they are written, because validating
@@ -43,7 +42,7 @@ import org.slf4j.LoggerFactory;
  * is no dashboard and no SQLite query store. Not thread-safe.
  */
 public final class RequiredLibraries {
-    private static final Logger LOG = LoggerFactory.getLogger(RequiredLibraries.class);
+    private static final Log LOG = Log.of(RequiredLibraries.class);
     private static final Class<?> CALLER = RequiredLibraries.class;
 
     private final Section root;

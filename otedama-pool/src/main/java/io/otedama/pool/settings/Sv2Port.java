@@ -1,6 +1,7 @@
 package io.otedama.pool.settings;
 
 import io.otedama.error.PoolException;
+import io.otedama.internal.Log;
 import io.otedama.stratum.Sv2Config;
 import io.otedama.stratum.v2.Sv2Settings;
 import io.otedama.stratum.v2.noise.AuthorityKeyFile;
@@ -10,8 +11,6 @@ import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The Stratum V2 settings: the address, the authority key and the batching of acknowledgements.
@@ -28,7 +27,7 @@ public record Sv2Port(
 
     public static final String KEY_FILE = "sv2-authority.key";
 
-    private static final Logger LOG = LoggerFactory.getLogger(Sv2Port.class);
+    private static final Log LOG = Log.of(Sv2Port.class);
 
     public Sv2Port withListen(InetSocketAddress address) {
         return new Sv2Port(address, keyFile, acknowledgedShares, jobDeclaration);

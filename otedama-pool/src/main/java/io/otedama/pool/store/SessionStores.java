@@ -1,6 +1,7 @@
 package io.otedama.pool.store;
 
 import io.otedama.error.ConfigurationException;
+import io.otedama.internal.Log;
 import io.otedama.internal.OptionalLibrary;
 import io.otedama.pool.settings.DataDirectory;
 import io.otedama.pool.settings.SessionStoreType;
@@ -10,14 +11,12 @@ import io.otedama.storage.session.FileSessionStore;
 import java.lang.reflect.Method;
 import java.nio.file.Path;
 import java.util.List;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Opens the session store that {@code sessionStore} selects. Thread-safe. */
 public final class SessionStores {
     private static final String KEY = "sessionStore";
     private static final String COMPILER = "jdk.compiler";
-    private static final Logger LOG = LoggerFactory.getLogger(SessionStores.class);
+    private static final Log LOG = Log.of(SessionStores.class);
 
     private SessionStores() {}
 

@@ -3,6 +3,7 @@ package io.otedama.node.regtest;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.otedama.chain.Hash256;
 import io.otedama.chain.Hex;
+import io.otedama.internal.Log;
 import io.otedama.merged.AuxPowRules;
 import io.otedama.node.regtest.rpc.Json;
 import io.otedama.node.regtest.rpc.RpcArguments;
@@ -13,8 +14,6 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The merged-mining RPC methods ({@code createauxblock}, {@code submitauxblock}), behaving as in daemons of the
@@ -30,7 +29,7 @@ import org.slf4j.LoggerFactory;
  */
 final class AuxBlockCalls {
     private static final long REFRESH_NS = TimeUnit.SECONDS.toNanos(60);
-    private static final Logger LOG = LoggerFactory.getLogger(AuxBlockCalls.class);
+    private static final Log LOG = Log.of(AuxBlockCalls.class);
 
     private final RegtestChain chain;
     private final Map<Hash256, RegtestBlock> createdBlocks = new HashMap<>();

@@ -9,6 +9,7 @@ import io.otedama.chain.Hash256;
 import io.otedama.chain.Network;
 import io.otedama.chain.Sha256d;
 import io.otedama.internal.FutureResults;
+import io.otedama.internal.Log;
 import io.otedama.internal.Timeouts;
 import io.otedama.node.regtest.rpc.Json;
 import io.otedama.node.regtest.rpc.RpcMethod;
@@ -19,8 +20,6 @@ import java.util.Map;
 import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.FutureTask;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * A regtest chain without validation, for benchmarks, where it must not take CPU time or memory from the pool under
@@ -62,7 +61,7 @@ public final class UncheckedChain {
             "size",
             "weight");
 
-    private static final Logger LOG = LoggerFactory.getLogger(UncheckedChain.class);
+    private static final Log LOG = Log.of(UncheckedChain.class);
 
     private final RegtestChain chain;
     private final long seed;

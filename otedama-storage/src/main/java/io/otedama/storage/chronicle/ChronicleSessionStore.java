@@ -4,6 +4,7 @@ import io.otedama.annotation.Internal;
 import io.otedama.error.SessionStoreException;
 import io.otedama.internal.Calls;
 import io.otedama.internal.CheckedFile;
+import io.otedama.internal.Log;
 import io.otedama.internal.WholeFile;
 import io.otedama.spi.SessionStore;
 import io.otedama.spi.WorkerState;
@@ -24,8 +25,6 @@ import java.util.function.Predicate;
 import net.openhft.chronicle.map.ChronicleMap;
 import net.openhft.chronicle.map.ChronicleMapBuilder;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * A {@link SessionStore} that keeps worker state off-heap in a Chronicle Map. Each save goes straight to the
@@ -46,7 +45,7 @@ public final class ChronicleSessionStore implements SessionStore {
     /** How far the map may grow when names are longer than expected. */
     private static final double MAX_BLOAT_FACTOR = 8;
 
-    private static final Logger LOG = LoggerFactory.getLogger(ChronicleSessionStore.class);
+    private static final Log LOG = Log.of(ChronicleSessionStore.class);
 
     private final int maxWorkers;
 

@@ -5,6 +5,7 @@ import static io.otedama.internal.ConfigChecks.require;
 import io.otedama.error.GuardStoreException;
 import io.otedama.internal.ByteArrays;
 import io.otedama.internal.CheckedFile;
+import io.otedama.internal.Log;
 import io.otedama.spi.GuardRecord;
 import io.otedama.spi.GuardStore;
 import io.otedama.spi.PoolControl.Ban;
@@ -21,8 +22,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * A {@link GuardStore} that persists bans and abuse scores in one file, which is replaced atomically; the package
@@ -36,7 +35,7 @@ public final class FileGuardStore implements GuardStore {
     static final String FILE = "guard.bin";
     static final String TEMP_FILE = "guard.bin.new";
 
-    private static final Logger LOG = LoggerFactory.getLogger(FileGuardStore.class);
+    private static final Log LOG = Log.of(FileGuardStore.class);
 
     private final JournalDisk disk;
     private volatile boolean closed;

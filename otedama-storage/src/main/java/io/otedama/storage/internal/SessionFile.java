@@ -3,13 +3,13 @@ package io.otedama.storage.internal;
 import io.otedama.error.SessionStoreException;
 import io.otedama.internal.CheckedFile;
 import io.otedama.internal.HeldFile;
+import io.otedama.internal.Log;
 import io.otedama.internal.WholeFile;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.LoggerFactory;
 
 /**
  * Locks and manages a session store's file, whatever its format, so that only one store uses it at a time. Guarded by
@@ -70,7 +70,7 @@ public final class SessionFile {
     public Path setAside(String reason, @Nullable Exception cause) throws IOException {
         Path renamed = CheckedFile.setAside(path);
         String consequence = "the pool starts without it: workers begin at the vardiff policy's initial difficulty";
-        LoggerFactory.getLogger(SessionFile.class)
+        Log.of(SessionFile.class)
                 .warn(
                         "{} is damaged: {}. It was renamed to {}, and {}",
                         this,

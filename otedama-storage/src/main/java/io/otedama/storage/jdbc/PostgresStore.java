@@ -4,6 +4,7 @@ import com.github.benmanes.caffeine.cache.Caffeine;
 import com.zaxxer.hikari.HikariDataSource;
 import io.otedama.annotation.Internal;
 import io.otedama.error.StoreException;
+import io.otedama.internal.Log;
 import io.otedama.internal.SafeClose;
 import io.otedama.spi.JournalSource;
 import io.otedama.spi.PoolQuery;
@@ -19,8 +20,6 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.postgresql.Driver;
 import org.postgresql.PGConnection;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The query store on a PostgreSQL server, which readers on several hosts can share. Several pools can use one server,
@@ -34,7 +33,7 @@ import org.slf4j.LoggerFactory;
  */
 @Internal
 public final class PostgresStore extends JdbcStore implements ReportStore {
-    private static final Logger LOG = LoggerFactory.getLogger(PostgresStore.class);
+    private static final Log LOG = Log.of(PostgresStore.class);
 
     private final PostgresAddress address;
     private final PostgresDatabase database;

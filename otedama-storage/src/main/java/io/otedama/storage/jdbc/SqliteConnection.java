@@ -1,19 +1,18 @@
 package io.otedama.storage.jdbc;
 
 import io.otedama.error.StoreException;
+import io.otedama.internal.Log;
 import io.otedama.internal.StoreFailure;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.function.BiFunction;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.sqlite.SQLiteConfig;
 import org.sqlite.SQLiteErrorCode;
 
 /** One connection to a SQLite file. Thread-safe; transactions run one at a time. */
 final class SqliteConnection implements AutoCloseable {
-    private static final Logger LOG = LoggerFactory.getLogger(SqliteConnection.class);
+    private static final Log LOG = Log.of(SqliteConnection.class);
 
     /** In place of a {@code BEGIN} statement: the caller keeps one transaction open across all calls. */
     private static final String NO_TRANSACTION = "";

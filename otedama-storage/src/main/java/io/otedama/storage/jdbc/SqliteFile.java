@@ -1,6 +1,7 @@
 package io.otedama.storage.jdbc;
 
 import io.otedama.error.StoreException;
+import io.otedama.internal.Log;
 import io.otedama.internal.SafeClose;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -10,8 +11,6 @@ import java.nio.file.attribute.BasicFileAttributes;
 import java.time.Duration;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Manages the connections to one SQLite file. SQLite keeps writing to a file that was deleted while open, and that data
@@ -21,7 +20,7 @@ import org.slf4j.LoggerFactory;
  * <p>A {@code -wal} file left behind by a deleted database is removed too, since SQLite would apply it to the new one.
  */
 final class SqliteFile implements Database {
-    private static final Logger LOG = LoggerFactory.getLogger(SqliteStore.class);
+    private static final Log LOG = Log.of(SqliteStore.class);
 
     /**
      * The open connections and the identity of their files.

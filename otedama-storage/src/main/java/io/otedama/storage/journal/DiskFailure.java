@@ -1,11 +1,10 @@
 package io.otedama.storage.journal;
 
+import io.otedama.internal.Log;
 import io.otedama.spi.PoolClock;
 import java.io.IOException;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Tracks the disk failure that currently makes the journal reject appends, and when to retry. Guarded by the journal's
@@ -15,7 +14,7 @@ final class DiskFailure {
     /** The delay between attempts to create a new segment. */
     static final long RETRY_NANOS = 500_000_000;
 
-    private static final Logger LOG = LoggerFactory.getLogger(DiskFailure.class);
+    private static final Log LOG = Log.of(DiskFailure.class);
 
     private final JournalDisk disk;
     private final PoolClock clock;

@@ -1,6 +1,7 @@
 package io.otedama.storage.journal;
 
 import io.otedama.internal.CheckedFile;
+import io.otedama.internal.Log;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -8,8 +9,6 @@ import java.nio.ByteOrder;
 import java.nio.file.NoSuchFileException;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The file in which the journal's writer publishes its progress to readers in other processes. It is written after
@@ -27,7 +26,7 @@ import org.slf4j.LoggerFactory;
 final class DurableMark implements Closeable {
     static final String FILE = "DURABLE";
 
-    private static final Logger LOG = LoggerFactory.getLogger(DurableMark.class);
+    private static final Log LOG = Log.of(DurableMark.class);
     private static final int BYTES = 24;
     private static final int CRC_OFFSET = 20;
 

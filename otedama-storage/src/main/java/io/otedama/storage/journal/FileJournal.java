@@ -2,6 +2,7 @@ package io.otedama.storage.journal;
 
 import io.otedama.annotation.Internal;
 import io.otedama.error.JournalException;
+import io.otedama.internal.Log;
 import io.otedama.internal.SafeClose;
 import io.otedama.internal.Threads;
 import io.otedama.metrics.FreeSpace;
@@ -18,7 +19,6 @@ import java.util.Optional;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.LoggerFactory;
 
 /**
  * The on-disk share journal: an append-only log whose acknowledged records survive a kill and, subject to the {@link
@@ -282,7 +282,7 @@ public final class FileJournal implements ShareJournal {
 
     /** Runs {@code force} periodically on a dedicated thread, which keeps running even if the task throws. */
     static ScheduledExecutorService schedulePeriodicForce(Duration window, Runnable force) {
-        RepeatLog log = new RepeatLog(LoggerFactory.getLogger(FileJournal.class));
+        RepeatLog log = new RepeatLog(Log.of(FileJournal.class));
         Runnable guarded = () -> {
             try {
                 force.run();

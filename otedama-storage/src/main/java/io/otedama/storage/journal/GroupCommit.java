@@ -1,11 +1,10 @@
 package io.otedama.storage.journal;
 
 import io.otedama.error.JournalException;
+import io.otedama.internal.Log;
 import io.otedama.spi.RecordView;
 import io.otedama.spi.ShareRecord;
 import java.io.IOException;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Commits a batch of journal records with one write and at most one fsync, and rolls it back if either fails. Guarded
@@ -20,7 +19,7 @@ import org.slf4j.LoggerFactory;
  * everything before it.
  */
 final class GroupCommit {
-    private static final Logger LOG = LoggerFactory.getLogger(GroupCommit.class);
+    private static final Log LOG = Log.of(GroupCommit.class);
 
     /**
      * The limit on acknowledged frames that wait in memory for an fsync. Above it, a flush fsyncs immediately in every

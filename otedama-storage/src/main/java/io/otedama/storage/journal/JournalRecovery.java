@@ -1,18 +1,17 @@
 package io.otedama.storage.journal;
 
+import io.otedama.internal.Log;
 import io.otedama.spi.PoolClock;
 import java.io.IOException;
 import java.util.HashSet;
 import java.util.Set;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Crash recovery: prepares a journal directory for appending. It truncates a torn tail and fsyncs the rest, and changes
  * nothing if the journal is damaged. It can safely be run again after failing or being killed at any point.
  */
 final class JournalRecovery {
-    private static final Logger LOG = LoggerFactory.getLogger(JournalRecovery.class);
+    private static final Log LOG = Log.of(JournalRecovery.class);
 
     private final JournalDisk disk;
     private final JournalConfig config;

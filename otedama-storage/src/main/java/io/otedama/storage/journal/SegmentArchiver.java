@@ -2,6 +2,7 @@ package io.otedama.storage.journal;
 
 import io.otedama.internal.BackgroundPause;
 import io.otedama.internal.LittleEndian;
+import io.otedama.internal.Log;
 import io.otedama.internal.Threads;
 import io.otedama.security.RepeatLog;
 import io.otedama.spi.RecordType;
@@ -14,8 +15,6 @@ import java.util.Set;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Compresses closed segments into archives, oldest first, on a background thread that the first call of {@link #archiveBefore}
@@ -28,7 +27,7 @@ import org.slf4j.LoggerFactory;
  * <p>A failure or kill at any step leaves the segment, its archive or both; the next start deletes the redundant file.
  */
 final class SegmentArchiver implements AutoCloseable {
-    private static final Logger LOG = LoggerFactory.getLogger(SegmentArchiver.class);
+    private static final Log LOG = Log.of(SegmentArchiver.class);
     private static final long POLL_INTERVAL_SECONDS = 5;
     private static final long CLOSE_TIMEOUT_MS = 10_000;
 

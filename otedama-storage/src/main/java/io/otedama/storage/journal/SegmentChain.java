@@ -1,14 +1,13 @@
 package io.otedama.storage.journal;
 
 import io.otedama.error.JournalException;
+import io.otedama.internal.Log;
 import io.otedama.internal.SafeClose;
 import io.otedama.spi.PoolClock;
 import java.io.IOException;
 import java.util.Set;
 import java.util.concurrent.ThreadLocalRandom;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Manages the active segment and rolls over to new ones. A segment is never written again after a failed write or
@@ -19,7 +18,7 @@ import org.slf4j.LoggerFactory;
  * and only then is the segment added to the catalog that readers use.
  */
 final class SegmentChain {
-    private static final Logger LOG = LoggerFactory.getLogger(SegmentChain.class);
+    private static final Log LOG = Log.of(SegmentChain.class);
 
     /**
      * The maximum number of segments deleted per rollover. Appends wait during deletion, and a new retention limit may

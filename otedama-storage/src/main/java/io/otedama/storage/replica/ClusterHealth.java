@@ -1,5 +1,6 @@
 package io.otedama.storage.replica;
 
+import io.otedama.internal.Log;
 import io.otedama.spi.ComponentHealth;
 import io.otedama.spi.ComponentHealth.Status;
 import io.otedama.storage.replica.ClusterProblem.Occurrence;
@@ -18,8 +19,6 @@ import org.apache.ratis.server.DivisionInfo;
 import org.apache.ratis.server.RaftServer.Division;
 import org.apache.ratis.server.raftlog.RaftLog;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Reports the state of the Raft cluster, as this node sees it, in the health status, and logs changes. The leader
@@ -28,7 +27,7 @@ import org.slf4j.LoggerFactory;
 final class ClusterHealth {
     static final String NAME = "replica";
 
-    private static final Logger LOG = LoggerFactory.getLogger(ClusterHealth.class);
+    private static final Log LOG = Log.of(ClusterHealth.class);
 
     /**
      * How long a node may be unresponsive before it counts as down. The leader contacts each follower twice a second.

@@ -1,20 +1,19 @@
 package io.otedama.storage.replica;
 
 import io.otedama.error.JournalException;
+import io.otedama.internal.Log;
 import io.otedama.internal.Threads;
 import io.otedama.spi.RecordType;
 import io.otedama.spi.RecordView;
 import io.otedama.spi.ShareJournal;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Applies committed Raft entries to this cluster node's journal. Applying is idempotent, so all nodes end up with the
  * same journal even when entries are replayed. On a witness it only tracks which leadership may write. Not thread-safe.
  */
 final class CommittedEntryWriter {
-    private static final Logger LOG = LoggerFactory.getLogger(CommittedEntryWriter.class);
+    private static final Log LOG = Log.of(CommittedEntryWriter.class);
     private static final long RETRY_MS = 500;
     private static final String UPGRADE_HINT = ": upgrade this node to the version of the others";
 

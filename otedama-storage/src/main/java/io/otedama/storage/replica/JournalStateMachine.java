@@ -1,6 +1,7 @@
 package io.otedama.storage.replica;
 
 import io.otedama.error.JournalException;
+import io.otedama.internal.Log;
 import io.otedama.internal.Threads;
 import io.otedama.storage.journal.BackedUpMark;
 import io.otedama.storage.journal.FileJournal;
@@ -28,8 +29,6 @@ import org.apache.ratis.thirdparty.com.google.protobuf.UnsafeByteOperations;
 import org.apache.ratis.util.LifeCycle;
 import org.apache.ratis.util.ProtoUtils;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The Raft state machine: passes committed entries in order to the {@link CommittedEntryWriter}, replaying from the
@@ -38,7 +37,7 @@ import org.slf4j.LoggerFactory;
  * applied during that fsync waits for it, because {@link FileJournal} has one lock.
  */
 final class JournalStateMachine extends BaseStateMachine {
-    private static final Logger LOG = LoggerFactory.getLogger(JournalStateMachine.class);
+    private static final Log LOG = Log.of(JournalStateMachine.class);
     private static final long FORCE_INTERVAL_MS = 1_000;
     private static final long CLOSE_TIMEOUT_MS = 10_000;
 

@@ -1,5 +1,6 @@
 package io.otedama.storage.replica;
 
+import io.otedama.internal.Log;
 import io.otedama.internal.SafeClose;
 import io.otedama.internal.Threads;
 import io.otedama.storage.journal.BackedUpMark;
@@ -15,15 +16,13 @@ import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.RaftServer;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Sends this node's status to the leader every second and, once, the record formats that it reads and the notes left by
  * the pool that last ran here. It has its own thread, because a response can take seconds.
  */
 final class LeaderReport implements AutoCloseable {
-    private static final Logger LOG = LoggerFactory.getLogger(LeaderReport.class);
+    private static final Log LOG = Log.of(LeaderReport.class);
     private static final long REPORT_INTERVAL_MS = 1_000;
     private static final long CLOSE_TIMEOUT_MS = 10_000;
 

@@ -2,6 +2,7 @@ package io.otedama.storage.replica;
 
 import io.otedama.annotation.Internal;
 import io.otedama.error.PoolException;
+import io.otedama.internal.Log;
 import io.otedama.internal.Threads;
 import io.otedama.storage.journal.JournalCopy;
 import io.otedama.storage.journal.NioDisk;
@@ -25,8 +26,6 @@ import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.util.ProtoUtils;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Administers a running Raft cluster: lists its nodes and their progress, promotes a node to voter, and removes nodes.
@@ -35,7 +34,7 @@ import org.slf4j.LoggerFactory;
  */
 @Internal
 public final class Membership {
-    private static final Logger LOG = LoggerFactory.getLogger(Membership.class);
+    private static final Log LOG = Log.of(Membership.class);
     private static final long RETRY_DELAY_MS = 500;
     private static final long CHANGE_TIMEOUT_NS = 15_000_000_000L;
 

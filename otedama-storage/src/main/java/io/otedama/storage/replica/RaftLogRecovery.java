@@ -1,5 +1,6 @@
 package io.otedama.storage.replica;
 
+import io.otedama.internal.Log;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -10,8 +11,6 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Arrays;
 import java.util.zip.CRC32C;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Checks the Raft log before Ratis opens it, and truncates a last entry that a power loss has torn.
@@ -27,7 +26,7 @@ import org.slf4j.LoggerFactory;
  * </pre>
  */
 final class RaftLogRecovery {
-    private static final Logger LOG = LoggerFactory.getLogger(RaftLogRecovery.class);
+    private static final Log LOG = Log.of(RaftLogRecovery.class);
     private static final byte[] HEADER = "RaftLog1".getBytes(StandardCharsets.US_ASCII);
     private static final String OPEN_SEGMENT = "log_inprogress_";
     private static final int MAX_VARINT_BYTES = 5;

@@ -2,6 +2,7 @@ package io.otedama.storage.replica;
 
 import io.otedama.error.PoolException;
 import io.otedama.internal.BoundedFile;
+import io.otedama.internal.Log;
 import io.otedama.internal.WholeFile;
 import io.otedama.spi.BootRecord;
 import java.io.IOException;
@@ -13,8 +14,6 @@ import java.util.Collection;
 import java.util.Properties;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Tracks the newest record format that each cluster node can read, so that during a rolling upgrade the leader writes
@@ -31,7 +30,7 @@ final class ReplicaFormats {
     /** The key for the newest format in the journal. It is not a valid node name. */
     private static final String WRITTEN_KEY = "*";
 
-    private static final Logger LOG = LoggerFactory.getLogger(ReplicaFormats.class);
+    private static final Log LOG = Log.of(ReplicaFormats.class);
 
     private final Path file;
     private final String self;

@@ -3,6 +3,7 @@ package io.otedama.storage.replica;
 import io.otedama.error.JournalException;
 import io.otedama.error.PoolException;
 import io.otedama.internal.HostPorts;
+import io.otedama.internal.Log;
 import io.otedama.internal.SafeClose;
 import io.otedama.internal.Threads;
 import io.otedama.internal.WholeFile;
@@ -36,8 +37,6 @@ import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.storage.RaftStorage.StartupOption;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The Raft endpoint of this cluster node: replicates the journal to the other nodes over mutual TLS. It checks itself
@@ -45,7 +44,7 @@ import org.slf4j.LoggerFactory;
  * a new Ratis server; if the journal is not writable, it transfers leadership to another node.
  */
 final class ReplicaServer implements AutoCloseable {
-    private static final Logger LOG = LoggerFactory.getLogger(ReplicaServer.class);
+    private static final Log LOG = Log.of(ReplicaServer.class);
 
     /** The commit timeout. A leader without a quorum steps down long before it expires. */
     private static final long COMMIT_TIMEOUT_SECONDS = 60;

@@ -4,6 +4,7 @@ import io.otedama.annotation.Internal;
 import io.otedama.chain.BlockHeader;
 import io.otedama.chain.Hash256;
 import io.otedama.chain.Target;
+import io.otedama.internal.Log;
 import io.otedama.internal.Threads;
 import io.otedama.pow.PowHasher;
 import io.otedama.pow.ProofOfWork;
@@ -11,8 +12,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * A CPU miner for a client of either protocol and any {@link ProofOfWork}. It submits every hash that meets the share
@@ -94,7 +93,7 @@ public final class CpuMiner implements AutoCloseable {
      * A newer job is noticed before the next hash. When a job has nothing left to try, the thread waits for another.
      */
     private final class MiningWorker implements Runnable {
-        private static final Logger LOG = LoggerFactory.getLogger(CpuMiner.class);
+        private static final Log LOG = Log.of(CpuMiner.class);
 
         private final PowHasher hasher;
         private final HashThrottle throttle;

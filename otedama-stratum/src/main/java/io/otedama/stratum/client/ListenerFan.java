@@ -1,11 +1,10 @@
 package io.otedama.stratum.client;
 
 import io.otedama.annotation.Internal;
+import io.otedama.internal.Log;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Dispatches events to all listeners of a client. An exception in one affects neither the others nor the connection.
@@ -17,7 +16,7 @@ import org.slf4j.LoggerFactory;
 public final class ListenerFan<L> {
     public static final int MAX_LISTENERS = 64;
 
-    private static final Logger LOG = LoggerFactory.getLogger(ListenerFan.class);
+    private static final Log LOG = Log.of(ListenerFan.class);
 
     private final List<L> listeners = new CopyOnWriteArrayList<>();
 

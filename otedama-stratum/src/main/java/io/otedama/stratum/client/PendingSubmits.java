@@ -1,9 +1,8 @@
 package io.otedama.stratum.client;
 
 import io.otedama.annotation.Internal;
+import io.otedama.internal.Log;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Tracks the submitted shares of one connection that still await a response. They are kept in a fixed array indexed by
@@ -13,7 +12,7 @@ import org.slf4j.LoggerFactory;
  */
 @Internal
 public final class PendingSubmits {
-    private static final Logger LOG = LoggerFactory.getLogger(PendingSubmits.class);
+    private static final Log LOG = Log.of(PendingSubmits.class);
 
     private final int mask;
     private final long[] ids;

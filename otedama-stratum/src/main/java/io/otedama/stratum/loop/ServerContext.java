@@ -1,12 +1,12 @@
 package io.otedama.stratum.loop;
 
+import io.otedama.internal.Log;
 import io.otedama.security.Guard;
 import io.otedama.security.RepeatLog;
 import io.otedama.session.MinerIngress;
 import io.otedama.spi.PoolClock;
 import io.otedama.stratum.transport.ConnectionGate;
 import io.otedama.stratum.transport.StratumLimits;
-import org.slf4j.LoggerFactory;
 
 /**
  * The limits and services that all event loops and connections of one server share.
@@ -27,7 +27,7 @@ public record ServerContext(
                 gate,
                 ingress.guard(),
                 new ServerMetrics(ingress.metrics()),
-                new RepeatLog(LoggerFactory.getLogger(ServerContext.class)));
+                new RepeatLog(Log.of(ServerContext.class)));
     }
 
     public PoolClock clock() {

@@ -9,6 +9,7 @@ import io.netty.util.concurrent.GlobalEventExecutor;
 import io.otedama.annotation.Internal;
 import io.otedama.error.ConfigurationException;
 import io.otedama.internal.Libraries;
+import io.otedama.internal.Log;
 import io.otedama.security.AddressVerdict;
 import io.otedama.security.RepeatLog;
 import io.otedama.stratum.transport.ConnectionGate;
@@ -23,8 +24,6 @@ import java.util.List;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * A proxy that connects a farm's Stratum V1 miners to a Stratum V2 pool, over encrypted and authenticated connections
@@ -33,7 +32,7 @@ import org.slf4j.LoggerFactory;
  */
 @Internal
 public final class EdgeProxy implements AutoCloseable {
-    private static final Logger LOG = LoggerFactory.getLogger(EdgeProxy.class);
+    private static final Log LOG = Log.of(EdgeProxy.class);
     /** The keep-alive interval. Miners disconnect after 90 seconds without a message. */
     private static final Duration KEEP_ALIVE_INTERVAL = Duration.ofMinutes(1);
 

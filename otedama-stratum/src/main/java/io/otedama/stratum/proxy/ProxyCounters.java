@@ -1,16 +1,15 @@
 package io.otedama.stratum.proxy;
 
+import io.otedama.internal.Log;
 import io.otedama.stratum.client.SubmitListener;
 import io.otedama.stratum.client.SubmitOutcome;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.LongAdder;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** The live counters of a proxy, over all its miners. Thread-safe. */
 final class ProxyCounters implements SubmitListener {
-    private static final Logger LOG = LoggerFactory.getLogger(ProxyCounters.class);
+    private static final Log LOG = Log.of(ProxyCounters.class);
 
     final AtomicInteger miners = new AtomicInteger();
     final LongAdder rejectedLocally = new LongAdder();

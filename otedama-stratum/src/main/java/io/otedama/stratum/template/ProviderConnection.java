@@ -1,6 +1,7 @@
 package io.otedama.stratum.template;
 
 import io.netty.channel.EventLoop;
+import io.otedama.internal.Log;
 import io.otedama.stratum.client.ClientTimeouts;
 import io.otedama.stratum.client.DisconnectReason;
 import io.otedama.stratum.client.link.MessageLink;
@@ -19,8 +20,6 @@ import io.otedama.stratum.v2.message.TemplateMessages.TransactionDataRequest;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.function.BiConsumer;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * One connection to a Template Provider. An unexpected message closes it. Confined to the event loop.
@@ -30,7 +29,7 @@ import org.slf4j.LoggerFactory;
  * </pre>
  */
 final class ProviderConnection extends MessageLink {
-    private static final Logger LOG = LoggerFactory.getLogger(ProviderConnection.class);
+    private static final Log LOG = Log.of(ProviderConnection.class);
 
     /** The maximum message size before setup completes, enough for an error with its code. */
     static final int MAX_SETUP_BYTES = 1_024;

@@ -10,6 +10,7 @@ import io.otedama.chain.RawTransaction;
 import io.otedama.chain.Sha256d;
 import io.otedama.error.ErrorHandler;
 import io.otedama.error.NodeException;
+import io.otedama.internal.Log;
 import io.otedama.spi.BlockSubmitter;
 import io.otedama.spi.PoolClock;
 import io.otedama.spi.SubmitResult;
@@ -26,8 +27,6 @@ import java.util.OptionalLong;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Maintains the connection to a Template Provider, reconnecting through {@link ClientLife}. Non-volatile fields are
@@ -173,7 +172,7 @@ final class TemplateProviderClient implements ClientLife.Owner<ProviderConnectio
      * REJECTED}: only the node can submit it.
      */
     private final class SolutionSubmitter implements BlockSubmitter {
-        private static final Logger LOG = LoggerFactory.getLogger(TemplateProviderClient.class);
+        private static final Log LOG = Log.of(TemplateProviderClient.class);
         private static final int MAX_COINBASE_BYTES = 0xffff; // The limit of the protocol's B0_64K type.
 
         @Override

@@ -5,6 +5,7 @@ import io.otedama.chain.Network;
 import io.otedama.error.ConfigurationException;
 import io.otedama.error.ErrorHandler;
 import io.otedama.internal.Libraries;
+import io.otedama.internal.Log;
 import io.otedama.spi.BlockSubmitter;
 import io.otedama.spi.ChainView;
 import io.otedama.spi.CoinNode;
@@ -16,8 +17,6 @@ import io.otedama.spi.TemplateSource;
 import io.otedama.spi.TemplateUpdate;
 import java.util.List;
 import java.util.stream.Stream;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * A coin node that takes its block templates from a Stratum V2 Template Provider. It wraps a regular node, which is
@@ -35,7 +34,7 @@ import org.slf4j.LoggerFactory;
  */
 @Internal
 public final class TemplateProviderNode implements CoinNode {
-    private static final Logger LOG = LoggerFactory.getLogger(TemplateProviderNode.class);
+    private static final Log LOG = Log.of(TemplateProviderNode.class);
 
     private final CoinNode node;
     private final TemplateProviderConfig config;

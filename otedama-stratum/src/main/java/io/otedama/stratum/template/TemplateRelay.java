@@ -3,6 +3,7 @@ package io.otedama.stratum.template;
 import io.otedama.chain.BlockTemplate;
 import io.otedama.chain.Hash256;
 import io.otedama.error.ErrorHandler;
+import io.otedama.internal.Log;
 import io.otedama.spi.PoolClock;
 import io.otedama.spi.RedundantTemplates;
 import io.otedama.spi.TemplateListener;
@@ -17,8 +18,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Forwards templates from either the Template Provider or the fallback node, never from both at once.
@@ -37,7 +36,7 @@ import org.slf4j.LoggerFactory;
  * <p>Thread-safe; listeners are called under the lock, one at a time.
  */
 final class TemplateRelay implements TemplateSource, RedundantTemplates {
-    private static final Logger LOG = LoggerFactory.getLogger(TemplateRelay.class);
+    private static final Log LOG = Log.of(TemplateRelay.class);
 
     private enum Origin {
         PROVIDER,

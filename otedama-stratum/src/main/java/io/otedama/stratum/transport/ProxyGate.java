@@ -11,6 +11,7 @@ import io.netty.handler.codec.haproxy.HAProxyProxiedProtocol.AddressFamily;
 import io.netty.handler.codec.haproxy.HAProxyProxiedProtocol.TransportProtocol;
 import io.netty.util.NetUtil;
 import io.netty.util.concurrent.ScheduledFuture;
+import io.otedama.internal.Log;
 import io.otedama.security.AddressRange;
 import io.otedama.security.RepeatLog;
 import io.otedama.spi.MetricsSink;
@@ -22,8 +23,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Reads the client's address from a load balancer's PROXY protocol header, version 1 or 2. Configured proxies must
@@ -44,7 +43,7 @@ public final class ProxyGate {
     /** The maximum size of the extensions (TLVs) after the addresses in version 2. They are ignored. */
     public static final int MAX_TLV_BYTES = 2_048;
 
-    private static final Logger LOG = LoggerFactory.getLogger(ProxyGate.class);
+    private static final Log LOG = Log.of(ProxyGate.class);
 
     private final RepeatLog log = new RepeatLog(LOG);
     private final List<AddressRange> proxies;

@@ -14,6 +14,7 @@ import io.netty.channel.ChannelOption;
 import io.netty.channel.WriteBufferWaterMark;
 import io.netty.channel.epoll.EpollChannelOption;
 import io.otedama.error.ConfigurationException;
+import io.otedama.internal.Log;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -21,15 +22,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiConsumer;
 import java.util.function.Predicate;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The listening sockets of one address. With epoll there is one per accept thread, sharing the port, so that a storm of
  * reconnects is accepted by several threads.
  */
 public final class TcpListener implements AutoCloseable {
-    private static final Logger LOG = LoggerFactory.getLogger(TcpListener.class);
+    private static final Log LOG = Log.of(TcpListener.class);
     private static final int MIN_READ_BYTES = 256;
     private static final int INITIAL_READ_BYTES = 2_048;
 

@@ -6,6 +6,7 @@ import io.netty.handler.ssl.SslContextBuilder;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.handler.ssl.SslProvider;
 import io.otedama.error.PoolException;
+import io.otedama.internal.Log;
 import io.otedama.internal.Threads;
 import io.otedama.spi.MetricsSink;
 import io.otedama.spi.MetricsSink.Counter;
@@ -15,8 +16,6 @@ import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Server-side TLS 1.2 and 1.3. Handshake computations run on a dedicated thread, so that a connection flood does not
@@ -42,7 +41,7 @@ public final class TlsHandshakes implements AutoCloseable {
     private static final int CLOSE_NOTIFY_MILLIS = 1_000;
 
     private static final long CLOSE_TIMEOUT_MS = 5_000;
-    private static final Logger LOG = LoggerFactory.getLogger(TlsHandshakes.class);
+    private static final Log LOG = Log.of(TlsHandshakes.class);
 
     private final SslContext context;
     private final int maxInProgress;

@@ -1,6 +1,7 @@
 package io.otedama.stratum.v2;
 
 import io.netty.channel.Channel;
+import io.otedama.internal.Log;
 import io.otedama.internal.Threads;
 import io.otedama.security.RepeatLog;
 import io.otedama.security.TokenBucket;
@@ -13,8 +14,6 @@ import java.security.SecureRandom;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Runs Noise handshakes on a dedicated thread at a limited rate. A handshake costs several hundred times as much CPU
@@ -24,7 +23,7 @@ import org.slf4j.LoggerFactory;
  * limited number per second and hands each response back to the connection's event loop.
  */
 public final class NoiseHandshakes implements AutoCloseable {
-    private static final Logger LOG = LoggerFactory.getLogger(NoiseHandshakes.class);
+    private static final Log LOG = Log.of(NoiseHandshakes.class);
     private static final long CLOSE_TIMEOUT_MS = 5_000;
 
     private final NoiseResponder responder;

@@ -4,6 +4,7 @@ import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.otedama.error.MemoryShortage;
+import io.otedama.internal.Log;
 import io.otedama.internal.MemoryBudget;
 import io.otedama.job.CustomJobs;
 import io.otedama.job.DeclaredBlocks;
@@ -35,8 +36,6 @@ import io.otedama.stratum.v2.message.WorkerNameDecoder;
 import java.net.InetAddress;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The server side of one Stratum V2 connection after the handshake: decodes frames and passes them to its
@@ -47,7 +46,7 @@ import org.slf4j.LoggerFactory;
  * </pre>
  */
 final class V2Connection extends LoopConnection<LoopJob> implements FrameSink {
-    private static final Logger LOG = LoggerFactory.getLogger(V2Connection.class);
+    private static final Log LOG = Log.of(V2Connection.class);
 
     final V2Loop loop;
     final V2Outbound out;
