@@ -265,11 +265,12 @@ final class PaymentMaker {
                             + result.reason());
         }
         ledger.recordStatus(id, Status.BROADCAST, 0, transaction.txid());
-        ledger.log(transaction.txid()).log(
-                "payment {} sends {} to {} accounts",
-                id,
-                CoinUnit.of(ledger.network()).format(totalSent(transaction)),
-                batch.payees().size());
+        ledger.logLine(transaction.txid())
+                .log(
+                        "payment {} sends {} to {} accounts",
+                        id,
+                        CoinUnit.of(ledger.network()).format(totalSent(transaction)),
+                        batch.payees().size());
     }
 
     private static long totalSent(PreparedTransaction transaction) {

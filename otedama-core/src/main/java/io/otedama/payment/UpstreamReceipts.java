@@ -144,13 +144,14 @@ final class UpstreamReceipts {
         Hash256 txid = receipt.txid();
         Earnings.Receipt recorded =
                 ledger.query(accounting -> accounting.earnings().find(txid, receipt.address()));
-        ledger.log(txid).log(
-                "Upstream payment {} of {} base units to {} {}",
-                txid,
-                receipt.amount(),
-                receipt.address(),
-                recorded != null && recorded.sharedAt() != 0
-                        ? "was shared among the miners"
-                        : "cannot be matched to work yet and went to pool:unassigned; see `ledger earnings`");
+        ledger.logLine(txid)
+                .log(
+                        "Upstream payment {} of {} base units to {} {}",
+                        txid,
+                        receipt.amount(),
+                        receipt.address(),
+                        recorded != null && recorded.sharedAt() != 0
+                                ? "was shared among the miners"
+                                : "cannot be matched to work yet and went to pool:unassigned; see `ledger earnings`");
     }
 }

@@ -193,12 +193,12 @@ public final class PaymentLedger {
     public void recordStatus(Payment payment, Status status, int confirmations, Hash256 txid) {
         if (payment.status() != status) {
             recordStatus(payment.id(), status, confirmations, txid);
-            log(txid).log("payment {} is {}", payment.id(), status);
+            logLine(txid).log("payment {} is {}", payment.id(), status);
         }
     }
 
     /** Starts a log line about a payment. It names the chain because each coin numbers its payments from 1. */
-    public Log.Line log(Hash256 txid) {
+    public Log.Line logLine(Hash256 txid) {
         return logger.atInfo().addKeyValue("chain", network.name()).addKeyValue("txid", txid);
     }
 
