@@ -4,6 +4,7 @@ import io.otedama.account.AccountDirectory;
 import io.otedama.accounting.Accounting;
 import io.otedama.accounting.SafetyHold;
 import io.otedama.accounting.Transfers;
+import io.otedama.accounting.UnpaidTransfers;
 import io.otedama.annotation.Internal;
 import io.otedama.chain.Hash256;
 import io.otedama.chain.Network;
@@ -199,30 +200,64 @@ public final class OfflineLedger {
         return accounting.terms();
     }
 
-    /** Returns the balances of all accounts: the pool's own, then the miners' in order of first appearance. */
+    /**
+     * Returns the balances of all accounts: the pool's own, then the miners' in order of first appearance. Each amount
+     * appears once, so the list can be added up: what a named account has transferred to a payout address is listed
+     * under that address. {@link #balance} follows that money instead.
+     */
     public List<Balance> balances() {
         List<Balance> all = new ArrayList<>();
         for (int account = 0; account < accounting.accounts().size(); account++) {
-            all.add(balance(accounting, account));
+            all.add(booked(accounting, account));
         }
         return all;
     }
 
     /**
      * Looks up an account by name (for miners, the address) or by another spelling that the ledger has merged into it.
+     * The result is that of {@link PoolCoin#balance}.
      */
     public Optional<Balance> balance(String account) {
         return balance(accounting, account);
     }
 
-    static Optional<Balance> balance(Accounting accounting, String account) {
-        int id = accounting.accounts().find(account);
-        return id < 0
-                ? Optional.empty()
-                : Optional.of(balance(accounting, accounting.ledger().owner(id)));
+    /** Returns one account's row of {@link #balances}. */
+    @Internal
+    public Optional<Balance> booked(String account) {
+        return find(accounting, account).map(id -> booked(accounting, id));
     }
 
-    private static Balance balance(Accounting accounting, int account) {
+    static Optional<Balance> balance(Accounting accounting, String account) {
+        return find(accounting, account).map(id -> withTransfers(accounting, id));
+    }
+
+    private static Optional<Integer> find(Accounting accounting, String account) {
+        int id = accounting.accounts().find(account);
+        return id < 0 ? Optional.empty() : Optional.of(accounting.ledger().owner(id));
+    }
+
+    /** A transfer only moves money to the account of a payout address, so it counts as paid once its payment is final. */
+    private static Balance withTransfers(Accounting accounting, int account) {
+        Balance own = booked(accounting, account);
+        long transferred = accounting.transfers().totals(account).transferred();
+        if (transferred == 0) {
+            return own;
+        }
+        UnpaidTransfers unpaid = accounting.transfers().unpaid();
+        long waiting = unpaid.from(account).values().stream().reduce(0L, Math::addExact);
+        long paying = accounting.payments().open().stream()
+                .mapToLong(payment -> unpaid.includedIn(payment.id(), account))
+                .sum();
+        return new Balance(
+                own.account(),
+                own.miner(),
+                own.immature(),
+                own.payable() + waiting,
+                own.paying() + paying,
+                own.paid() + transferred - waiting - paying);
+    }
+
+    private static Balance booked(Accounting accounting, int account) {
         return new Balance(
                 accounting.accounts().name(account),
                 accounting.accounts().isMiner(account),
@@ -335,7 +370,8 @@ public final class OfflineLedger {
      * @param immature credits from immature blocks
      * @param payable the unpaid balance
      * @param paying amounts in unconfirmed payments or in the coinbase of an immature block
-     * @param paid the total paid out
+     * @param paid the total paid out or settled. If payees bear the network fee, a named account's total includes its part
+     *     of that fee, and an address's total is what it received
      */
     public record Balance(String account, boolean miner, long immature, long payable, long paying, long paid) {}
 

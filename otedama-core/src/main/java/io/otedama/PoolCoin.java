@@ -101,6 +101,9 @@ public final class PoolCoin {
      * Returns one account's balances from the live ledger; empty if there is no such account. Each call briefly occupies
      * the ledger's thread, so serve web pages from {@link #query()} instead.
      *
+     * <p>A named account's earnings stay payable until a payment to its addresses includes them, and are paid once that
+     * payment is final. Those addresses report the same money, so use {@link #balances} for a total.
+     *
      * @param account the name of an account, or an address in any valid spelling
      * @throws io.otedama.error.PoolException if the ledger does not respond
      */

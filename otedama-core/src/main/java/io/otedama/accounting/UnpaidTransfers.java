@@ -98,6 +98,14 @@ public final class UnpaidTransfers {
         return bySource;
     }
 
+    /** Returns how much of one named account's money a payment includes. */
+    public long includedIn(long paymentId, int source) {
+        return byPayment.getOrDefault(paymentId, List.of()).stream()
+                .filter(part -> part.source == source)
+                .mapToLong(Part::amount)
+                .sum();
+    }
+
     /** Returns whether an address holds transferred money that no payment includes. */
     public boolean isWaitingAt(int address) {
         return waiting.containsKey(address);

@@ -1,5 +1,6 @@
 package io.otedama.simulation.customers;
 
+import io.otedama.AccountPayout;
 import io.otedama.LedgerFeed;
 import io.otedama.PoolCoin;
 import io.otedama.error.FeedPositionException;
@@ -133,15 +134,28 @@ final class LedgerMirror {
         }
     }
 
+    /** The feed lists transferred money under its address, whereas a named account's balance still includes it. */
+    private static Balance withTransfers(Balance mirrored, AccountPayout account, long shownAsPaying) {
+        if (account.transferred() == 0) {
+            return mirrored;
+        }
+        long waiting = account.unpaidTransfers().values().stream().reduce(0L, Long::sum);
+        long paying = shownAsPaying - account.paying();
+        return mirrored.plus(new Balance(0, waiting, paying, account.transferred() - waiting - paying));
+    }
+
     /** The totals show an account that the mirror lacks. */
     private Optional<String> difference() {
         PoolCoin ledger = world.poolCoin(coin);
         Map<String, Balance> miners = new HashMap<>();
         for (String account : balances.keySet()) {
             var actual = ledger.balance(account).orElseThrow();
-            if (!balance(account)
-                    .equals(new Balance(actual.immature(), actual.payable(), actual.paying(), actual.paid()))) {
-                return Optional.of("it has " + balance(account) + ", and the ledger has " + actual);
+            Balance shown = new Balance(actual.immature(), actual.payable(), actual.paying(), actual.paid());
+            Balance expected = actual.miner()
+                    ? withTransfers(balance(account), ledger.treasury().account(account), shown.paying)
+                    : balance(account);
+            if (!expected.equals(shown) || (actual.miner() && shown.paid < balance(account).paid)) {
+                return Optional.of("it has " + expected + ", and the ledger has " + actual);
             }
             if (actual.miner()) {
                 miners.put(account, balance(account));

@@ -1,5 +1,6 @@
 package io.otedama.simulation.customers;
 
+import io.otedama.AccountPayout;
 import io.otedama.Correction;
 import io.otedama.Deposit;
 import io.otedama.Reconciliation.Row;
@@ -43,10 +44,7 @@ final class Settlements implements Feature {
     private void coverSettled(SheetDraft draft) {
         Coin coin = draft.coin();
         world.oracle().destinations(coin).settled().forEach((name, total) -> {
-            long booked = world.poolCoin(coin)
-                    .balance(name)
-                    .map(balance -> balance.paid())
-                    .orElse(0L);
+            long booked = world.poolCoin(coin).treasury().account(name).paid();
             Row row = draft.row(name);
             long least = total - booked - (row.balance() - row.part());
             if (total > booked && least > draft.part(name)) {
@@ -68,10 +66,8 @@ final class Settlements implements Feature {
                 || !Issue.of(world.host().health()).isEmpty()) {
             return;
         }
-        long booked = world.poolCoin(coin)
-                .balance(customer.miner)
-                .map(balance -> balance.immature() + balance.payable() + balance.paid())
-                .orElse(0L);
+        AccountPayout account = world.poolCoin(coin).treasury().account(customer.miner);
+        long booked = account.immature() + account.payable() + account.paid();
         long missing = world.oracle().destinations(coin).settled().getOrDefault(customer.miner, 0L) - booked;
         if (missing <= 0 || booked < world.oracle().earned(coin, customer.miner).least()) {
             return;

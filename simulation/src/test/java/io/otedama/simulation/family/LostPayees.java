@@ -1,6 +1,5 @@
 package io.otedama.simulation.family;
 
-import io.otedama.OfflineLedger;
 import io.otedama.Reconciliation;
 import io.otedama.RecoveredReward;
 import io.otedama.chain.Hash256;
@@ -145,10 +144,7 @@ final class LostPayees implements Feature {
     }
 
     private long payable(String account) {
-        return world.poolCoin(coin)
-                .balance(account)
-                .map(OfflineLedger.Balance::payable)
-                .orElse(0L);
+        return world.poolCoin(coin).treasury().account(account).payable();
     }
 
     private String coins(long amount) {

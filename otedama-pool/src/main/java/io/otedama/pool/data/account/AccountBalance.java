@@ -6,7 +6,7 @@ import io.otedama.OfflineLedger.Balance;
 import io.otedama.account.RegisteredAccount;
 
 /**
- * An account with its balances in one coin, in base units, as in {@code ledger show}.
+ * An account with its balances in one coin, in base units, as in the list of {@code ledger show}.
  *
  * @param payable includes pending payments
  * @param paid includes {@code settled}
@@ -16,7 +16,7 @@ import io.otedama.account.RegisteredAccount;
 record AccountBalance(
         @JsonUnwrapped AccountJson account, long immature, long payable, long paid, long transferred, long settled) {
     static AccountBalance of(RegisteredAccount account, OfflineLedger ledger, long nowMillis) {
-        Balance balance = ledger.balance(account.name()).orElseGet(() -> new Balance(account.name(), true, 0, 0, 0, 0));
+        Balance balance = ledger.booked(account.name()).orElseGet(() -> new Balance(account.name(), true, 0, 0, 0, 0));
         return new AccountBalance(
                 AccountJson.of(account, nowMillis),
                 balance.immature(),
