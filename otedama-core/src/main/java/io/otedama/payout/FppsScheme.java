@@ -1,7 +1,5 @@
 package io.otedama.payout;
 
-import io.otedama.annotation.Internal;
-
 /**
  * FPPS (full pay per share): like {@link PpsScheme}, but the price of a share includes transaction fees.
  *
@@ -13,7 +11,6 @@ import io.otedama.annotation.Internal;
  * part of the subsidy, 100% by default. It bounds what the reserve loses to a mistaken fee, or to a miner who puts a
  * huge fee into the mempool of the pool's node alone and withholds blocks.
  */
-@Internal
 public final class FppsScheme implements PayoutScheme {
     /** The name of the parameter that limits the transaction fees in a share's price. */
     public static final String MAX_FEES = "maxFees";
@@ -21,6 +18,7 @@ public final class FppsScheme implements PayoutScheme {
     /** The highest value of {@code maxFees}: a hundred subsidies. */
     private static final int MAX_FEES_LIMIT = 100 * PayoutTerms.ALL_BASIS_POINTS;
 
+    /** Creates the scheme. To select it for a pool, use {@link PayoutTerms#fpps()}. */
     public FppsScheme() {}
 
     @Override

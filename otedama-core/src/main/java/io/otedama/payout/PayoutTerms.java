@@ -9,6 +9,7 @@ import io.otedama.internal.Providers;
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.OptionalInt;
 import java.util.TreeMap;
 import java.util.function.LongBinaryOperator;
@@ -20,10 +21,11 @@ import org.jspecify.annotations.Nullable;
  * A payout scheme with its parameters, fee and donation, as the operator configured it.
  *
  * <pre>{@code
- * Pool.builder()
- *         .payout(PayoutTerms.parse("pplns:window=2,fee=100")) // a fee of 1 %
- *         .payments(wallet, PaymentPolicy.defaults().withThreshold(5_000_000));
+ * Otedama.builder().payout(PayoutTerms.pplns().withWindow(2).withFee(100)); // "pplns:window=2,fee=1%"
  * }</pre>
+ *
+ * <p>Each {@code with} method sets one key of the {@linkplain #parse text form}. The pool's builder rejects a value that is out
+ * of range, and a parameter that the scheme does not have.
  *
  * @param scheme name of the {@link PayoutScheme}
  * @param parameters of the scheme, by key
@@ -59,10 +61,83 @@ public record PayoutTerms(
         return ExplicitValues.none(new PayoutTerms(scheme, Map.of(), 0, 0, ""));
     }
 
+    /** Returns {@linkplain SoloScheme solo mining} with its defaults and no fee. */
+    public static PayoutTerms solo() {
+        return of("solo");
+    }
+
+    /** Returns {@linkplain PropScheme the proportional scheme} with its defaults and no fee. */
+    public static PayoutTerms prop() {
+        return of("prop");
+    }
+
+    /** Returns {@linkplain PplnsScheme PPLNS} with its defaults and no fee. */
+    public static PayoutTerms pplns() {
+        return of("pplns");
+    }
+
+    /** Returns {@linkplain TidesScheme TIDES} with its defaults and no fee. */
+    public static PayoutTerms tides() {
+        return of("tides");
+    }
+
+    /** Returns {@linkplain PpsScheme PPS} with its defaults and no fee. */
+    public static PayoutTerms pps() {
+        return of("pps");
+    }
+
+    /** Returns {@linkplain FppsScheme FPPS} with its defaults and no fee. */
+    public static PayoutTerms fpps() {
+        return of("fpps");
+    }
+
     /** Returns a copy with this pool fee, in hundredths of a percent. */
     public PayoutTerms withFee(int basisPoints) {
         PayoutTerms copy = new PayoutTerms(scheme, parameters, basisPoints, donationBasisPoints, donationAccount);
         return ExplicitValues.derived(this, copy, List.of("feeBasisPoints"));
+    }
+
+    /** Returns a copy that donates this part of each block, in hundredths of a percent, to an address. */
+    public PayoutTerms withDonation(int basisPoints, String address) {
+        PayoutTerms copy = new PayoutTerms(
+                scheme, parameters, feeBasisPoints, basisPoints, Objects.requireNonNull(address, "address"));
+        return ExplicitValues.derived(this, copy, List.of("donationBasisPoints", "donationAccount"));
+    }
+
+    /** Returns a copy with this {@code window} of PPLNS or TIDES, as a multiple of the network difficulty from 0.01 to 1000. */
+    public PayoutTerms withWindow(double blocks) {
+        return withParameter(
+                "window",
+                Double.isFinite(blocks)
+                        ? BigDecimal.valueOf(blocks).stripTrailingZeros().toPlainString()
+                        : Double.toString(blocks));
+    }
+
+    /**
+     * Returns a copy that sets whether the miners in a PPLNS window that is not full share the whole reward ({@code
+     * underfull=scale}). By default the reserve keeps the part that their shares do not cover ({@code underfull=keep}).
+     */
+    public PayoutTerms withUnderfullScaled(boolean scaled) {
+        return withParameter("underfull", scaled ? "scale" : "keep");
+    }
+
+    /** Returns a copy that sets whether solo mining or TIDES pays miners in the coinbase, as both do by default. */
+    public PayoutTerms withDirect(boolean direct) {
+        return withParameter("direct", direct ? "yes" : "no");
+    }
+
+    /** Returns a copy with this deposit in the {@code reserve} of PPS or FPPS, in base units. */
+    public PayoutTerms withReserve(long baseUnits) {
+        return withParameter("reserve", Long.toString(baseUnits));
+    }
+
+    /** Returns a copy in which FPPS pays for transaction fees up to this part of the subsidy, in hundredths of a percent. */
+    public PayoutTerms withMaxFees(int basisPoints) {
+        return withParameter(FppsScheme.MAX_FEES, Integer.toString(basisPoints));
+    }
+
+    private PayoutTerms withParameter(String key, String value) {
+        return ExplicitValues.derived(this, with(Map.of(key, value)), List.of("parameters." + key));
     }
 
     /**
@@ -115,7 +190,7 @@ public record PayoutTerms(
     /** Returns every problem with these settings; empty if they are valid. */
     public List<ConfigProblem> problems() {
         ConfigChecks checks = new ConfigChecks("payout." + scheme + ".");
-        int totalBasisPoints = feeBasisPoints + donationBasisPoints;
+        long totalBasisPoints = (long) feeBasisPoints + donationBasisPoints;
         checks.require(
                 feeBasisPoints >= 0 && donationBasisPoints >= 0 && totalBasisPoints <= ALL_BASIS_POINTS,
                 FEE,

@@ -32,7 +32,7 @@ public final class PplnsScheme implements PayoutScheme {
     private static final String UNDERFULL = "underfull";
     private static final String NAMED = "named";
 
-    /** Creates the scheme. Its parameters are read when a book is opened. */
+    /** Creates the scheme. To select it for a pool, use {@link PayoutTerms#pplns()}. */
     public PplnsScheme() {}
 
     /**

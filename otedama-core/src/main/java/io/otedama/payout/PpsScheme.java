@@ -1,7 +1,5 @@
 package io.otedama.payout;
 
-import io.otedama.annotation.Internal;
-
 /**
  * PPS (pay per share): every share is credited with its expected value, regardless of the blocks that the pool finds.
  *
@@ -17,8 +15,8 @@ import io.otedama.annotation.Internal;
  * carried over, with a precision of 2^-64 across difficulty changes. The parameter {@code reserve} is the operator's
  * deposit in base units.
  */
-@Internal
 public final class PpsScheme implements PayoutScheme {
+    /** Creates the scheme. To select it for a pool, use {@link PayoutTerms#pps()}. */
     public PpsScheme() {}
 
     @Override

@@ -1,6 +1,5 @@
 package io.otedama.payout;
 
-import io.otedama.annotation.Internal;
 import io.otedama.ledger.StateReader;
 import io.otedama.ledger.StateWriter;
 import io.otedama.ledger.WorkSums;
@@ -17,8 +16,8 @@ import io.otedama.ledger.WorkSums;
  * <p>The round of an orphaned block counts towards the next block. A block with no shares in its round goes to its
  * finder.
  */
-@Internal
 public final class PropScheme implements PayoutScheme {
+    /** Creates the scheme. To select it for a pool, use {@link PayoutTerms#prop()}. */
     public PropScheme() {}
 
     @Override

@@ -1,6 +1,5 @@
 package io.otedama.payout;
 
-import io.otedama.annotation.Internal;
 import io.otedama.ledger.StateReader;
 import io.otedama.ledger.StateWriter;
 
@@ -15,8 +14,8 @@ import io.otedama.ledger.StateWriter;
  * pool has no wallet, coinbases that pay the finder also pay balances owed from earlier blocks, which are deducted from
  * the pool's fee output.
  */
-@Internal
 public final class SoloScheme implements PayoutScheme {
+    /** Creates the scheme. To select it for a pool, use {@link PayoutTerms#solo()}. */
     public SoloScheme() {}
 
     @Override

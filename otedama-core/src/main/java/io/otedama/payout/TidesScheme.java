@@ -1,6 +1,5 @@
 package io.otedama.payout;
 
-import io.otedama.annotation.Internal;
 import io.otedama.payout.PayoutBook.DirectPayment;
 import java.math.BigDecimal;
 
@@ -19,8 +18,8 @@ import java.math.BigDecimal;
  * miner's firmware can take, largest first; the rest is owed and paid by a later coinbase or the wallet. With
  * {@code no} everybody is paid later. If the window is not full, the miners in it share the whole reward.
  */
-@Internal
 public final class TidesScheme implements PayoutScheme {
+    /** Creates the scheme. To select it for a pool, use {@link PayoutTerms#tides()}. */
     public TidesScheme() {}
 
     @Override

@@ -5,6 +5,8 @@ import io.otedama.internal.ExplicitValues;
 import io.otedama.internal.Log;
 import io.otedama.payout.PayoutTerms;
 import io.otedama.pool.input.Section;
+import java.util.Map;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** Reads {@code payout}, which an application may have set as an object over the text in its settings file. */
@@ -36,11 +38,21 @@ final class PayoutReader {
 
     private static PayoutTerms merge(PayoutTerms fromCode, PayoutTerms fromSettings) {
         boolean setsFee = ExplicitValues.isSet(fromCode, FEE);
+        boolean setsDonation = ExplicitValues.isSet(fromCode, "donationBasisPoints");
         if (fromCode.scheme().equals(fromSettings.scheme())) {
-            return setsFee ? fromSettings.withFee(fromCode.feeBasisPoints()) : fromSettings;
+            Map<String, String> parameters = new TreeMap<>(fromSettings.parameters());
+            parameters.putAll(fromCode.parameters());
+            PayoutTerms donation = setsDonation ? fromCode : fromSettings;
+            return new PayoutTerms(
+                    fromCode.scheme(),
+                    parameters,
+                    (setsFee ? fromCode : fromSettings).feeBasisPoints(),
+                    donation.donationBasisPoints(),
+                    donation.donationAccount());
         }
         // A fee that was meant for one scheme is not charged under another.
-        if ((fromSettings.feeBasisPoints() > 0 && !setsFee) || fromSettings.donationBasisPoints() > 0) {
+        if ((fromSettings.feeBasisPoints() > 0 && !setsFee)
+                || (fromSettings.donationBasisPoints() > 0 && !setsDonation)) {
             LOG.warn(
                     "The settings have a fee or donation for {}, which does not apply because the application selects"
                             + " {}. Remove payout from the settings, or pass all terms as text, such as"

@@ -369,6 +369,54 @@ class SettingsObjectsTest {
     }
 
     @Test
+    void typedSchemesEqualTheirText() throws IOException {
+        Map<String, PayoutTerms> forms = Map.of(
+                "solo:direct=no",
+                PayoutTerms.solo().withDirect(false),
+                "prop:donation=0.5%,donation-to=" + ADDRESS,
+                PayoutTerms.prop().withDonation(50, ADDRESS),
+                "pplns:window=0.1,underfull=scale",
+                PayoutTerms.pplns().withWindow(0.1).withUnderfullScaled(true),
+                "pplns:fee=1%,underfull=keep",
+                PayoutTerms.pplns().withFee(100).withUnderfullScaled(false),
+                "tides:window=1000,direct=yes",
+                PayoutTerms.tides().withWindow(1000).withDirect(true),
+                "pps:reserve=54100000000",
+                PayoutTerms.pps().withReserve(54_100_000_000L),
+                "fpps:maxFees=5000",
+                PayoutTerms.fpps().withMaxFees(5_000));
+
+        for (Map.Entry<String, PayoutTerms> form : forms.entrySet()) {
+            assertThat(settings(bitcoin().payout(form.getValue())).payout())
+                    .isEqualTo(settings(bitcoin().payout(form.getKey())).payout());
+        }
+    }
+
+    @Test
+    void typedParametersReplaceOnlyTheirOwnKeys() throws IOException {
+        OtedamaBuilder builder = bitcoin("payout: pplns:fee=200,window=4,underfull=scale");
+
+        assertThat(settings(builder.payout(PayoutTerms.pplns().withWindow(3).withDonation(50, ADDRESS)))
+                        .payout())
+                .isEqualTo(
+                        PayoutTerms.parse("pplns:fee=200,window=3,underfull=scale,donation=50,donation-to=" + ADDRESS));
+    }
+
+    @Test
+    void invalidTypedParameterIsReportedUnderItsKey() {
+        Map.of(
+                        "payout.prop.window", PayoutTerms.prop().withWindow(2),
+                        "payout.pplns.window", PayoutTerms.pplns().withWindow(Double.NaN),
+                        "payout.pps.reserve", PayoutTerms.pps().withReserve(-1),
+                        "payout.solo.reserve", PayoutTerms.solo().withReserve(1),
+                        "payout.tides.fee",
+                                PayoutTerms.tides().withFee(Integer.MAX_VALUE).withDonation(1, ADDRESS))
+                .forEach((key, terms) -> assertThatThrownBy(
+                                () -> settings(bitcoin().payout(terms)))
+                        .hasMessageContaining(key));
+    }
+
+    @Test
     void termsOfAnotherSchemeReplaceFileTermsAndWarnAboutDroppedFee() throws IOException {
         OtedamaBuilder builder = bitcoin("payout: pplns:window=4,fee=200");
         String warning = "fee or donation for pplns";
