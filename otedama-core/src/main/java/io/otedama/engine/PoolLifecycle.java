@@ -9,6 +9,7 @@ import io.otedama.error.MemoryShortage;
 import io.otedama.event.EventBus;
 import io.otedama.event.PoolEvent;
 import io.otedama.internal.Log;
+import io.otedama.internal.ThreadLabel;
 import io.otedama.internal.ThreadWatch;
 import io.otedama.internal.Threads;
 import io.otedama.spi.ComponentHealth;
@@ -25,6 +26,7 @@ public final class PoolLifecycle {
     /** Named after the public type, by which applications configure their logging. */
     private static final Log LOG = Log.of("io.otedama.Pool");
 
+    private final ThreadLabel label = ThreadLabel.currentOrNext();
     private final PoolSetup settings;
     private final EventBus events;
     private final CompletableFuture<PoolState> termination = new CompletableFuture<>();
@@ -46,7 +48,7 @@ public final class PoolLifecycle {
     public PoolLifecycle(PoolSetup setup) {
         this.settings = setup.validatedCopy();
         settings.activity = ActivityLog.in(settings.dataDirectory, settings.clock);
-        this.events = new EventBus(failFast());
+        this.events = label.call(() -> new EventBus(failFast()));
         settings.listeners.forEach(events::add);
     }
 
@@ -56,7 +58,7 @@ public final class PoolLifecycle {
                 if (state != PoolState.NEW) {
                     throw new IllegalStateException("a pool can be started only once; this one is " + state);
                 }
-                startComponents();
+                label.run(this::startComponents);
             }
         } finally {
             completeTermination();

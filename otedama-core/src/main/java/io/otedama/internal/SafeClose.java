@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 /** Closes resources without throwing: a failure is logged, so that the remaining resources still get closed. */
 public final class SafeClose {
     private static final Log LOG = Log.of(SafeClose.class);
-    private static final ThreadFactory THREADS = Threads.expendables("otedama-close");
+    private static final ThreadFactory THREADS = ThreadLabel.NONE.call(() -> Threads.expendables("otedama-close"));
     private static final long TIMEOUT_MS = 10_000;
 
     private SafeClose() {}

@@ -28,6 +28,10 @@ public final class Threads {
 
     /** Like {@link #of}, for a thread whose death does no lasting harm. */
     public static Thread expendable(String name, Runnable task) {
+        return ThreadLabel.current().applyTo(labelled -> daemon(name, labelled)).newThread(task);
+    }
+
+    private static Thread daemon(String name, Runnable task) {
         Thread thread = new Thread(task, name);
         thread.setDaemon(true);
         return thread;
@@ -43,7 +47,7 @@ public final class Threads {
     /** Like {@link #named}, for {@link #expendable} threads, such as those that an executor replaces. */
     public static ThreadFactory expendables(String prefix) {
         AtomicInteger counter = new AtomicInteger();
-        return task -> expendable(prefix + "-" + counter.incrementAndGet(), task);
+        return ThreadLabel.current().applyTo(task -> daemon(prefix + "-" + counter.incrementAndGet(), task));
     }
 
     /** Creates a single-threaded scheduler for delayed and periodic tasks. */

@@ -13,7 +13,8 @@ import org.jspecify.annotations.Nullable;
  * Thread-safe.
  */
 public final class Timeouts {
-    private static final ScheduledExecutorService TIMER = Threads.timer("shared-otedama-timer");
+    private static final ScheduledExecutorService TIMER =
+            ThreadLabel.NONE.call(() -> Threads.timer("shared-otedama-timer"));
 
     private Timeouts() {}
 

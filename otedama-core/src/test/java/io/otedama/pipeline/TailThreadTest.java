@@ -39,7 +39,7 @@ class TailThreadTest {
             byte[] state;
             try (PipelineRig rig = new PipelineRig(config, PipelineRig.SHA256D, journal).started()) {
                 mine(rig, terms);
-                assertThat(threads.alive()).contains("otedama-tail-1");
+                assertThat(threads.alive()).anyMatch(name -> name.startsWith("otedama-tail-1"));
                 state = rig.pipeline.query(Accounting::state).join();
                 assertThat(rig.pipeline.query(Accounting::retainFrom).join()).isGreaterThan(1);
             }

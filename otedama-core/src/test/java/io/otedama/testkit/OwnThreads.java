@@ -36,12 +36,16 @@ public final class OwnThreads {
 
     /** Returns the names of the pool's threads that are still alive. */
     public List<String> alive() {
+        return all().stream().filter(name -> name.startsWith("otedama-")).toList();
+    }
+
+    /** Like {@link #alive}, with the threads of libraries. */
+    public List<String> all() {
         Thread[] threads = new Thread[256];
         int count = group.enumerate(threads);
         return Arrays.stream(threads, 0, count)
                 .filter(Objects::nonNull)
                 .map(Thread::getName)
-                .filter(name -> name.startsWith("otedama-"))
                 .sorted()
                 .toList();
     }

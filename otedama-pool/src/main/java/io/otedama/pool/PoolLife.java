@@ -8,6 +8,7 @@ import io.otedama.chain.Network;
 import io.otedama.error.ConfigurationException;
 import io.otedama.error.PoolException;
 import io.otedama.internal.Log;
+import io.otedama.internal.ThreadLabel;
 import io.otedama.internal.ThreadWatch;
 import io.otedama.pool.check.EarlierDataCheck;
 import io.otedama.pool.check.IgnoredLedger;
@@ -37,6 +38,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class PoolLife {
     private static final Log LOG = Log.of(RunCommand.class);
+
+    /** One label for all the engines that a cluster node or regional server starts in turn. */
+    private final ThreadLabel label = ThreadLabel.currentOrNext();
 
     private final PoolSettings settings;
     private final PoolOptions options;
@@ -73,9 +77,9 @@ public final class PoolLife {
             Optional<ComponentHealth> ignoredLedger = IgnoredLedger.health(settings);
             ThreadWatch.Scope threads = fatalErrors.watch();
             try {
-                PoolAssembly assembly = PoolAssembly.of(settings);
+                PoolAssembly assembly = label.call(() -> PoolAssembly.of(settings));
                 ignoredLedger.ifPresent(issue -> assembly.pool().addHealth(() -> issue));
-                current = new PoolRun(assembly, output, stop);
+                current = label.call(() -> new PoolRun(assembly, output, stop));
             } finally {
                 threads.exit();
             }
@@ -130,9 +134,11 @@ public final class PoolLife {
      */
     public int run(Runnable onStarted) throws InterruptedException {
         ThreadWatch.Scope threads = fatalErrors.watch();
+        ThreadWatch.Scope labelled = label.enter();
         try {
             return fatalErrors.exitCode(runInRole(onStarted));
         } finally {
+            labelled.exit();
             threads.exit();
         }
     }

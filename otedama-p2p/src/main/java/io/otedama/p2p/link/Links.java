@@ -16,6 +16,7 @@ import io.netty.util.concurrent.DefaultThreadFactory;
 import io.otedama.error.ConfigurationException;
 import io.otedama.internal.Log;
 import io.otedama.internal.RecentMap;
+import io.otedama.internal.ThreadLabel;
 import io.otedama.p2p.wire.LinkMessage;
 import io.otedama.p2p.wire.LookupMessage;
 import io.otedama.security.RepeatLog;
@@ -73,7 +74,9 @@ public final class Links implements AutoCloseable {
     private final Map<PeerKey, Long> duplicateKeys = new ConcurrentHashMap<>();
 
     private final MultiThreadIoEventLoopGroup loops = new MultiThreadIoEventLoopGroup(
-            1, new DefaultThreadFactory("otedama-federation-link", true), NioIoHandler.newFactory());
+            1,
+            ThreadLabel.current().applyTo(new DefaultThreadFactory("otedama-federation-link", true)),
+            NioIoHandler.newFactory());
     private final ChannelGroup channels = new DefaultChannelGroup(loops.next(), /* stayClosed= */ true);
 
     private final DhtLinks dhtLinks = new DhtLinks(this);
@@ -93,7 +96,7 @@ public final class Links implements AutoCloseable {
             1,
             TimeUnit.SECONDS,
             new SynchronousQueue<>(),
-            new DefaultThreadFactory("otedama-federation-names", true),
+            ThreadLabel.current().applyTo(new DefaultThreadFactory("otedama-federation-names", true)),
             new ThreadPoolExecutor.DiscardPolicy()); // Discards lookups submitted after close.
 
     private volatile @Nullable InetSocketAddress address;

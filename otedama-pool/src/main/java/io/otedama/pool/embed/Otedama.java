@@ -17,6 +17,7 @@ import io.otedama.error.PoolException;
 import io.otedama.internal.BoundedFile;
 import io.otedama.internal.Log;
 import io.otedama.internal.OptionalLibrary;
+import io.otedama.internal.ThreadLabel;
 import io.otedama.ledger.LedgerPosition;
 import io.otedama.payment.PayoutRun;
 import io.otedama.payout.PayoutSchemes;
@@ -79,15 +80,16 @@ public final class Otedama implements AutoCloseable, PoolLauncher.Instance {
     private final CompletableFuture<Void> started = new CompletableFuture<>();
     private final CompletableFuture<PoolState> termination = new CompletableFuture<>();
     private final AtomicBoolean isStartedOrClosed = new AtomicBoolean();
-    private final Thread thread = new Thread(this::runPool, "otedama-pool");
+    private final ThreadLabel label = ThreadLabel.next();
+    private final Thread thread = new Thread(this::runPool, label.appendTo("otedama-pool"));
     private final PoolSettings settings;
     private final PoolLife lifecycle;
     private final PayoutSchemes.Registration schemes;
 
     Otedama(PoolOptions options, PayoutSchemes.Registration schemes) {
         this.schemes = schemes;
-        settings = options.loadAndRequireLibraries();
-        lifecycle = new PoolLife(settings, options, CommandOutput.NONE, stop);
+        settings = label.call(options::loadAndRequireLibraries);
+        lifecycle = label.call(() -> new PoolLife(settings, options, CommandOutput.NONE, stop));
         thread.setDaemon(false);
     }
 

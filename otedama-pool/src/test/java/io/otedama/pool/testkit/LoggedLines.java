@@ -22,7 +22,8 @@ public final class LoggedLines {
         ListAppender<ILoggingEvent> logged = new ListAppender<>() {
             @Override
             protected void append(ILoggingEvent event) {
-                if (event.getThreadName().equals(thread)) {
+                if (event.getThreadName().equals(thread)
+                        || event.getThreadName().startsWith(thread + "@")) {
                     super.append(event);
                 }
             }

@@ -3,6 +3,7 @@ package io.otedama.storage.jdbc;
 import com.zaxxer.hikari.HikariDataSource;
 import io.otedama.StoreProjector;
 import io.otedama.internal.StoreFailure;
+import io.otedama.internal.ThreadLabel;
 import io.otedama.spi.JournalCursor;
 import io.otedama.spi.JournalSource;
 import java.sql.Connection;
@@ -42,7 +43,7 @@ final class PostgresDatabase implements Database {
         this.readOnly = readOnly;
         this.dataSource = new HikariDataSource(); // It does not connect until a connection is requested.
         dataSource.setJdbcUrl(address.url());
-        dataSource.setPoolName("otedama-store");
+        dataSource.setPoolName(ThreadLabel.current().appendTo("otedama-store"));
         dataSource.setMaximumPoolSize(MAX_CONNECTIONS);
         dataSource.setMinimumIdle(0);
         dataSource.setInitializationFailTimeout(-1);

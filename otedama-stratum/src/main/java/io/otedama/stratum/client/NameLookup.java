@@ -6,6 +6,7 @@ import io.netty.resolver.InetNameResolver;
 import io.netty.util.NetUtil;
 import io.netty.util.concurrent.EventExecutor;
 import io.netty.util.concurrent.Promise;
+import io.otedama.internal.ThreadLabel;
 import io.otedama.internal.Threads;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -26,8 +27,9 @@ final class NameLookup extends AddressResolverGroup<InetSocketAddress> {
      */
     private static final int THREADS = 4;
 
-    static final NameLookup SHARED =
-            new NameLookup(InetAddress::getAllByName, Threads.pool("otedama-lookup", THREADS, MAX_QUEUED));
+    static final NameLookup SHARED = new NameLookup(
+            InetAddress::getAllByName,
+            ThreadLabel.NONE.call(() -> Threads.pool("otedama-lookup", THREADS, MAX_QUEUED)));
 
     private final HostResolver hostResolver;
     private final Executor executor;

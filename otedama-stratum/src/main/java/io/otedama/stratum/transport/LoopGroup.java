@@ -9,6 +9,7 @@ import io.netty.channel.SingleThreadIoEventLoop;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import io.netty.util.concurrent.RejectedExecutionHandlers;
 import io.otedama.annotation.Internal;
+import io.otedama.internal.ThreadLabel;
 import io.otedama.internal.ThreadWatch;
 import io.otedama.internal.Threads;
 import java.util.Queue;
@@ -37,7 +38,7 @@ public final class LoopGroup extends MultiThreadIoEventLoopGroup {
     }
 
     private LoopGroup(TrackingThreadFactory threadFactory, int loops, IoHandlerFactory io) {
-        super(loops, threadFactory, io);
+        super(loops, ThreadLabel.current().applyTo(threadFactory), io);
         this.threadFactory = threadFactory;
     }
 
