@@ -8,6 +8,7 @@ import io.netty.channel.EventLoopGroup;
 import io.netty.channel.ServerChannel;
 import io.netty.util.concurrent.EventExecutor;
 import io.otedama.gateway.http.ConnectionChannels;
+import io.otedama.internal.ThreadLabel;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
 import io.vertx.core.http.HttpConnection;
@@ -16,10 +17,12 @@ import io.vertx.core.spi.transport.Transport;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -35,6 +38,14 @@ final class AcceptedChannels implements ConnectionChannels, io.vertx.core.transp
     private final Map<Endpoints, Channel> open = new ConcurrentHashMap<>();
     private final List<EventExecutor> loops = new CopyOnWriteArrayList<>();
     private final List<ServerChannel> servers = new CopyOnWriteArrayList<>();
+
+    private final ThreadLabel label = ThreadLabel.current();
+    private final @Nullable BoundPort port;
+
+    /** @param port the socket on which the server listens; null to bind a new one */
+    AcceptedChannels(@Nullable BoundPort port) {
+        this.port = port;
+    }
 
     /** Creates a Vert.x with this transport. It is here so that {@link Gateway} loads, and can report a missing Vert.x. */
     Vertx newVertx(VertxOptions options) {
@@ -86,6 +97,11 @@ final class AcceptedChannels implements ConnectionChannels, io.vertx.core.transp
     }
 
     private @Nullable Object forward(Method method, Object @Nullable [] arguments) throws Throwable {
+        if (arguments != null) {
+            Arrays.setAll(
+                    arguments,
+                    i -> arguments[i] instanceof ThreadFactory threads ? label.applyTo(threads) : arguments[i]);
+        }
         try {
             Object result = method.invoke(nio, arguments);
             if (result instanceof EventLoopGroup group) {
@@ -99,7 +115,7 @@ final class AcceptedChannels implements ConnectionChannels, io.vertx.core.transp
 
     private ChannelFactory<ServerChannel> recording(ChannelFactory<? extends ServerChannel> factory) {
         return () -> {
-            ServerChannel server = factory.newChannel();
+            ServerChannel server = port == null ? factory.newChannel() : port.toChannel();
             server.pipeline().addFirst(new Recorder());
             servers.add(server);
             return server;

@@ -17,6 +17,7 @@ import io.otedama.gateway.http.ProblemType;
 import io.otedama.gateway.http.ReplyWriter;
 import io.otedama.gateway.view.PoolSource;
 import io.otedama.internal.HostPorts;
+import io.otedama.internal.Log;
 import io.otedama.internal.SafeClose;
 import io.otedama.internal.ThreadWatch;
 import io.otedama.internal.Threads;
@@ -39,10 +40,12 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.List;
+import java.util.ServiceConfigurationError;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -62,6 +65,7 @@ import org.jspecify.annotations.Nullable;
  */
 @Internal
 public final class Gateway implements PoolComponent {
+    private static final Log LOG = Log.of(Gateway.class);
     private static final String NAME = "gateway";
     private static final int EVENT_LOOPS = 2;
 
@@ -80,7 +84,9 @@ public final class Gateway implements PoolComponent {
     private final ScheduledExecutorService watchdog = Threads.scheduler("otedama-http-watch");
     private @Nullable Vertx vertx;
     private @Nullable GatewayAssembly assembly;
-    private @Nullable ConnectionWatch watch;
+    private @Nullable BoundPort boundPort;
+    private volatile @Nullable Thread acceptor;
+    private volatile @Nullable ConnectionWatch watch;
     private volatile @Nullable TlsKeeper certificate;
     private volatile @Nullable InetSocketAddress boundAddress;
 
@@ -112,48 +118,98 @@ public final class Gateway implements PoolComponent {
      */
     @Override
     public synchronized void start() {
+        open(services -> serve(services, null));
+    }
+
+    /**
+     * Like {@link #start}, but only binds the port. The server and its routes are loaded when the first client connects,
+     * so an application whose dashboard nobody opens does not pay for them. Events and charts are recorded from now on.
+     */
+    @Internal
+    public synchronized void startOnDemand() {
+        open(services -> {
+            BoundPort port = bind();
+            Thread thread = Threads.of("otedama-http-accept", () -> serveFirstClient(services, port));
+            acceptor = thread;
+            thread.start();
+        });
+    }
+
+    private void open(Consumer<GatewayAssembly> listener) {
         requireNew();
         TlsKeeper keeper = config.tls() == null ? null : TlsKeeper.open(config.tls(), parts.clock(), TLS_KEY);
         certificate = keeper;
         try {
-            AcceptedChannels channels = new AcceptedChannels();
-            Vertx ownVertx = channels.newVertx(vertxOptions());
-            vertx = ownVertx;
-            GuardedRequests guard = new GuardedRequests(parts.pool());
-            Addresses addresses = config.addresses();
-            ConnectionWatch connections =
-                    new ConnectionWatch(config.limits(), parts.clock(), guard::admits, addresses::isProxy);
-            watch = connections;
-            GatewayAssembly newAssembly = new GatewayAssembly(config, parts, ownVertx, channels, connections);
-            assembly = newAssembly;
-            Router router = createRouter(ownVertx, newAssembly);
-            ownVertx.setPeriodic(ConnectionWatch.SWEEP_MILLIS, id -> connections.sweep());
-            HttpServer server = ownVertx.createHttpServer(options(keeper))
-                    .connectionHandler(connection -> {
-                        Channel channel = channels.of(connection);
-                        if (channel != null) { // Otherwise the client has already disconnected.
-                            RequestSequencer.install(channel, () -> reportAbuse(connection, guard, addresses));
-                        }
-                        connections.onConnection(connection);
-                    })
-                    .invalidRequestHandler(request -> {
-                        reportAbuse(request.connection(), guard, addresses);
-                        HttpServerRequest.DEFAULT_INVALID_REQUEST_HANDLER.handle(request);
-                    })
-                    .requestHandler(request -> {
-                        connections.onRequest(request.connection());
-                        router.handle(request);
-                    });
-            listen(server);
-            var unused = watchdog.scheduleWithFixedDelay(() -> checkAlive(channels), 1, 1, TimeUnit.SECONDS);
+            GatewayAssembly services = new GatewayAssembly(config, parts);
+            assembly = services;
+            listener.accept(services);
             if (keeper != null) {
                 keeper.start();
             }
-            newAssembly.ensureAdmin(parts.oneTimeKey());
+            services.ensureAdmin(parts.oneTimeKey());
         } catch (RuntimeException | Error e) {
-            SafeClose.close(this); // Otherwise Vert.x's threads would keep the JVM alive.
+            SafeClose.close(this::stop); // Otherwise Vert.x's threads would keep the JVM alive.
             throw e;
         }
+    }
+
+    private BoundPort bind() {
+        try {
+            BoundPort port = BoundPort.open(config.listen());
+            boundPort = port;
+            boundAddress = new InetSocketAddress(config.listen().getAddress(), port.number());
+            return port;
+        } catch (IOException e) {
+            throw bindFailure(config.listen(), e);
+        }
+    }
+
+    /** A failure closes only the gateway, and shows in its health: a visitor must not be able to stop the mining. */
+    private void serveFirstClient(GatewayAssembly services, BoundPort port) {
+        try {
+            if (port.awaitClient(GatewayAssembly.TICK_MILLIS, services::tick)) {
+                synchronized (this) {
+                    if (boundAddress != null) {
+                        serve(services, port);
+                    }
+                }
+            }
+        } catch (IOException | RuntimeException | LinkageError | ServiceConfigurationError e) {
+            LOG.error("The HTTP server failed to start. The pool continues without its dashboard and API", e);
+            SafeClose.close(this::stop);
+        }
+    }
+
+    private void serve(GatewayAssembly services, @Nullable BoundPort port) {
+        AcceptedChannels channels = new AcceptedChannels(port);
+        Vertx ownVertx = channels.newVertx(vertxOptions());
+        vertx = ownVertx;
+        GuardedRequests guard = new GuardedRequests(parts.pool());
+        Addresses addresses = config.addresses();
+        ConnectionWatch connections =
+                new ConnectionWatch(config.limits(), parts.clock(), guard::admits, addresses::isProxy);
+        watch = connections;
+        Router router = createRouter(ownVertx);
+        services.mountOn(router, ownVertx, channels, connections);
+        ownVertx.setPeriodic(ConnectionWatch.SWEEP_MILLIS, id -> connections.sweep());
+        HttpServer server = ownVertx.createHttpServer(options(certificate))
+                .connectionHandler(connection -> {
+                    Channel channel = channels.of(connection);
+                    if (channel != null) { // Otherwise the client has already disconnected.
+                        RequestSequencer.install(channel, () -> reportAbuse(connection, guard, addresses));
+                    }
+                    connections.onConnection(connection);
+                })
+                .invalidRequestHandler(request -> {
+                    reportAbuse(request.connection(), guard, addresses);
+                    HttpServerRequest.DEFAULT_INVALID_REQUEST_HANDLER.handle(request);
+                })
+                .requestHandler(request -> {
+                    connections.onRequest(request.connection());
+                    router.handle(request);
+                });
+        listen(server);
+        var unused = watchdog.scheduleWithFixedDelay(() -> checkAlive(channels), 1, 1, TimeUnit.SECONDS);
     }
 
     /** Polls, because a thread that dies of a full heap may be unable to notify anybody. */
@@ -174,10 +230,9 @@ public final class Gateway implements PoolComponent {
         }
     }
 
-    private Router createRouter(Vertx ownVertx, GatewayAssembly routes) {
+    private Router createRouter(Vertx ownVertx) {
         Router router = Router.router(ownVertx);
         new HostRule(config.listen().getAddress(), config.origins(), config.addresses()).mountOn(router);
-        routes.mountOn(router);
         // Without these handlers, Vert.x logs every request that it cannot route.
         return router.errorHandler(ProblemType.BAD_REQUEST.status(), ApiRouter::handleFailure)
                 .errorHandler(
@@ -323,11 +378,10 @@ public final class Gateway implements PoolComponent {
      */
     public synchronized void mountOn(Router router, Vertx hostVertx) {
         requireNew();
-        GatewayAssembly newAssembly =
-                new GatewayAssembly(config, parts, hostVertx, ConnectionChannels.ofApplicationServer(), null);
+        GatewayAssembly newAssembly = new GatewayAssembly(config, parts);
         assembly = newAssembly;
         List<Route> existingRoutes = router.getRoutes();
-        newAssembly.mountOn(router);
+        newAssembly.mountOn(router, hostVertx, ConnectionChannels.ofApplicationServer(), null);
         mounted = router.getRoutes().stream()
                 .filter(route -> !existingRoutes.contains(route))
                 .toList();
@@ -340,7 +394,15 @@ public final class Gateway implements PoolComponent {
     }
 
     @Override
-    public synchronized void close() {
+    public void close() {
+        stop();
+        Thread waiting = acceptor;
+        if (waiting != null) { // Outside the lock, for which that thread may be waiting.
+            Threads.join(waiting, TIMEOUT_MS);
+        }
+    }
+
+    private synchronized void stop() {
         watchdog.shutdown();
         boundAddress = null;
         mounted.forEach(Route::remove);
@@ -348,13 +410,15 @@ public final class Gateway implements PoolComponent {
         SafeClose.close(assembly);
         SafeClose.close(certificate);
         Vertx ownVertx = vertx;
-        if (ownVertx != null) {
-            vertx = null;
-            try {
+        vertx = null;
+        try {
+            if (ownVertx != null) {
                 await(ownVertx.close());
-            } catch (ExecutionException e) {
-                throw new PoolException("Failed to stop the HTTP gateway", e);
             }
+        } catch (ExecutionException e) {
+            throw new PoolException("Failed to stop the HTTP gateway", e);
+        } finally {
+            SafeClose.close(boundPort);
         }
     }
 

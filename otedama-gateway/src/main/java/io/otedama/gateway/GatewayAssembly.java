@@ -81,9 +81,10 @@ import org.jspecify.annotations.Nullable;
  */
 final class GatewayAssembly implements AutoCloseable {
     private static final Log LOG = Log.of(Gateway.class);
-    private static final long TICK_MILLIS = 1_000;
+    static final long TICK_MILLIS = 1_000;
 
-    private final Vertx vertx;
+    private final GatewayConfig config;
+    private final GatewayParts parts;
     private final PoolSource pool;
 
     private final Authenticator authenticator;
@@ -98,27 +99,21 @@ final class GatewayAssembly implements AutoCloseable {
     private final EventRing events;
     private final List<PoolListener> listeners;
     private final LedgerFeedRoute ledgerFeed;
-    private final ApiRouter api;
+    private final PoolViews views;
+    private final ApiContext context;
     private final LiveHub hub;
-    private final LiveRoute live;
     private final RepeatLog log = new RepeatLog(LOG);
     private final AtomicBoolean ticking = new AtomicBoolean();
-    private final long timer;
+    private volatile List<ApiRoute> mountedRoutes = List.of();
+    private Runnable cancelTimer = () -> {};
     private @Nullable String openApiDocument;
 
     // Accessed only by the periodic task.
     private Set<PoolControl.Alarm> alarmsSeen = Set.of();
 
-    /**
-     * @param watch enforces the connection limits; null if the application's server does that
-     */
-    GatewayAssembly(
-            GatewayConfig config,
-            GatewayParts parts,
-            Vertx vertx,
-            ConnectionChannels channels,
-            @Nullable ConnectionWatch watch) {
-        this.vertx = vertx;
+    GatewayAssembly(GatewayConfig config, GatewayParts parts) {
+        this.config = config;
+        this.parts = parts;
         this.pool = parts.pool();
         PoolClock clock = parts.clock();
 
@@ -136,20 +131,16 @@ final class GatewayAssembly implements AutoCloseable {
         EventTimes eventTimes = new EventTimes();
         CoinList coins = new CoinList(pool, snapshots, eventTimes, clock);
         this.localAbout = new PoolSource.About(parts.card(), clock.epochMillis(), "", null);
-        PoolViews views =
-                new PoolViews(coins, eventTimes, () -> pool.elsewhere().orElse(localAbout));
-        ApiContext context = createContext(config, parts, coins, views);
+        this.views = new PoolViews(coins, eventTimes, () -> pool.elsewhere().orElse(localAbout));
+        this.context = createContext(coins);
         this.ledgerFeed = new LedgerFeedRoute(pool);
-        this.api = new ApiRouter(routes(config, parts, views), context);
         this.hub = new LiveHub(context, views, events, clock, config.limits().maxLiveClients());
-        this.live = new LiveRoute(hub, context, clock, channels, watch);
         // The event ring comes last, so that the other listeners are up to date when it publishes.
         listeners = List.of(snapshots, eventTimes, events);
         listeners.forEach(pool::addListener);
-        this.timer = vertx.setPeriodic(TICK_MILLIS, id -> tick());
     }
 
-    private ApiContext createContext(GatewayConfig config, GatewayParts parts, CoinList coins, PoolViews views) {
+    private ApiContext createContext(CoinList coins) {
         RequestLimit limit = parts.requestLimit() == null
                 ? ApiContext.perAddress(config.limits(), parts.clock())
                 : parts.requestLimit();
@@ -169,11 +160,11 @@ final class GatewayAssembly implements AutoCloseable {
                 pools);
     }
 
-    private List<ApiRoute> routes(GatewayConfig config, GatewayParts parts, PoolViews views) {
+    private List<ApiRoute> createRoutes() {
         Supplier<String> metrics = () -> RegionMetrics.of(pool.regions())
                 + TrialMetrics.of(pool.trialBlocks())
                 + parts.metrics().get();
-        Supplier<ActivityLog> activity = activityLog(config, parts);
+        Supplier<ActivityLog> activity = activityLog();
         Stream<ApiRoute> routes = Stream.of(
                         new PoolRoutes(pool, views).routes(),
                         new MinerRoutes(views, history, charts).routes(),
@@ -208,7 +199,7 @@ final class GatewayAssembly implements AutoCloseable {
     }
 
     /** Returns the pool's log. A gateway uses its own if it has no pool, as on a follower, or if only its own is stored. */
-    private Supplier<ActivityLog> activityLog(GatewayConfig config, GatewayParts parts) {
+    private Supplier<ActivityLog> activityLog() {
         ActivityLog own = ActivityLog.in(config.dataDirectory(), parts.clock());
         return () -> pool.engine()
                 .map(Pool::activityLog)
@@ -264,15 +255,15 @@ final class GatewayAssembly implements AutoCloseable {
 
     /** Returns all routes, so that tests can check that each is documented and access-controlled. */
     List<ApiRoute> routes() {
-        return api.routes();
+        return mountedRoutes;
     }
 
     int liveClients() {
         return hub.clientCount();
     }
 
-    /** Schedules the periodic tasks on a worker thread. Runs on the event loop. */
-    private void tick() {
+    /** Schedules the periodic tasks on a worker thread. Never blocks. */
+    void tick() {
         if (ticking.compareAndSet(false, true) && !pools.offer(true, this::runPeriodicTasks)) {
             ticking.set(false); // The workers are busy; try again on the next tick.
         }
@@ -333,16 +324,25 @@ final class GatewayAssembly implements AutoCloseable {
         }
     }
 
-    void mountOn(Router router) {
-        live.mountOn(router);
+    /**
+     * Creates the routes, and calls {@link #tick} from now on.
+     *
+     * @param watch enforces the connection limits; null if the application's server does that
+     */
+    void mountOn(Router router, Vertx vertx, ConnectionChannels channels, @Nullable ConnectionWatch watch) {
+        ApiRouter api = new ApiRouter(createRoutes(), context);
+        mountedRoutes = api.routes();
+        new LiveRoute(hub, context, parts.clock(), channels, watch).mountOn(router);
         api.mountOn(router);
         new StaticPages(logo).mountOn(router);
         api.mountFallback(router);
+        long timer = vertx.setPeriodic(TICK_MILLIS, id -> tick());
+        cancelTimer = () -> vertx.cancelTimer(timer);
     }
 
     @Override
     public void close() {
-        vertx.cancelTimer(timer);
+        cancelTimer.run();
         hub.close();
         listeners.forEach(pool::removeListener);
         pools.close();

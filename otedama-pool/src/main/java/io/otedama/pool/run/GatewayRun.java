@@ -71,6 +71,7 @@ public final class GatewayRun implements AutoCloseable {
 
     private volatile @Nullable Gateway gateway;
     private volatile @Nullable Subscriptions subscriptions;
+    private volatile int boundPort;
     private boolean closed;
 
     GatewayRun(PoolSettings settings) {
@@ -168,8 +169,17 @@ public final class GatewayRun implements AutoCloseable {
         Optional.ofNullable(httpPort.dashboard().logo()).ifPresent(builder::logo);
         Optional.ofNullable(subscriptions).ifPresent(builder::subscriptions);
         Gateway created = builder.build();
-        created.start();
+        if (isEmbedded(output)) {
+            created.startOnDemand();
+        } else {
+            created.start();
+        }
+        boundPort = created.localAddress().getPort();
         return created;
+    }
+
+    private static boolean isEmbedded(CommandOutput output) {
+        return output.equals(CommandOutput.NONE);
     }
 
     /** A connection with the largest headers takes 48 kB, and all of them together get a quarter of the spare heap. */
@@ -212,7 +222,7 @@ public final class GatewayRun implements AutoCloseable {
      * key is written to a file.
      */
     private void deliverAdminKey(String key, CommandOutput output) {
-        if (!output.equals(CommandOutput.NONE)) {
+        if (!isEmbedded(output)) {
             output.note("http: admin key, shown this once: " + key);
         } else if (data == null) {
             LOG.info("The first admin key was discarded because no data directory is set. Set data to receive "
@@ -295,12 +305,17 @@ public final class GatewayRun implements AutoCloseable {
     }
 
     /**
-     * Returns the gateway's health, or null without TLS: any failure other than the certificate's stops the pool.
+     * Returns the gateway's health, or null if it has neither a certificate nor a problem to report.
      */
     @Nullable
     ComponentHealth health() {
         Gateway running = gateway;
-        return running == null || !running.isTls() ? null : running.health();
+        if (running == null) {
+            return null;
+        }
+        ComponentHealth health = running.health();
+        boolean hasFailed = health.status() != ComponentHealth.Status.UP && gateway != null; // not closed meanwhile
+        return running.isTls() || hasFailed ? health : null;
     }
 
     /** Returns the pool description that is published to gateways on other hosts. */
@@ -312,25 +327,24 @@ public final class GatewayRun implements AutoCloseable {
     /** Returns the dashboard's URL; empty if HTTP is off. */
     Optional<String> url() {
         return Optional.ofNullable(gateway)
-                .map(running -> (running.isTls() ? "https://" : "http://") + address(running) + "/");
+                .map(running -> (running.isTls() ? "https://" : "http://") + address() + "/");
     }
 
     /** Returns the port of the open gateway. */
     int boundPort() {
-        return Objects.requireNonNull(gateway).localAddress().getPort();
+        return boundPort;
     }
 
     /** Returns the host as it was configured, with the port that was actually bound. */
-    private String address(Gateway running) {
-        return ListenAddress.format(
-                Objects.requireNonNull(port).listen(), running.localAddress().getPort());
+    private String address() {
+        return ListenAddress.format(Objects.requireNonNull(port).listen(), boundPort);
     }
 
     /** Prints the listen address for scripts; prints nothing if HTTP is off. */
     public void announce(CommandOutput output) {
         Gateway running = gateway;
         if (running != null) {
-            output.printResult("http: listening on " + address(running) + (running.isTls() ? " tls" : ""));
+            output.printResult("http: listening on " + address() + (running.isTls() ? " tls" : ""));
         }
     }
 

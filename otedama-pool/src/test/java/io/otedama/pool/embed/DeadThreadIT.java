@@ -8,6 +8,7 @@ import io.otedama.node.regtest.RegtestChain;
 import io.otedama.node.regtest.RegtestServer;
 import io.otedama.pool.testkit.CommandThread;
 import io.otedama.testkit.Tags;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -30,10 +31,11 @@ class DeadThreadIT {
     @ParameterizedTest
     @ValueSource(strings = {"vert.x-acceptor", "vert.x-eventloop", "-loop-", "otedama-store"})
     @EnabledForJreRange(max = JRE.JAVA_19)
-    void thePoolFails(String name, @TempDir Path data) {
+    void thePoolFails(String name, @TempDir Path data) throws IOException {
         Set<Thread> others = Thread.getAllStackTraces().keySet();
         try (RegtestServer node = RegtestServer.start(RegtestChain.builder().build());
                 Otedama pool = start(node, data)) {
+            pool.dashboardUrl().orElseThrow().toURL().openStream().close(); // starts the HTTP server
             kill(name, others);
 
             assertThat(pool.termination()).succeedsWithin(Duration.ofMinutes(2)).isEqualTo(PoolState.FAILED);

@@ -1,0 +1,86 @@
+package io.otedama.gateway;
+
+import io.netty.channel.ServerChannel;
+import io.netty.channel.socket.nio.NioServerSocketChannel;
+import io.netty.util.NetUtil;
+import io.otedama.internal.SafeClose;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.SocketAddress;
+import java.nio.channels.ClosedSelectorException;
+import java.nio.channels.SelectionKey;
+import java.nio.channels.Selector;
+import java.nio.channels.ServerSocketChannel;
+
+/**
+ * A listening socket whose HTTP server has not started. Clients wait in the operating system's backlog until the server
+ * takes it over. Thread-safe.
+ */
+final class BoundPort implements AutoCloseable {
+    private final ServerSocketChannel socket;
+    private final Selector selector;
+
+    private BoundPort(ServerSocketChannel socket, Selector selector) {
+        this.socket = socket;
+        this.selector = selector;
+    }
+
+    static BoundPort open(InetSocketAddress address) throws IOException {
+        ServerSocketChannel socket = ServerSocketChannel.open();
+        Selector selector = null;
+        try {
+            socket.bind(address, NetUtil.SOMAXCONN).configureBlocking(false);
+            selector = Selector.open();
+            socket.register(selector, SelectionKey.OP_ACCEPT);
+            return new BoundPort(socket, selector);
+        } catch (IOException | RuntimeException e) {
+            SafeClose.close(selector);
+            SafeClose.close(socket);
+            throw e;
+        }
+    }
+
+    int number() {
+        return socket.socket().getLocalPort();
+    }
+
+    /**
+     * Blocks until a client connects, and runs a task periodically until then. Call it once.
+     *
+     * @return false if the port was closed first
+     */
+    boolean awaitClient(long periodMs, Runnable task) throws IOException {
+        try (selector) {
+            while (selector.select(periodMs) == 0 && !Thread.interrupted()) {
+                task.run();
+            }
+            return true;
+        } catch (ClosedSelectorException e) {
+            return false;
+        }
+    }
+
+    /** Hands the socket to Netty. */
+    ServerChannel toChannel() {
+        return new NioServerSocketChannel(socket) {
+            /** Netty starts to accept when a channel becomes active, which must not be before the server is ready. */
+            private volatile boolean isAdopted;
+
+            @Override
+            protected void doBind(SocketAddress address) {
+                isAdopted = true;
+            }
+
+            @Override
+            public boolean isActive() {
+                return isAdopted && super.isActive();
+            }
+        };
+    }
+
+    @Override
+    public void close() {
+        SafeClose.close(selector);
+        SafeClose.close(socket);
+    }
+}
