@@ -297,7 +297,8 @@ class SlimPoolIT {
 
             List<String> several = List.of("sv2=" + FREE_PORT, "http=" + FREE_PORT, "sessionStore=chronicle");
             assertThat(application.ask(startCommand("pool", several)))
-                    .contains("sv2: needs ", "http: needs ", "sessionStore: needs ");
+                    .contains("sv2: needs ", "http: needs ", "sessionStore: needs ")
+                    .contains("chronicle-map", "--add-opens=java.base/sun.nio.ch=", "--add-exports=jdk.compiler/");
             assertThat(application.ask(startCommand("pool", List.of("payments.threshold=0.5", "cookie=x"))))
                     .contains("payments.threshold: is not a whole number", "cookie: is not a setting");
             Path store = Files.createFile(

@@ -1,6 +1,5 @@
 package io.otedama.pool.settings;
 
-import static io.otedama.internal.OptionalLibrary.CHRONICLE;
 import static io.otedama.internal.OptionalLibrary.FEDERATION;
 import static io.otedama.internal.OptionalLibrary.HTTP_SERVER;
 import static io.otedama.internal.OptionalLibrary.KAFKA;
@@ -18,9 +17,11 @@ import static io.otedama.internal.OptionalLibrary.ZMQ;
 import io.otedama.error.ConfigProblem;
 import io.otedama.error.ConfigurationException;
 import io.otedama.gateway.notify.NotifyTarget;
+import io.otedama.internal.ChronicleRequirements;
 import io.otedama.internal.Log;
 import io.otedama.internal.OptionalLibrary;
 import io.otedama.pool.input.Section;
+import io.otedama.storage.chronicle.ChronicleSessionStore;
 import io.otedama.stratum.upstream.StratumUpstream;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
@@ -86,7 +87,9 @@ public final class RequiredLibraries {
             needIf(RegionKeys.isSet(root, side) && custom.regionTransport() == null, KAFKA, side + ".kafka");
         }
         needIf(BackupSettings.isS3(text(root.section("backup"), "to")), S3, "backup.to");
-        needIf(text(root, "sessionStore").equalsIgnoreCase("chronicle"), CHRONICLE, "sessionStore");
+        if (text(root, "sessionStore").equalsIgnoreCase("chronicle")) {
+            ChronicleRequirements.prepare(ChronicleSessionStore.class).ifPresent(missing::add);
+        }
         needIf(root.text("store") != null, POSTGRESQL, "store");
         checkSigner(root);
         root.sections("merged", "chain", "").forEach(this::checkSigner);

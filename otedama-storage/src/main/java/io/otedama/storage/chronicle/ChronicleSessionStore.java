@@ -1,9 +1,9 @@
 package io.otedama.storage.chronicle;
 
-import io.otedama.annotation.Internal;
 import io.otedama.error.SessionStoreException;
 import io.otedama.internal.Calls;
 import io.otedama.internal.CheckedFile;
+import io.otedama.internal.ChronicleRequirements;
 import io.otedama.internal.Log;
 import io.otedama.internal.WholeFile;
 import io.otedama.spi.SessionStore;
@@ -19,9 +19,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.BiConsumer;
-import java.util.function.Predicate;
 import net.openhft.chronicle.map.ChronicleMap;
 import net.openhft.chronicle.map.ChronicleMapBuilder;
 import org.jspecify.annotations.Nullable;
@@ -31,13 +29,10 @@ import org.jspecify.annotations.Nullable;
  * memory-mapped file and survives a killed process without a sync. The file is never fsynced, so a power loss may lose
  * any of it. The file keeps the capacity with which it was created; delete it to hold more workers. Thread-safe.
  *
- * <p>Optional: add {@code net.openhft:chronicle-map} and run on a JDK with these flags, each followed by {@code
- * =ALL-UNNAMED}: {@code --add-opens} for {@code java.base/java.lang}, {@code java.base/java.lang.reflect} and {@code
- * java.base/sun.nio.ch}; {@code --add-exports} for {@code jdk.compiler/com.sun.tools.javac.file} and {@code
- * java.base/jdk.internal.ref}. Without the last one the store works, but Chronicle Map logs a warning. Opening takes
- * seconds because the map compiles classes.
+ * <p>It needs {@code net.openhft:chronicle-map}, a JDK and five JVM flags. If any of these is missing, {@link #open} fails
+ * with one message that lists all the coordinates and flags to add. Opening takes seconds because the map compiles
+ * classes. In a complete pool, select it with {@code sessionStore("chronicle")}.
  */
-@Internal
 public final class ChronicleSessionStore implements SessionStore {
     private static final int AVERAGE_NAME_BYTES = 48;
     private static final int MAX_HEADER_BYTES = 8_192;
@@ -79,7 +74,10 @@ public final class ChronicleSessionStore implements SessionStore {
      * @throws IllegalArgumentException if {@code maxWorkers} is not positive
      */
     public static ChronicleSessionStore open(Path file, int maxWorkers) {
-        ChronicleFlags.require();
+        ChronicleRequirements.prepare(ChronicleSessionStore.class).ifPresent(missing -> {
+            throw new SessionStoreException(
+                    "The session store " + missing.problem() + ". " + missing.remedy() + ". Or use FileSessionStore");
+        });
         // Suppress Chronicle's startup banner, unless the operator has set the property.
         System.getProperties().putIfAbsent("chronicle.announcer.disable", "true");
         try {
@@ -230,42 +228,6 @@ public final class ChronicleSessionStore implements SessionStore {
     @Override
     public String toString() {
         return file.toString();
-    }
-
-    /** Checks the JVM flags and modules that Chronicle Map needs, before any of its classes is loaded. */
-    private static final class ChronicleFlags {
-        private static final List<String> OPENS = List.of("java.lang", "java.lang.reflect", "sun.nio.ch");
-        private static final String JAVAC = "com.sun.tools.javac.file";
-
-        private ChronicleFlags() {}
-
-        /**
-         * Checks all flags.
-         *
-         * @throws SessionStoreException naming the first flag that is missing
-         */
-        static void require() {
-            Module thisModule = ChronicleFlags.class.getModule();
-            for (String name : OPENS) {
-                check("java.base", "--add-opens java.base/" + name, module -> module.isOpen(name, thisModule));
-            }
-            check(
-                    "jdk.compiler",
-                    "--add-exports jdk.compiler/" + JAVAC,
-                    module -> module.isExported(JAVAC, thisModule));
-        }
-
-        private static void check(String moduleName, String flag, Predicate<Module> condition) {
-            Optional<Module> module = ModuleLayer.boot().findModule(moduleName);
-            if (module.isEmpty()) {
-                throw new SessionStoreException("ChronicleSessionStore needs the module " + moduleName
-                        + ": run on a JDK instead of a JRE, or use FileSessionStore");
-            }
-            if (!condition.test(module.get())) {
-                throw new SessionStoreException("ChronicleSessionStore needs the flag " + flag
-                        + "=ALL-UNNAMED: add it to the java command line, or use FileSessionStore");
-            }
-        }
     }
 
     /** Encodes and decodes one worker's map value; the package documentation describes the layout. */

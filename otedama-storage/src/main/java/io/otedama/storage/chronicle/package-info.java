@@ -1,7 +1,7 @@
 /**
- * Persists worker state across restarts in a Chronicle Map, an off-heap memory-mapped file. Optional; it needs {@code
- * net.openhft:chronicle-map}, a JDK and the JVM flags listed in {@link
- * io.otedama.storage.chronicle.ChronicleSessionStore}.
+ * Persists worker state across restarts in a Chronicle Map, an off-heap memory-mapped file.
+ *
+ * <h2>Implementation</h2>
  *
  * <p>Each field is given as its byte offset, its name and its size in bytes.
  *

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag(Tags.PROCESS)
 class ChronicleFlagsTest {
     @Test
-    void openFailsAndNamesMissingJvmFlag(@TempDir Path directory) throws Exception {
+    void openFailsAndNamesEveryMissingJvmFlag(@TempDir Path directory) throws Exception {
         Process process = new ProcessBuilder(QuickJvm.onTestClassPath(
                         OpeningProcess.class.getName(),
                         directory.resolve("sessions.map").toString()))
@@ -21,7 +21,13 @@ class ChronicleFlagsTest {
                 .start();
         String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         assertThat(process.waitFor()).isNotZero();
-        assertThat(output).contains("needs the flag --add-opens java.base/java.lang=ALL-UNNAMED");
+        assertThat(output)
+                .contains(
+                        "--add-opens=java.base/java.lang=ALL-UNNAMED",
+                        "--add-opens=java.base/java.lang.reflect=ALL-UNNAMED",
+                        "--add-opens=java.base/sun.nio.ch=ALL-UNNAMED",
+                        "--add-exports=java.base/jdk.internal.ref=ALL-UNNAMED",
+                        "--add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED");
         assertThat(directory).isEmptyDirectory(); // The flags are checked before any file is created.
     }
 
