@@ -105,7 +105,7 @@
       <arg value="-sourcepath" />
       <arg pathref="source.roots" />
       <fileset refid="shown" />
-      <group title="Run a pool" packages="io.otedama,io.otedama.pool.embed,io.otedama.spring,io.otedama.event,io.otedama.error,io.otedama.metrics,io.otedama.security*,io.otedama.gateway*,io.otedama.upstream" />
+      <group title="Run a pool" packages="io.otedama,io.otedama.pool.embed,io.otedama.spring,io.otedama.event,io.otedama.error,io.otedama.metrics,io.otedama.pipeline,io.otedama.security*,io.otedama.gateway*,io.otedama.upstream" />
       <group title="Pay miners" packages="io.otedama.account,io.otedama.ledger,io.otedama.payment" />
       <group title="Write a plug-in" packages="io.otedama.payout,io.otedama.simulator,io.otedama.plugin,io.otedama.pow,io.otedama.family" />
       <group title="Write an adapter" packages="io.otedama.spi,io.otedama.chain,io.otedama.session,io.otedama.share" />

@@ -4,14 +4,13 @@ import com.lmax.disruptor.BusySpinWaitStrategy;
 import com.lmax.disruptor.SleepingWaitStrategy;
 import com.lmax.disruptor.WaitStrategy;
 import com.lmax.disruptor.YieldingWaitStrategy;
-import io.otedama.annotation.Internal;
 import io.otedama.internal.ConfigChecks;
 import io.otedama.internal.ExplicitValues;
 import io.otedama.internal.RecordCopy;
 import java.util.Map;
 
 /**
- * The sizes and threading of the share pipeline. Immutable.
+ * The sizes and threading of the share pipeline, an LMAX Disruptor ring buffer. Immutable.
  *
  * @param ringSize the number of ring buffer slots, a power of two; about 400 bytes each
  * @param waitMode how stage threads wait for work
@@ -23,7 +22,6 @@ import java.util.Map;
  * @param maxBatch the maximum number of shares per journal write. Larger batches raise the throughput of a journal with
  *     expensive writes, such as a replicated one, at the cost of tail latency
  */
-@Internal
 public record PipelineConfig(
         int ringSize,
         WaitMode waitMode,
@@ -56,6 +54,7 @@ public record PipelineConfig(
         }
     }
 
+    /** Rejects values that are out of range. */
     public PipelineConfig {
         ConfigChecks checks = new ConfigChecks("pipeline.");
         checks.powerOfTwo("ringSize", ringSize, 64, 1 << 20);

@@ -7,6 +7,7 @@ import io.otedama.ledger.LedgerEntry;
 import io.otedama.node.CoreNode;
 import io.otedama.node.regtest.RegtestChain;
 import io.otedama.pool.embed.Otedama;
+import io.otedama.pool.embed.OtedamaBuilder;
 import io.otedama.spi.ShareJournal;
 import io.otedama.spi.Wallet;
 import io.otedama.stratum.StratumServer;
@@ -21,6 +22,7 @@ import org.slf4j.LoggerFactory;
 public abstract class Given {
     protected final Logger log = LoggerFactory.getLogger("pool");
 
+    protected OtedamaBuilder builder;
     protected Otedama otedama;
 
     /** A running pool. */

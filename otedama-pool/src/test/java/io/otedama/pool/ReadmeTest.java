@@ -14,12 +14,17 @@ class ReadmeTest {
             Path.of("../examples/plain-java/src/main/java/io/otedama/examples/EmbeddedPool.java");
 
     @Test
-    void embeddingPageMatchesTheTestedExample() throws IOException {
-        List<String> page = Files.readAllLines(Path.of("../docs/guides/embedding.md"));
+    void theGuideAndTheJavadocBeginWithTheReadmesProgram() throws IOException {
+        List<String> program = between(Files.readAllLines(Path.of("../README.md")), "```java", "```");
 
-        assertThat(between(page, "```java", "```"))
-                .isEqualTo(tagged(SOURCE.resolveSibling("CompletePool.java")))
-                .hasSizeLessThanOrEqualTo(15);
+        assertThat(between(Files.readAllLines(Path.of("../docs/guides/embedding.md")), "```java", "```"))
+                .isEqualTo(program);
+        assertThat(Files.readAllLines(Path.of("../release/javadoc/overview.html")))
+                .containsSequence(program);
+    }
+
+    @Test
+    void enginePageMatchesTheTestedExample() throws IOException {
         assertThat(Files.readAllLines(Path.of("../docs/reference/engine.md"))).containsSequence(tagged(SOURCE));
     }
 

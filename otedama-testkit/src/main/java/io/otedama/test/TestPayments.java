@@ -6,9 +6,6 @@ import io.otedama.chain.Address;
 import io.otedama.node.regtest.RegtestBlock;
 import io.otedama.node.regtest.RegtestChain;
 import io.otedama.node.regtest.RegtestServer;
-import io.otedama.node.rpc.JsonRpcClient;
-import io.otedama.node.rpc.NodeEndpoint;
-import io.otedama.node.rpc.RpcLimits;
 import io.otedama.payment.PaymentPolicy;
 import io.otedama.payment.PayoutRun;
 import io.otedama.payment.PayoutStatus;
@@ -36,9 +33,7 @@ final class TestPayments {
     }
 
     String newAddress() {
-        try (JsonRpcClient wallet = new JsonRpcClient(NodeEndpoint.parse(node.url()), RpcLimits.DEFAULT)) {
-            return wallet.call("getnewaddress").textValue();
-        }
+        return node.newWalletAddress();
     }
 
     /** Pays every balance above the dust limit, and only on request. */

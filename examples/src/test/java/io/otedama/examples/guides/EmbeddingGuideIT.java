@@ -10,7 +10,10 @@ import org.junit.jupiter.api.Test;
 @Tag(Tags.LONG)
 @NeedsBitcoind
 class EmbeddingGuideIT extends GuideRunner {
-    private final Excerpt completePool = block("class CompletePool");
+    static final String STARTED = "The customer is registered";
+
+    private final Excerpt program = block("class MyPool");
+    private final Excerpt realNode = block("ALICES_ADDRESS");
     private final Excerpt mavenDependency = block("<artifactId>otedama-pool");
     private final Excerpt gradleDependency = block("mavenLocal");
     private final Excerpt nettyImport = block("netty-bom");
@@ -20,24 +23,32 @@ class EmbeddingGuideIT extends GuideRunner {
     }
 
     @Test
-    void theCompletePoolPaysAMiner() throws Exception {
+    void theFirstProgramPaysItsCustomerOnARealNode() throws Exception {
         assertDependenciesMatchThisBuild();
         Host host = host("server");
-        Daemon node = Daemon.bitcoind(host, Daemon.LOGIN);
-        String address = node.createWallet("pool");
-        host.save("CompletePool.java", completePool.text());
+        Daemon node = Daemon.bitcoind(host, "rpcauth=user:SALT$HASH\n");
+        host.save("MyPool.java", onRealNode(host, node, program, realNode));
 
-        RunningPool pool = new RunningPool(
-                host,
-                host.start("java -cp examples/target/otedama-pool.jar CompletePool.java %1$s %1$s/wallet/pool %2$s"
-                        .formatted(Daemon.URL, address)));
+        RunningPool pool = new RunningPool(host, host.start("java -cp examples/target/otedama-pool.jar MyPool.java"));
+        pool.command().awaitOutput(STARTED);
         pool.awaitReady();
-        pool.mineBlock(node, MINER);
+        pool.mineBlock(node, "alice.rig1");
         node.generate(101);
 
         String adminKey =
                 Files.readString(host.path("pool/first-admin-key.txt")).strip();
         assertThat(pool.awaitPayment(adminKey, node, MINER)).isPositive();
+    }
+
+    /** Returns the first program, changed as its page says. It also prints {@link #STARTED}. */
+    static String onRealNode(Host host, Daemon node, Excerpt program, Excerpt replacement) {
+        host.fillIn("user:password", "user:secret");
+        host.fillIn("bc1q…", node.createWallet("pool"));
+        host.fillIn("ALICES_ADDRESS", MINER);
+        return program.text()
+                .replace("import io.otedama.test.TestPool;", "")
+                .replaceFirst(
+                        "(?s)try \\(.*?\n        }", replacement.text() + "System.out.println(\"" + STARTED + "\");");
     }
 
     /**

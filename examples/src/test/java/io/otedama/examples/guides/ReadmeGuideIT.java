@@ -13,7 +13,8 @@ class ReadmeGuideIT extends GuideRunner {
     private final Excerpt program = block("class MyPool");
     private final Excerpt build = command("^mvn ");
     private final Excerpt run = command("java -cp .* MyPool");
-    private final Excerpt output = block("admin key was written");
+    private final Excerpt output = block("Paid alice \\d");
+    private final Excerpt realNode = block("ALICES_ADDRESS");
     private final Excerpt initAndRun = block("otedama init");
 
     ReadmeGuideIT() {
@@ -29,9 +30,6 @@ class ReadmeGuideIT extends GuideRunner {
         assertThat(finished.output()).contains("demo: blocks=3 ");
 
         Host host = host("laptop");
-        Daemon node = Daemon.bitcoind(host, "rpcauth=user:SALT$HASH\n");
-        host.fillIn("user:password", "user:secret");
-        host.fillIn("bc1q…", node.createWallet("pool"));
         host.save("my-pool/pom.xml", pom.text());
         host.save("my-pool/" + page.inline("src/main/java/"), program.text());
         try (OutsideBuild maven = new OutsideBuild(host.path("maven"))) {
@@ -39,14 +37,17 @@ class ReadmeGuideIT extends GuideRunner {
                     host.path("my-pool"),
                     build.text().strip().replaceFirst("^mvn ", "").split(" "));
         }
-        Command application = host.start("cd my-pool\n" + run.text());
+        assertThat(host.run("cd my-pool\n" + run.text()).output())
+                .contains(output.text().replace("…\n", ""));
+
+        Daemon node = Daemon.bitcoind(host, "rpcauth=user:SALT$HASH\n");
+        host.save("my-pool/MyPool.java", EmbeddingGuideIT.onRealNode(host, node, program, realNode));
+        Command application = host.start(
+                "cd my-pool\nrm target/dependency/otedama-testkit-*\njava -cp 'target/dependency/*' MyPool.java");
         RunningPool embeddedPool = new RunningPool(host, application);
-        application.awaitOutput("Miners connect to ");
+        application.awaitOutput(EmbeddingGuideIT.STARTED);
         embeddedPool.awaitReady();
-        embeddedPool.mineBlock(node, MINER);
-        application.awaitOutput("Found " + node.cli("getbestblockhash"));
-        // Which thread opens the dashboard depends on how long the start takes.
-        application.assertShows(output.text().replaceAll("(?m)^\\[[\\w-]+] ", ""));
+        embeddedPool.mineBlock(node, "alice.rig1");
         assertThat(host.path("my-pool/pool/first-admin-key.txt")).isNotEmptyFile();
         assertThat(pom.text()).contains("<version>" + Page.pomValue("slf4j.version") + "<");
         application.kill();

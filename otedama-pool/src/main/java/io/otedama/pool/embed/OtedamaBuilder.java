@@ -658,7 +658,6 @@ public final class OtedamaBuilder implements PoolLauncher {
     }
 
     /** Sets the sizes and threads of the share pipeline. Start from {@link PipelineConfig#forCores}. */
-    @Internal
     public OtedamaBuilder pipeline(PipelineConfig pipeline) {
         return set("pipeline", CodeSettings.overlay("pipeline", pipeline));
     }

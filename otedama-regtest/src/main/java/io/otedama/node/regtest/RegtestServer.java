@@ -192,6 +192,11 @@ public final class RegtestServer implements AutoCloseable {
         return chain;
     }
 
+    /** Returns a new address of this node's wallet, as {@code getnewaddress} does. Let a pool that pays from that wallet mine to it. */
+    public String newWalletAddress() {
+        return chain.locked(state -> state.wallet().newAddress());
+    }
+
     /**
      * For tests: executes the next {@code times} calls of a method but closes the connection instead of responding.
      * Faults for one method occur in the order in which they were added.
