@@ -13,6 +13,7 @@ import io.otedama.account.Payout;
 import io.otedama.account.Schedule;
 import io.otedama.gateway.csv.AccountImport;
 import io.otedama.gateway.csv.CsvFile;
+import io.otedama.operator.AccountEdit.OwnValue;
 import io.otedama.testkit.FakeAddresses;
 import io.otedama.testkit.Tags;
 import java.net.http.HttpResponse;
@@ -28,6 +29,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The export of accounts as CSV, and their import from files as spreadsheets save them. */
 class AccountImportTest {
@@ -188,7 +191,7 @@ class AccountImportTest {
             {"fee", "1.2345%", "at most two decimals"},
             {"fee", "=A1*2", "does not begin with a number"},
             {"threshold", "500000", "Write it in coins with the ticker"},
-            {"threshold (BTC)", "500000", "could mean coins or base units"},
+            {"opening balance (BTC)", "500000", "could mean coins or base units"},
             {"opening balance", "25", "could mean coins or base units"},
             {"opening balance (BTC)", "-0.5", "is negative"},
             {"opening balance (BTC)", "5 USD", "is not an amount in BTC"},
@@ -238,6 +241,36 @@ class AccountImportTest {
                         "is not a text file. Save the sheet as CSV")
                 .forEach((file, expected) ->
                         assertThat(errors(file)).singleElement().asString().contains(expected));
+    }
+
+    @Test
+    void aWholeThresholdUnderATickerIsInCoinsAndWarnsIfItCouldBeBaseUnits() {
+        String file = "name,threshold (BTC)\nalice,10000\nbob,10000 BTC\ncarol,2\ndave,10000.5\nerin,20000.00";
+
+        for (boolean isDryRun : List.of(true, false)) {
+            assertThat(ok(upload(file, isDryRun)).get("warnings"))
+                    .map(JsonNode::asText)
+                    .filteredOn(warning -> warning.contains("base units"))
+                    .singleElement()
+                    .asString()
+                    .contains(": 10000.00000000 BTC (1000000000000 base units) in line 2, 20000.", "in line 6. ");
+        }
+        assertThat(account("alice").payout("BTC").threshold()).isEqualTo(1_000_000_000_000L);
+        assertThat(imported(rig.export()).get("warnings").toString()).doesNotContain("base units");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"XEC, XEC", "BTC, NMC", "LTC, LTC"})
+    void aWholeThresholdKeepsItsReleasedMeaningForEveryCoin(String primary, String ticker) {
+        byte[] file = ("name,threshold (" + ticker + ")\nalice,10000").getBytes(UTF_8);
+
+        assertThat(new AccountImport("file", file, primary)
+                        .action()
+                        .rows()
+                        .get(0)
+                        .edits())
+                .last()
+                .satisfies(edit -> assertThat(edit.threshold()).isEqualTo(new OwnValue(1_000_000_000_000L)));
     }
 
     @Test

@@ -13,9 +13,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.LongConsumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Parses the cells of a file of accounts. Every method throws a {@link io.otedama.error.ConfigurationException} without a
@@ -99,11 +101,16 @@ record AccountCells(boolean usesDecimalComma) {
         return percent.movePointRight(2).intValueExact();
     }
 
-    OwnValue threshold(String text, String ticker, CoinUnit unit, boolean isCoinInHeading) {
+    /**
+     * Reads a number under a heading with the ticker as coins, because a threshold that is too high only delays a payout.
+     *
+     * @param onDoubt receives the result if the number may have been meant as base units
+     */
+    OwnValue threshold(String text, String ticker, CoinUnit unit, boolean isCoinInHeading, LongConsumer onDoubt) {
         if (text.equalsIgnoreCase(AccountNotation.POOL)) {
             return new OwnValue(null);
         }
-        long amount = amount(text, ticker, unit, isCoinInHeading);
+        long amount = amount(text, ticker, unit, isCoinInHeading, isCoinInHeading ? onDoubt : null);
         if (amount <= 0) {
             throw invalid(
                     text,
@@ -115,6 +122,12 @@ record AccountCells(boolean usesDecimalComma) {
 
     /** Returns the base units of an amount in coins. */
     long amount(String text, String ticker, CoinUnit unit, boolean isCoinInHeading) {
+        return amount(text, ticker, unit, isCoinInHeading, null);
+    }
+
+    /** @param onDoubt null to reject a number that may be base units */
+    private long amount(
+            String text, String ticker, CoinUnit unit, boolean isCoinInHeading, @Nullable LongConsumer onDoubt) {
         String example = "0.005 " + ticker;
         int suffix = text.length() - ticker.length();
         boolean hasTicker = suffix > 0 && text.regionMatches(true, suffix, ticker, 0, ticker.length());
@@ -124,11 +137,16 @@ record AccountCells(boolean usesDecimalComma) {
         if (!value.unit().isEmpty()) {
             throw invalid(text, "is not an amount in " + ticker, remedy);
         }
-        if (!hasTicker && mayBeBaseUnits(value.number(), ticker, isCoinInHeading)) {
+        boolean isDoubtful = !hasTicker && mayBeBaseUnits(value.number(), ticker, isCoinInHeading);
+        if (isDoubtful && onDoubt == null) {
             throw invalid(text, "could mean coins or base units, such as satoshis", remedy);
         }
         try {
-            return unit.toBaseUnits(value.number());
+            long baseUnits = unit.toBaseUnits(value.number());
+            if (isDoubtful && onDoubt != null) {
+                onDoubt.accept(baseUnits);
+            }
+            return baseUnits;
         } catch (ArithmeticException e) {
             throw invalid(
                     text,

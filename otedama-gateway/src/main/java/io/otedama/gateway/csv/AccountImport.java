@@ -9,6 +9,7 @@ import io.otedama.gateway.csv.CsvFile.Column;
 import io.otedama.gateway.csv.CsvFile.Row;
 import io.otedama.internal.MemoryBudget;
 import io.otedama.operator.AccountEdit;
+import io.otedama.operator.AccountEdit.OwnValue;
 import io.otedama.operator.ImportAccountsAction;
 import io.otedama.security.RepeatLog;
 import java.util.ArrayList;
@@ -58,6 +59,7 @@ public final class AccountImport {
     private final Map<String, CoinUnit> coins = new LinkedHashMap<>();
 
     private final List<String> ignoredHeadings = new ArrayList<>();
+    private final List<String> doubtfulThresholds = new ArrayList<>();
     private final String ledgerTicker;
     private final AccountCells cells;
     private final List<ImportAccountsAction.Row> rows;
@@ -166,12 +168,16 @@ public final class AccountImport {
 
     /** Describes the result of the {@link #action}. */
     public ImportSummary summary(ImportAccountsAction.Report report) {
-        return ImportSummary.of(
-                report,
-                ignoredHeadings.isEmpty()
-                        ? List.of()
-                        : List.of(
-                                "These columns are ignored: " + Details.list(ignoredHeadings, ignoredHeadings.size())));
+        List<String> warnings = new ArrayList<>();
+        if (!ignoredHeadings.isEmpty()) {
+            warnings.add("These columns are ignored: " + Details.list(ignoredHeadings, ignoredHeadings.size()));
+        }
+        if (!doubtfulThresholds.isEmpty()) {
+            warnings.add("These thresholds are read as whole coins, not as base units such as satoshis: "
+                    + Details.list(doubtfulThresholds, doubtfulThresholds.size())
+                    + ". If you meant base units, convert them to coins. A ticker in the cell avoids this warning");
+        }
+        return ImportSummary.of(report, warnings);
     }
 
     /** Returns the action whose report lists up to {@link #MAX_LISTED} changes. */
@@ -260,18 +266,26 @@ public final class AccountImport {
                     !headingUnit(AccountField.OPENING_BALANCE, ledgerTicker).isEmpty());
         }
 
+        private OwnValue threshold(String text, String ticker, CoinUnit unit) {
+            return cells.threshold(
+                    text,
+                    ticker,
+                    unit,
+                    !headingUnit(AccountField.THRESHOLD, ticker).isEmpty(),
+                    amount -> doubtfulThresholds.add(
+                            unit.format(amount) + " " + ticker + " (" + amount + " base units) in line " + row.line()));
+        }
+
         /** The settings that all coins share are part of the primary coin's edit. */
         private AccountEdit edit(String ticker, CoinUnit unit) {
             boolean isPrimary = ticker.equals(primaryTicker);
-            boolean isCoinInHeading =
-                    !headingUnit(AccountField.THRESHOLD, ticker).isEmpty();
             return new AccountEdit(
                     ticker,
                     isPrimary
                             ? cell(AccountField.FEE, "", text -> cells.fee(text, headingUnit(AccountField.FEE, "")))
                             : null,
                     cell(AccountField.PAY_TO, ticker, cells::payTo),
-                    cell(AccountField.THRESHOLD, ticker, text -> cells.threshold(text, ticker, unit, isCoinInHeading)),
+                    cell(AccountField.THRESHOLD, ticker, text -> threshold(text, ticker, unit)),
                     isPrimary ? cell(AccountField.SCHEDULE, "", AccountCells::schedule) : null,
                     isPrimary ? cell(AccountField.HELD, "", AccountCells::flag) : null,
                     isPrimary ? cell(AccountField.CLOSED, "", AccountCells::flag) : null);
