@@ -86,7 +86,7 @@ class PromisedListsTest {
         SettingsProbe.keys().forEach((key, leaf) -> {
             facts.add(key + " takes " + leaf.kind());
             if (!leaf.defaultValue().isEmpty() && !key.startsWith("pipeline.")) { // Those defaults depend on the host.
-                facts.add(key + " defaults to " + leaf.defaultValue());
+                facts.add(key + " defaults to " + leaf.defaultValue() + inheritance(key));
             }
             if (leaf.kind().equals("a text") && !SettingsProbe.accepts(key, "qqqq")) {
                 Stream.of(KEYWORDS.split(" "))
@@ -95,6 +95,11 @@ class PromisedListsTest {
             }
         });
         new PromisedList("settings.txt", "Keys of pool.yaml; [] is an element of a list").check(facts);
+    }
+
+    /** The probe sets one key at a time, so it cannot see this. {@code NotifySettingsTest} holds the product to it. */
+    private static String inheritance(String key) {
+        return key.equals("notify[].workerSilence") ? ", or to accounts.workerSilence if that is set" : "";
     }
 
     private static JsonNode openApiDocument() throws IOException {

@@ -3,6 +3,8 @@ package io.otedama.pool.check;
 import io.otedama.chain.Network;
 import io.otedama.error.ConfigProblem;
 import io.otedama.error.ConfigurationException;
+import io.otedama.gateway.notify.NotifyTarget;
+import io.otedama.internal.ExplicitValues;
 import io.otedama.payout.PayoutTerms;
 import io.otedama.pool.check.CheckList.Purpose;
 import io.otedama.pool.console.CommandOutput;
@@ -169,6 +171,7 @@ public final class StartCheck {
         amounts.checkReserve(network, coin::nextSubsidy);
         coin.checkWallet(network);
         checkMissingWallets();
+        checkInheritedSilence();
         IgnoredLedger.addHint(settings, hints);
         settings.merged().forEach(merged -> new MergedCheck(merged, problems, hints).check());
         coin.checkConnections(network);
@@ -200,6 +203,21 @@ public final class StartCheck {
                         merged.key() + ".wallet",
                         "is missing, so miners' " + merged.chain().rules().ticker() + " balances stay unpaid",
                         remedy));
+    }
+
+    /** Names the recipients that get alerts of offline workers although their own settings do not ask for them. */
+    private void checkInheritedSilence() {
+        for (int i = 0; i < settings.notifyTargets().size(); i++) {
+            NotifyTarget target = settings.notifyTargets().get(i);
+            long seconds = target.workerSilence().toSeconds();
+            if (seconds > 0 && !ExplicitValues.isSet(target, "workerSilence")) {
+                hints.add(
+                        "notify[" + i + "].workerSilence",
+                        "is not set, so " + target.name() + " inherits " + seconds
+                                + " seconds from accounts.workerSilence",
+                        "Set it to " + seconds + " to keep this, or to 0 for no notifications of offline workers");
+            }
+        }
     }
 
     /**

@@ -53,6 +53,7 @@ record PoolPlan(
             "#     from: pool@mail.example",
             "#     server: smtps://mail.example",
             "#     secret: SMTP_PASSWORD",
+            "#     workerSilence: 600",
             "#     customers: true # Customers can subscribe to alerts, such as for a new payout address.");
 
     /** Parses a fee in percent, such as {@code 1}, {@code 0.5%} or {@code 0,5}. */
@@ -96,8 +97,7 @@ record PoolPlan(
             lines.add("accounts:");
             lines.add("  " + entry("logins", "names"));
             lines.add("  " + entry("selfService", "true"));
-            lines.add(
-                    "  # Every recipient under notify is told of workers that have been missing for this many seconds.");
+            lines.add("  # A worker is offline after this many seconds without an accepted share.");
             lines.add("  " + entry("workerSilence", "600"));
             lines.add("");
         }

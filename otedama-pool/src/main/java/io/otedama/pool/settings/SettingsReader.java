@@ -4,6 +4,7 @@ import io.otedama.PoolConfig;
 import io.otedama.chain.Address;
 import io.otedama.family.CoinFamilies;
 import io.otedama.gateway.notify.NotifyTarget;
+import io.otedama.internal.ExplicitValues;
 import io.otedama.internal.RecordCopy;
 import io.otedama.payout.PayoutTerms;
 import io.otedama.pool.input.ListenAddress;
@@ -280,8 +281,11 @@ public final class SettingsReader {
             Section section = root.element("notify", i, written);
             section.require("to", "Give the recipient: a URL, Telegram chat ID or e-mail address");
             NotifyTarget target = section.record(NotifyTarget.webhook("http://localhost", ""));
-            boolean hasOwnSilence = section.has(WORKER_SILENCE) || target.form() == NotifyTarget.Form.EVENTS;
-            targets.add(hasOwnSilence ? target : RecordCopy.with(target, Map.of(WORKER_SILENCE, workerSilence)));
+            if (!section.has(WORKER_SILENCE) && target.form() != NotifyTarget.Form.EVENTS) {
+                target = RecordCopy.with(target, Map.of(WORKER_SILENCE, workerSilence));
+                ExplicitValues.unset(target, WORKER_SILENCE);
+            }
+            targets.add(target);
         }
         return targets;
     }
