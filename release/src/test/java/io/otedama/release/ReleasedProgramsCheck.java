@@ -90,12 +90,6 @@ class ReleasedProgramsCheck {
         for (Path sample : samples) {
             replace(sample.resolve("pom.xml"), ">" + version + "<", ">" + Modules.ROOT.version() + "<");
         }
-        // This test's bound overlooks that the pool's fee is rounded down, which can add a satoshi to each of two
-        // rewards.
-        replace(
-                checkout.resolve("examples/hosting/src/test/java/com/example/hosting/HostingApplicationTest.java"),
-                "isBetween(earned - 2, earned)",
-                "isBetween(earned - 2, earned + 2)");
 
         try (OutsideMaven maven = new OutsideMaven(directory)) {
             maven.verifyAll(samples);
