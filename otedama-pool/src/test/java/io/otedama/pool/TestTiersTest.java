@@ -57,7 +57,7 @@ class TestTiersTest {
     void ciLeavesOutOnlyLongAndManualTests() {
         assertThat(TREE.root().resolve(".ci/run"))
                 .content()
-                .contains("./mvnw -B -Pci,release deploy -Dgpg.skip -Dmaven.install.skip \"$@\"");
+                .contains("./mvnw -B -Pci,release deploy -Dgpg.skip -Dmaven.install.skip \"${order[@]}\" \"$@\"");
         assertThat(POM)
                 .containsPattern("<id>ci</id>\\s*<properties>\\s*<tags.excluded>long \\| manual</tags.excluded>");
     }

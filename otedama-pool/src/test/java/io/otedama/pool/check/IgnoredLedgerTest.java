@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.otedama.node.regtest.RegtestChain;
 import io.otedama.node.regtest.RegtestServer;
-import io.otedama.pool.PoolMain;
 import io.otedama.pool.embed.Otedama;
 import io.otedama.pool.settings.DataDirectory;
 import io.otedama.pool.testkit.CommandRun;
@@ -14,8 +13,6 @@ import java.io.InputStream;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -45,12 +42,16 @@ class IgnoredLedgerTest {
         try (Otedama shared = startSharedPool()) {
             mine(shared);
         }
-        List<String> command = new ArrayList<>(List.of("sh", "-c", "cd \"$0\" && exec \"$@\"", directory.toString()));
-        command.addAll(PoolProcess.java());
-        command.addAll(List.of(PoolMain.class.getName(), "run", "--node", node.url(), "--address", ADDRESS));
-        command.addAll(List.of("--listen", "127.0.0.1:0", "--http", "127.0.0.1:0"));
 
-        try (PoolProcess pool = PoolProcess.startProgram(command)) {
+        try (PoolProcess pool = PoolProcess.startIn(
+                directory,
+                "run",
+                "--node",
+                node.url(),
+                "--address",
+                ADDRESS,
+                "--listen=127.0.0.1:0",
+                "--http=127.0.0.1:0")) {
             String http = pool.awaitLine(line -> line.startsWith(HTTP_LINE)).substring(HTTP_LINE.length());
 
             assertThat(get("http://" + http + "/health/live")).contains("DEGRADED", "has stopped paying miners");

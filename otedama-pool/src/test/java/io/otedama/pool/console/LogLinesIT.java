@@ -198,7 +198,6 @@ class LogLinesIT {
             }
         } finally {
             root.detachAppender(logged);
-            root.setLevel(Level.INFO);
         }
         assertThat(logged.list).isNotEmpty().allSatisfy(event -> {
             assertThat(event.getFormattedMessage()).doesNotContain("geheim");

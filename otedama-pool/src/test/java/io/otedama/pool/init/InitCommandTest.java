@@ -36,6 +36,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.FileTime;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -167,6 +168,31 @@ class InitCommandTest {
             assertThat(init.awaitExit()).isEqualTo(ExitCode.CONFIGURATION);
             assertThat(init.err()).contains("no permission to enter " + home.resolve("alice"));
         }
+    }
+
+    @Test
+    @Tag(Tags.PROCESS)
+    void initAndItsCheckWriteOnlyTheSettingsFile(@TempDir Path workingDirectory) throws Exception {
+        startWithCookie("bitcoin", Network.BITCOIN_REGTEST);
+        FileTime untouched = FileTime.fromMillis(0);
+        Files.setLastModifiedTime(workingDirectory, untouched);
+
+        try (PoolProcess init = PoolProcess.startIn(
+                workingDirectory,
+                "init",
+                "--yes",
+                "--mode=shared",
+                "--wallet=pool",
+                "--backup-to=none",
+                "--http=off",
+                "--listen=127.0.0.1:" + FreePort.find(),
+                "--config=" + file(),
+                "--node-dir=" + home.resolve(".bitcoin"))) {
+            assertThat(init.awaitExit()).as(init::err).isZero();
+        }
+
+        assertThat(Files.getLastModifiedTime(workingDirectory)).isEqualTo(untouched);
+        assertThat(home.toFile().list()).containsExactlyInAnyOrder(".bitcoin", "pool.yaml");
     }
 
     @Test
@@ -353,6 +379,7 @@ class InitCommandTest {
                             "check: ok",
                             "payout address of farm to " + pools.get(0).paysTo());
 
+            assertThat(file()).content().containsSubsequence("# notify:", "workerSilence: 600");
             String hook = "http://127.0.0.1:" + hub.stratumAddress().getPort();
             Files.writeString(file(), "notify: " + hook + "\n", StandardOpenOption.APPEND);
             assertThat(settings().notifyTargets())
@@ -368,6 +395,7 @@ class InitCommandTest {
         try (Otedama hub = Otedama.builder()
                 .node(start(Network.BITCOIN_REGTEST, "hub", "hub").url())
                 .payout("solo")
+                .data(home.resolve("hub"))
                 .listen("127.0.0.1:0")
                 .noDashboard()
                 .start()) {

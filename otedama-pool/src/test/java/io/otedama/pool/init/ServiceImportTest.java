@@ -6,8 +6,10 @@ import io.otedama.pool.console.ExitCode;
 import io.otedama.pool.input.YamlFile;
 import io.otedama.pool.settings.DataDirectory;
 import io.otedama.pool.testkit.CommandRun;
+import io.otedama.pool.testkit.PoolProcess;
 import io.otedama.storage.journal.FileJournal;
 import io.otedama.storage.journal.JournalConfig;
+import io.otedama.testkit.Tags;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -124,7 +127,7 @@ class ServiceImportTest {
             data: DATA;metrics: m:file=pom.xml       |                       | metrics.m.file
             data: ~/pool-that-is-elsewhere           |                       | might be left behind
             data: ${POOL_DATA}                       |                       | might be left behind
-            payout: tides                            |                       | might be left behind
+            data: pool-that-is-elsewhere             |                       | might be left behind
             data: DATA/..                            |                       | overlaps
             data: DATA                               | var/journal           | already exists
             data: DATA                               | var/blocks            | already exists
@@ -140,6 +143,21 @@ class ServiceImportTest {
         }
 
         assertRejected(problem);
+    }
+
+    @Test
+    @Tag(Tags.PROCESS)
+    void theDefaultDataDirectoryIsFoundOnlyFromThePoolsWorkingDirectory(@TempDir Path elsewhere) throws Exception {
+        Files.writeString(file, "payout: tides");
+
+        try (PoolProcess run = PoolProcess.startIn(elsewhere, arguments())) {
+            assertThat(run.awaitExit()).isEqualTo(ExitCode.CONFIGURATION);
+            assertThat(run.err()).contains("might be left behind");
+        }
+        try (PoolProcess run = PoolProcess.startIn(root, arguments())) {
+            assertThat(run.awaitExit()).as(run::err).isZero();
+        }
+        assertThat(serviceData.resolve("blocks/1.block")).hasContent("found");
     }
 
     @Test
@@ -201,14 +219,19 @@ class ServiceImportTest {
     }
 
     private CommandRun importPool() {
-        return CommandRun.of(
-                "service",
-                "import",
-                "--config",
-                file.toString(),
-                "--service-config",
-                serviceFile.toString(),
-                "--service-data",
-                serviceData.toString());
+        return CommandRun.of(arguments());
+    }
+
+    private String[] arguments() {
+        return new String[] {
+            "service",
+            "import",
+            "--config",
+            file.toString(),
+            "--service-config",
+            serviceFile.toString(),
+            "--service-data",
+            serviceData.toString()
+        };
     }
 }

@@ -1,5 +1,6 @@
 package io.otedama.pool.testkit;
 
+import io.otedama.pool.PoolMain;
 import io.otedama.testkit.QuickJvm;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -46,6 +47,14 @@ public final class PoolProcess extends RunningCommand {
         return launch(command, environment);
     }
 
+    /** Runs a command with this working and home directory, so that default paths stay out of the checkout. */
+    public static PoolProcess startIn(Path directory, String... args) {
+        List<String> command = java();
+        command.addAll(List.of("-Duser.home=" + directory, PoolMain.class.getName()));
+        command.addAll(Arrays.asList(args));
+        return launch(new ProcessBuilder(command).directory(directory.toFile()), Map.of("HOME", directory.toString()));
+    }
+
     /** Returns the command line up to the main class: a fast-starting JVM with the test class path. */
     public static List<String> java() {
         List<String> command = quickJava();
@@ -90,7 +99,10 @@ public final class PoolProcess extends RunningCommand {
     }
 
     private static PoolProcess launch(List<String> command, Map<String, String> environment) {
-        ProcessBuilder builder = new ProcessBuilder(command);
+        return launch(new ProcessBuilder(command), environment);
+    }
+
+    private static PoolProcess launch(ProcessBuilder builder, Map<String, String> environment) {
         builder.environment().putAll(environment);
         try {
             return new PoolProcess(builder.start());
