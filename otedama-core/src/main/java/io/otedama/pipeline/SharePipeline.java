@@ -1,9 +1,5 @@
 package io.otedama.pipeline;
 
-import com.lmax.disruptor.BatchEventProcessor;
-import com.lmax.disruptor.BatchEventProcessorBuilder;
-import com.lmax.disruptor.EventHandler;
-import com.lmax.disruptor.ExceptionHandler;
 import com.lmax.disruptor.InsufficientCapacityException;
 import com.lmax.disruptor.RingBuffer;
 import com.lmax.disruptor.Sequence;
@@ -85,7 +81,7 @@ public final class SharePipeline implements BooksGate, AutoCloseable {
     final AtomicInteger sessions = new AtomicInteger();
     final VerifierLoad verifierLoad;
     final RecentFinders finders = new RecentFinders();
-    private final List<BatchEventProcessor<ShareEvent>> processors = new ArrayList<>();
+    private final List<RingConsumer> processors = new ArrayList<>();
     private final List<Thread> threads = new ArrayList<>();
     private final AtomicBoolean failed = new AtomicBoolean();
     private final Accounting accounting;
@@ -159,7 +155,7 @@ public final class SharePipeline implements BooksGate, AutoCloseable {
         for (List<Stage> group : config.stageThreads() == 1 ? List.of(allStages) : groups) {
             barrier = ring.newBarrier(add(barrier, new StageGroup(group)));
         }
-        this.lastStageSequence = processors.get(processors.size() - 1).getSequence();
+        this.lastStageSequence = processors.get(processors.size() - 1).sequence();
         ring.addGatingSequences(lastStageSequence);
     }
 
@@ -183,12 +179,10 @@ public final class SharePipeline implements BooksGate, AutoCloseable {
         return ring.newBarrier(validated);
     }
 
-    private Sequence add(SequenceBarrier barrier, EventHandler<ShareEvent> handler) {
-        BatchEventProcessor<ShareEvent> processor =
-                new BatchEventProcessorBuilder().setMaxBatchSize(maxBatch).build(ring, barrier, handler);
-        processor.setExceptionHandler(new FatalStop());
-        processors.add(processor);
-        return processor.getSequence();
+    private Sequence add(SequenceBarrier barrier, RingConsumer.Handler handler) {
+        Sequence finished = new Sequence();
+        processors.add(new RingConsumer(ring, barrier, handler, maxBatch, this::fail, errors, finished));
+        return finished;
     }
 
     /** Returns the ledgers of merge-mined chains. Add them, fully replayed, before {@link #start}. */
@@ -391,7 +385,7 @@ public final class SharePipeline implements BooksGate, AutoCloseable {
     }
 
     private void halt() {
-        processors.forEach(BatchEventProcessor::halt);
+        processors.forEach(RingConsumer::halt);
         wake();
     }
 
@@ -458,28 +452,11 @@ public final class SharePipeline implements BooksGate, AutoCloseable {
      * Halts all stages when one throws, so that nothing is credited or acknowledged after a failure, and reports the
      * error once.
      */
-    private final class FatalStop implements ExceptionHandler<ShareEvent> {
-        @Override
-        public void handleEventException(Throwable error, long sequence, ShareEvent event) {
-            fail("pipeline, sequence " + sequence, error);
-        }
-
-        @Override
-        public void handleOnStartException(Throwable error) {
-            handleEventException(error, -1, new ShareEvent());
-        }
-
-        @Override
-        public void handleOnShutdownException(Throwable error) {
-            errors.onError("pipeline shutdown", error, false);
-        }
-    }
-
     /**
      * Runs several stages on one thread. Each stage processes the whole batch, including its end-of-batch work, before
      * the next stage starts. The Disruptor frees the batch's slots after the last stage.
      */
-    private final class StageGroup implements EventHandler<ShareEvent> {
+    private final class StageGroup implements RingConsumer.Handler {
         private final List<Stage> stages;
         private long batchStart = -1;
 

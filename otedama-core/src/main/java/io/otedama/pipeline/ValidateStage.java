@@ -1,6 +1,5 @@
 package io.otedama.pipeline;
 
-import com.lmax.disruptor.EventHandler;
 import io.otedama.internal.Threads;
 import io.otedama.job.Job;
 import io.otedama.job.MergedCommitment;
@@ -18,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * queued are hashed together if a benchmark has shown that to be faster; no share waits for a batch to fill. A solved
  * block is submitted from here, before any later stage can reject the share.
  */
-final class ValidateStage implements EventHandler<ShareEvent> {
+final class ValidateStage implements RingConsumer.Handler {
     /** The maximum number of SIMD lanes of any CPU. */
     private static final int MAX_LANES = 16;
 

@@ -6,6 +6,7 @@ import io.otedama.internal.Threads;
 import io.otedama.spi.BackupTarget;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.net.Socket;
 import java.net.URI;
 import java.net.URL;
 import java.util.ArrayList;
@@ -19,6 +20,8 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import javax.net.ssl.SSLParameters;
+import javax.net.ssl.SSLSocket;
 import org.apache.hc.client5.http.classic.methods.HttpUriRequestBase;
 import org.apache.hc.client5.http.config.ConnectionConfig;
 import org.apache.hc.client5.http.config.RequestConfig;
@@ -26,9 +29,8 @@ import org.apache.hc.client5.http.impl.classic.CloseableHttpClient;
 import org.apache.hc.client5.http.impl.classic.HttpClients;
 import org.apache.hc.client5.http.impl.io.ManagedHttpClientConnectionFactory;
 import org.apache.hc.client5.http.impl.io.PoolingHttpClientConnectionManagerBuilder;
-import org.apache.hc.client5.http.ssl.DefaultClientTlsStrategy;
-import org.apache.hc.client5.http.ssl.HostnameVerificationPolicy;
-import org.apache.hc.client5.http.ssl.TlsSocketStrategy;
+import org.apache.hc.client5.http.ssl.DefaultHostnameVerifier;
+import org.apache.hc.client5.http.ssl.SSLConnectionSocketFactory;
 import org.apache.hc.core5.http.ClassicHttpResponse;
 import org.apache.hc.core5.http.ContentTooLongException;
 import org.apache.hc.core5.http.Header;
@@ -36,6 +38,7 @@ import org.apache.hc.core5.http.HttpEntity;
 import org.apache.hc.core5.http.HttpHeaders;
 import org.apache.hc.core5.http.config.Http1Config;
 import org.apache.hc.core5.http.io.entity.ByteArrayEntity;
+import org.apache.hc.core5.http.protocol.HttpContext;
 import org.apache.hc.core5.io.CloseMode;
 import org.apache.hc.core5.ssl.SSLContexts;
 import org.apache.hc.core5.util.TimeValue;
@@ -70,6 +73,7 @@ final class HttpTransport implements HttpClient, AutoCloseable {
         private static final long serialVersionUID = 1L;
     }
 
+    @SuppressWarnings("deprecation") // see tls()
     HttpTransport(S3Limits limits) {
         ConnectionConfig connection = ConnectionConfig.custom()
                 .setConnectTimeout(Timeout.of(limits.silence()))
@@ -87,15 +91,18 @@ final class HttpTransport implements HttpClient, AutoCloseable {
                                 .http1Config(headerLimits)
                                 .build())
                         .setDefaultConnectionConfig(connection)
-                        .setTlsSocketStrategy((socket, host, port, attachment, context) ->
-                                tls().upgrade(socket, host, port, attachment, context))
+                        .setSSLSocketFactory(tls())
                         .setMaxConnTotal(MAX_CONNECTIONS)
                         .setMaxConnPerRoute(MAX_CONNECTIONS)
                         .build())
-                .setDefaultRequestConfig(RequestConfig.custom()
-                        .setAuthenticationEnabled(false)
-                        .setProtocolUpgradeEnabled(false)
-                        .build())
+                .setDefaultRequestConfig(
+                        RequestConfig.custom().setAuthenticationEnabled(false).build())
+                .addRequestInterceptorLast((request, entity, context) -> {
+                    // Since 5.4, HttpClient offers an upgrade to TLS, which some proxies reject.
+                    if (request.removeHeaders(HttpHeaders.UPGRADE)) {
+                        request.removeHeaders(HttpHeaders.CONNECTION);
+                    }
+                })
                 .disableAutomaticRetries()
                 .disableRedirectHandling()
                 .disableCookieManagement()
@@ -105,8 +112,22 @@ final class HttpTransport implements HttpClient, AutoCloseable {
     }
 
     /** The JDK verifies host names, because some versions of HttpClient's own verifier reject Amazon's certificates. */
-    private static TlsSocketStrategy tls() {
-        return new DefaultClientTlsStrategy(SSLContexts.createDefault(), HostnameVerificationPolicy.BUILTIN, null);
+    @SuppressWarnings("deprecation") // Its replacement needs HttpClient 5.4.
+    private static SSLConnectionSocketFactory tls() {
+        return new SSLConnectionSocketFactory(SSLContexts.createDefault(), new DefaultHostnameVerifier()) {
+            @Override
+            public Socket createLayeredSocket(Socket socket, String host, int port, HttpContext context)
+                    throws IOException {
+                // A new context, so that a corrected trust store takes effect without a restart.
+                SSLSocket secure = (SSLSocket)
+                        SSLContexts.createDefault().getSocketFactory().createSocket(socket, host, port, true);
+                SSLParameters parameters = secure.getSSLParameters();
+                parameters.setEndpointIdentificationAlgorithm("HTTPS");
+                secure.setSSLParameters(parameters);
+                secure.startHandshake();
+                return secure;
+            }
+        };
     }
 
     /**

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.otedama.chain.Address;
 import io.otedama.chain.Hex;
 import io.otedama.error.AddressException;
+import io.otedama.internal.Streams;
 import io.otedama.node.rpc.ForbiddenException;
 import io.otedama.node.rpc.RpcException;
 import io.otedama.signer.policy.OverBudgetException;
@@ -121,7 +122,7 @@ final class RpcMethods {
     private JsonNode divide(String reward, JsonNode amounts) {
         guard.divide(
                 reward,
-                PolicyKeys.byScript(amounts.valueStream()
+                PolicyKeys.byScript(Streams.of(amounts)
                         .map(pair -> Map.entry(address(pair.get(0)), pair.get(1).asLong()))
                         .toList()));
         return JSON.nullNode();

@@ -9,6 +9,8 @@ import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import io.otedama.internal.Streams;
+import io.otedama.node.rpc.BoundedParser;
 import io.otedama.signer.policy.RejectedRequestException;
 import java.io.IOException;
 import java.util.List;
@@ -19,13 +21,12 @@ import java.util.function.Predicate;
 record RpcRequest(long id, String method, List<JsonNode> params) {
     static final int MAX_BYTES = 16 << 20;
 
+    private static final long MAX_TOKENS = 5L * RpcShapes.MAX_DIVISION_ADDRESSES;
     private static final Set<String> FIELDS = Set.of("jsonrpc", "id", "method", "params");
 
     private static final ObjectMapper JSON = JsonMapper.builder(JsonFactory.builder()
-                    .streamReadConstraints(StreamReadConstraints.builder()
-                            .maxNestingDepth(8)
-                            .maxTokenCount(5L * RpcShapes.MAX_DIVISION_ADDRESSES)
-                            .build())
+                    .streamReadConstraints(
+                            StreamReadConstraints.builder().maxNestingDepth(8).build())
                     .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
                     .build())
             .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
@@ -35,13 +36,13 @@ record RpcRequest(long id, String method, List<JsonNode> params) {
     static RpcRequest parse(byte[] body) {
         JsonNode request;
         try {
-            request = JSON.readTree(body);
+            request = BoundedParser.readTree(JSON, JSON.createParser(body), MAX_TOKENS);
         } catch (IOException e) {
             throw new RejectedRequestException("the request is not valid JSON: " + e.getMessage());
         }
         require(request.isObject(), "the request must be one JSON object; batches are not accepted");
         require(
-                request.propertyStream().allMatch(field -> FIELDS.contains(field.getKey()))
+                request.properties().stream().allMatch(field -> FIELDS.contains(field.getKey()))
                         && RpcShapes.isLong(request.path("id")),
                 "the request must have an integer id, a method, params, and no other fields but jsonrpc");
         String method = request.path("method").asText();
@@ -56,6 +57,6 @@ record RpcRequest(long id, String method, List<JsonNode> params) {
                 shape.test(params),
                 "the signer accepts " + method + " only with the positional parameters that a pool uses");
         return new RpcRequest(
-                request.path("id").asLong(), method, params.valueStream().toList());
+                request.path("id").asLong(), method, Streams.of(params).toList());
     }
 }

@@ -4,6 +4,7 @@ import static java.util.Map.entry;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.TextNode;
+import io.otedama.internal.Streams;
 import io.otedama.signer.policy.Reward;
 import java.util.Map;
 import java.util.function.Predicate;
@@ -92,7 +93,7 @@ final class RpcShapes {
     private static boolean isOneOutput(JsonNode node) {
         return node.isObject()
                 && node.size() == 1
-                && node.propertyStream()
+                && node.properties().stream()
                         .allMatch(output ->
                                 ADDRESS.test(TextNode.valueOf(output.getKey())) && INDEX.test(output.getValue()));
     }
@@ -115,13 +116,13 @@ final class RpcShapes {
 
     private static Predicate<JsonNode> list(int maxSize, Predicate<JsonNode> element) {
         return node ->
-                node.isArray() && node.size() <= maxSize && node.valueStream().allMatch(element);
+                node.isArray() && node.size() <= maxSize && Streams.of(node).allMatch(element);
     }
 
     /** An object that has no other fields. The daemon reports a missing one. */
     private static Predicate<JsonNode> fields(Map<String, Predicate<JsonNode>> allowed) {
         return node -> node.isObject()
-                && node.propertyStream()
+                && node.properties().stream()
                         .allMatch(field -> allowed.getOrDefault(field.getKey(), unknown -> false)
                                 .test(field.getValue()));
     }

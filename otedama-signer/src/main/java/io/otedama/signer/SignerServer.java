@@ -117,7 +117,7 @@ final class SignerServer implements AutoCloseable {
             secure.setNeedClientAuth(true);
             secure.startHandshake();
             unauthenticated.remove(socket);
-            connection.bind(secure, socket);
+            connection.bind(secure);
             HttpService service = new HttpService(
                     HttpProcessors.server("otedama-signer"),
                     (request, trigger, context) -> trigger.submitResponse(toHttp(respond(request))));

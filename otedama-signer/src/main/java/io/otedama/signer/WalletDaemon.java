@@ -9,6 +9,7 @@ import io.otedama.chain.Hex;
 import io.otedama.chain.Network;
 import io.otedama.error.NodeException;
 import io.otedama.internal.Log;
+import io.otedama.internal.Streams;
 import io.otedama.node.rpc.JsonRpcClient;
 import io.otedama.node.rpc.RpcException;
 import io.otedama.node.rpc.RpcLimits;
@@ -99,7 +100,7 @@ final class WalletDaemon implements AutoCloseable {
                         .map(index -> utxo(new TxOutPoint(Hash256.ofDisplay(txid), index), false))
                         .anyMatch(utxo -> utxo.path("confirmations").asInt() >= confirmations)
                 || callUnless(PRUNED, "getblock", block).stream()
-                        .flatMap(found -> found.path("tx").valueStream())
+                        .flatMap(found -> Streams.of(found.path("tx")))
                         .anyMatch(listed -> listed.asText().equals(txid));
     }
 

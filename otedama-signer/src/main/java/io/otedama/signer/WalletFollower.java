@@ -3,6 +3,7 @@ package io.otedama.signer;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import io.otedama.error.NodeException;
+import io.otedama.internal.Streams;
 import io.otedama.node.rpc.RpcException;
 import io.otedama.signer.WalletHistory.Transaction;
 import io.otedama.signer.policy.Event;
@@ -109,8 +110,7 @@ final class WalletFollower {
                 .filter(transaction -> transaction.path("txid").asText().equals(txid))
                 .orElse(MissingNode.getInstance()); // It then closes no signature.
         // Litecoin's MWEB inputs have no txid, and its MWEB outputs no script.
-        List<String> inputs = decoded.path("vin")
-                .valueStream()
+        List<String> inputs = Streams.of(decoded.path("vin"))
                 .filter(input -> input.has("txid"))
                 .map(input ->
                         input.path("txid").asText() + ":" + input.path("vout").asText())

@@ -3,6 +3,7 @@ package io.otedama.signer;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.otedama.chain.Address;
 import io.otedama.error.NodeException;
+import io.otedama.internal.Streams;
 import io.otedama.signer.policy.Reward;
 import io.otedama.signer.policy.SignerPolicy;
 import java.util.ArrayList;
@@ -51,8 +52,7 @@ record WalletHistory(List<Transaction> transactions, String finalBlock) {
 
     static WalletHistory after(String block, WalletDaemon daemon, SignerConfig config) {
         JsonNode response = list(block, daemon);
-        Map<String, List<JsonNode>> entriesByTxid = response.required("transactions")
-                .valueStream()
+        Map<String, List<JsonNode>> entriesByTxid = Streams.of(response.required("transactions"))
                 .collect(Collectors.groupingBy(entry -> entry.required("txid").asText()));
         List<Transaction> transactions = new ArrayList<>();
         entriesByTxid.forEach((txid, entries) -> transactions.add(read(txid, entries, daemon, config)));

@@ -24,10 +24,10 @@ public final class OpenApi {
     public static String document(List<ApiRoute> routes) {
         ObjectNode document = Schemas.resource("document");
         for (ApiRoute route : routes) {
-            ObjectNode path = document.withObjectProperty("paths").withObjectProperty(route.path());
+            ObjectNode path = document.withObject("/paths/" + route.path().replace("/", "~1"));
             describe(route, path.putObject(route.method().toLowerCase(Locale.ROOT)));
         }
-        document.withObjectProperty("components").putPOJO("schemas", Schemas.all());
+        document.withObject("/components").putPOJO("schemas", Schemas.all());
         return Json.text(document);
     }
 
@@ -63,7 +63,7 @@ public final class OpenApi {
 
     private static ObjectNode add(Parameter parameter, String location, ObjectNode operation) {
         ObjectNode added = operation
-                .withArrayProperty("parameters")
+                .withArray("/parameters")
                 .addObject()
                 .put("name", parameter.name())
                 .put("in", location)
@@ -80,7 +80,7 @@ public final class OpenApi {
 
     private static void addContent(Map<String, Object> content, ObjectNode parent) {
         content.forEach((mediaType, schema) ->
-                parent.withObjectProperty("content").putObject(mediaType).putPOJO("schema", schema));
+                parent.withObject("/content").putObject(mediaType).putPOJO("schema", schema));
     }
 
     /** Turns {@code GET /api/v1/blocks/{hash}} into {@code getBlocksHash}. */

@@ -2,7 +2,6 @@ package io.otedama.monero.rpc;
 
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.core.StreamReadFeature;
 import com.fasterxml.jackson.core.exc.StreamConstraintsException;
 import com.fasterxml.jackson.core.json.JsonReadFeature;
@@ -43,14 +42,21 @@ public final class MoneroRpc implements AutoCloseable {
     private static final int MAX_CONNECTIONS = 8;
     private static final int MAX_REASON_CHARS = 300;
     private static final Timeout CONNECT_TIMEOUT = Timeout.ofSeconds(5);
-    private static final ObjectMapper ANY_RESPONSE = mapper(64L << 20, Long.MAX_VALUE);
+    private static final ResponseLimits ANY_RESPONSE = new ResponseLimits(64L << 20, Long.MAX_VALUE);
 
     /**
      * For small responses. The limits are far above the size of a block template, which lists only transaction hashes.
      */
-    private static final ObjectMapper SMALL_RESPONSE = mapper(8L << 20, 10_000);
+    private static final ResponseLimits SMALL_RESPONSE = new ResponseLimits(8L << 20, 10_000);
 
-    private final ObjectMapper json;
+    private static final ObjectMapper JSON = new ObjectMapper(JsonFactory.builder()
+            .disable(StreamReadFeature.AUTO_CLOSE_SOURCE) // closing would read an oversized response to its end
+            .enable(JsonReadFeature.ALLOW_UNESCAPED_CONTROL_CHARS) // Monero's writer does not escape all of them
+            // It also writes \v, which is not a JSON escape.
+            .enable(JsonReadFeature.ALLOW_BACKSLASH_ESCAPING_ANY_CHARACTER)
+            .build());
+
+    private final ResponseLimits limits;
     private final String name;
     private final URI base;
     private final CloseableHttpClient http;
@@ -69,7 +75,7 @@ public final class MoneroRpc implements AutoCloseable {
         return new MoneroRpc(setting, url, timeout, SMALL_RESPONSE);
     }
 
-    private MoneroRpc(String setting, URI url, Duration timeout, ObjectMapper json) {
+    private MoneroRpc(String setting, URI url, Duration timeout, ResponseLimits limits) {
         UrlAuthority authority = UrlAuthority.of(url).orElse(null);
         boolean isHttp = "http".equalsIgnoreCase(url.getScheme()) || "https".equalsIgnoreCase(url.getScheme());
         if (!isHttp || authority == null) {
@@ -78,7 +84,7 @@ public final class MoneroRpc implements AutoCloseable {
                     "is not an HTTP URL with a host and a port",
                     "Use the form http://127.0.0.1:18081 or http://USER:PASSWORD@127.0.0.1:18081");
         }
-        this.json = json;
+        this.limits = limits;
         this.name = authority.toString();
         this.base = URI.create(url.getScheme() + "://" + name + "/");
         this.http = HttpClients.custom()
@@ -100,19 +106,6 @@ public final class MoneroRpc implements AutoCloseable {
                 .disableCookieManagement()
                 .disableContentCompression()
                 .build();
-    }
-
-    private static ObjectMapper mapper(long maxBytes, long maxTokens) {
-        return new ObjectMapper(JsonFactory.builder()
-                .disable(StreamReadFeature.AUTO_CLOSE_SOURCE) // closing would read an oversized response to its end
-                .enable(JsonReadFeature.ALLOW_UNESCAPED_CONTROL_CHARS) // Monero's writer does not escape all of them
-                // It also writes \v, which is not a JSON escape.
-                .enable(JsonReadFeature.ALLOW_BACKSLASH_ESCAPING_ANY_CHARACTER)
-                .streamReadConstraints(StreamReadConstraints.builder()
-                        .maxDocumentLength(Math.min(maxBytes, ResponseBudget.MAX_BYTES))
-                        .maxTokenCount(Math.min(maxTokens, ResponseBudget.MAX_JSON_TOKENS))
-                        .build())
-                .build());
     }
 
     private static BasicCredentialsProvider credentials(UrlAuthority authority) {
@@ -165,7 +158,7 @@ public final class MoneroRpc implements AutoCloseable {
     private JsonNode send(String path, String method, Map<String, ?> body) {
         try {
             HttpPost request = new HttpPost(base.resolve(path));
-            request.setEntity(new ByteArrayEntity(json.writeValueAsBytes(body), ContentType.APPLICATION_JSON));
+            request.setEntity(new ByteArrayEntity(JSON.writeValueAsBytes(body), ContentType.APPLICATION_JSON));
             return http.execute(request, response -> {
                 try {
                     return read(method, response);
@@ -177,7 +170,7 @@ public final class MoneroRpc implements AutoCloseable {
         } catch (StreamConstraintsException e) {
             throw new NodeException(
                     name + " sent a response to " + method + " that is too large",
-                    json.equals(SMALL_RESPONSE) ? "Check that this is a Monero RPC port" : ResponseBudget.REMEDY,
+                    limits.equals(SMALL_RESPONSE) ? "Check that this is a Monero RPC port" : ResponseBudget.REMEDY,
                     e);
         } catch (JsonProcessingException e) {
             throw new NodeException(
@@ -202,7 +195,7 @@ public final class MoneroRpc implements AutoCloseable {
                     null);
         }
         // A wallet's notes can be in any encoding; unlike the parser, a Reader replaces invalid UTF-8.
-        return json.readTree(new InputStreamReader(response.getEntity().getContent(), StandardCharsets.UTF_8));
+        return limits.parse(JSON, new InputStreamReader(response.getEntity().getContent(), StandardCharsets.UTF_8));
     }
 
     private static String printable(JsonNode message) {

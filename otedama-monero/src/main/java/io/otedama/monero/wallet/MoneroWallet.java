@@ -9,6 +9,7 @@ import io.otedama.error.NodeException;
 import io.otedama.error.WalletException;
 import io.otedama.error.WalletException.Reason;
 import io.otedama.internal.Log;
+import io.otedama.internal.Streams;
 import io.otedama.monero.chain.TransactionBlob;
 import io.otedama.monero.rpc.MoneroRpcException;
 import io.otedama.monero.wallet.Daemon.Transaction;
@@ -168,9 +169,7 @@ public final class MoneroWallet implements Wallet, AutoCloseable {
             amounts.put("frozen (release it with thaw)", locks.frozenByOperator());
             amounts.put(
                     "in other accounts than 0 (transfer it to the wallet's primary address)",
-                    wallet.call("get_accounts", Map.of())
-                            .path("subaddress_accounts")
-                            .valueStream()
+                    Streams.of(wallet.call("get_accounts", Map.of()).path("subaddress_accounts"))
                             .filter(account -> account.required("account_index").asInt() != 0)
                             .mapToLong(account -> account.required("balance").asLong())
                             .sum());

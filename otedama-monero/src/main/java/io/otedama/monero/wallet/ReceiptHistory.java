@@ -2,6 +2,7 @@ package io.otedama.monero.wallet;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.otedama.chain.Hash256;
+import io.otedama.internal.Streams;
 import io.otedama.monero.chain.BlockBlob;
 import io.otedama.spi.WalletReceipt;
 import java.util.Arrays;
@@ -42,9 +43,7 @@ final class ReceiptHistory {
         int tip = Math.min(wallet.height(), daemon.tip());
         Map<String, ?> filter =
                 Map.of("in", true, "filter_by_height", true, "min_height", Math.max(0, tip - depth), "max_height", tip);
-        return wallet.call("get_transfers", filter)
-                .path("in")
-                .valueStream()
+        return Streams.of(wallet.call("get_transfers", filter).path("in"))
                 .filter(isWanted)
                 .map(entry -> receipt(entry, daemon, tip))
                 .toList();

@@ -3,6 +3,7 @@ package io.otedama.monero.wallet;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.otedama.chain.Hash256;
 import io.otedama.error.NodeException;
+import io.otedama.internal.Streams;
 import io.otedama.monero.rpc.MoneroRpc;
 import io.otedama.monero.rpc.MoneroRpcException;
 import java.net.URI;
@@ -100,9 +101,8 @@ final class WalletRpc implements AutoCloseable {
 
     /** Returns the sum of the block rewards above a height that have not unlocked yet. */
     long lockedRewards(int aboveHeight) {
-        return call("get_transfers", Map.of("in", true, "filter_by_height", true, "min_height", aboveHeight))
-                .path("in")
-                .valueStream()
+        return Streams.of(call("get_transfers", Map.of("in", true, "filter_by_height", true, "min_height", aboveHeight))
+                        .path("in"))
                 .filter(entry -> entry.path("type").asText().equals("block")
                         && entry.path("locked").asBoolean())
                 .mapToLong(entry -> entry.required("amount").asLong())
@@ -113,7 +113,7 @@ final class WalletRpc implements AutoCloseable {
     Set<Hash256> unconfirmedIds() {
         JsonNode transfers = call("get_transfers", Map.of("pending", true, "pool", true));
         return Stream.of("pending", "pool")
-                .flatMap(kind -> transfers.path(kind).valueStream())
+                .flatMap(kind -> Streams.of(transfers.path(kind)))
                 .map(entry -> Hash256.ofDisplay(entry.required("txid").asText()))
                 .collect(Collectors.toSet());
     }

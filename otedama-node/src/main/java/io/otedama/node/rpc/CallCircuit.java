@@ -4,11 +4,13 @@ import io.github.resilience4j.circuitbreaker.CircuitBreaker;
 import io.github.resilience4j.circuitbreaker.CircuitBreaker.State;
 import io.github.resilience4j.circuitbreaker.CircuitBreakerConfig;
 import io.github.resilience4j.circuitbreaker.CircuitBreakerConfig.SlidingWindowType;
+import io.github.resilience4j.circuitbreaker.internal.CircuitBreakerStateMachine;
 import io.github.resilience4j.core.IntervalFunction;
 import io.otedama.annotation.Internal;
 import io.otedama.error.NodeException;
 import io.otedama.error.PoolException;
 import io.otedama.internal.Log;
+import java.time.Clock;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.time.ZoneOffset;
@@ -57,16 +59,15 @@ public final class CallCircuit implements CallGate {
     public CallCircuit(String name, CircuitLimits limits, LongSupplier nanoTime) {
         this.nanoTime = nanoTime;
         InstantSource time = () -> Instant.EPOCH.plusNanos(nanoTime.getAsLong());
-        this.breaker = CircuitBreaker.of(
+        this.breaker = newBreaker(
                 name,
                 CircuitBreakerConfig.custom()
                         .slidingWindow(limits.window(), limits.minimumCalls(), SlidingWindowType.COUNT_BASED)
                         .failureRateThreshold(limits.failurePercent())
                         .permittedNumberOfCallsInHalfOpenState(HALF_OPEN_PROBES)
                         .waitIntervalFunctionInOpenState(IntervalFunction.ofExponentialBackoff(
-                                limits.openFirst(), CircuitLimits.OPEN_FACTOR, limits.openMax()))
-                        .clock(time.withZone(ZoneOffset.UTC))
-                        .build());
+                                limits.openFirst(), CircuitLimits.OPEN_FACTOR, limits.openMax())),
+                time.withZone(ZoneOffset.UTC));
         breaker.getEventPublisher().onStateTransition(event -> {
             switch (event.getStateTransition()) {
                 case CLOSED_TO_OPEN ->
@@ -77,6 +78,21 @@ public final class CallCircuit implements CallGate {
                 default -> LOG.debug("{}: {}", name, event.getStateTransition());
             }
         });
+    }
+
+    private static CircuitBreaker newBreaker(String name, CircuitBreakerConfig.Builder config, Clock clock) {
+        try {
+            return CircuitBreaker.of(name, config.clock(clock).build());
+        } catch (NoSuchMethodError older) { // Older versions of resilience4j take the clock in a constructor.
+            try {
+                return CircuitBreakerStateMachine.class
+                        .getConstructor(String.class, CircuitBreakerConfig.class, Clock.class)
+                        .newInstance(name, config.build(), clock);
+            } catch (ReflectiveOperationException e) {
+                older.addSuppressed(e);
+                throw older;
+            }
+        }
     }
 
     @Override

@@ -12,6 +12,7 @@ import io.otedama.chain.Network;
 import io.otedama.chain.Target;
 import io.otedama.chain.TemplateTransaction;
 import io.otedama.error.NodeException;
+import io.otedama.internal.Streams;
 import io.otedama.spi.BlockHolding;
 import io.otedama.spi.BlockHolding.Part;
 import io.otedama.spi.MergedWork;
@@ -104,7 +105,7 @@ public final class CoinRpc {
 
     /** Joins the daemon's warnings, which are one string in old versions and an array in new ones. */
     private static String warnings(JsonNode warnings) {
-        Stream<JsonNode> all = warnings.isArray() ? warnings.valueStream() : Stream.of(warnings);
+        Stream<JsonNode> all = warnings.isArray() ? Streams.of(warnings) : Stream.of(warnings);
         return RpcMessage.excerpt(all.map(warning -> warning.asText("")).collect(Collectors.joining("; ")));
     }
 
@@ -201,12 +202,12 @@ public final class CoinRpc {
             return false;
         }
         JsonNode active = highest(tips, "active");
-        return tips.valueStream().anyMatch(tip -> heightOf(tip) > heightOf(active) && isPending(tip, active));
+        return Streams.of(tips).anyMatch(tip -> heightOf(tip) > heightOf(active) && isPending(tip, active));
     }
 
     /** Returns the highest chain tip with this status, or a {@code MissingNode} if there is none. */
     private static JsonNode highest(JsonNode tips, String status) {
-        return tips.valueStream()
+        return Streams.of(tips)
                 .filter(tip -> tip.path("status").asText().equals(status))
                 .max(Comparator.comparingLong(CoinRpc::heightOf))
                 .orElse(MissingNode.getInstance());

@@ -11,6 +11,7 @@ import io.otedama.chain.Target;
 import io.otedama.error.AddressException;
 import io.otedama.error.NodeException;
 import io.otedama.internal.NotReadyException;
+import io.otedama.internal.Streams;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -95,7 +96,7 @@ final class DemandReader {
             return false;
         }
         if (value.isArray()) {
-            return value.valueStream().anyMatch(part -> hasUncoveredContent(part, path));
+            return Streams.of(value).anyMatch(part -> hasUncoveredContent(part, path));
         }
         if (value.isObject()) {
             return value.properties().stream()

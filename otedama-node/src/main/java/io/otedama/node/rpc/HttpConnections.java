@@ -7,10 +7,6 @@ import org.apache.hc.client5.http.impl.classic.HttpClients;
 import org.apache.hc.client5.http.impl.io.ManagedHttpClientConnectionFactory;
 import org.apache.hc.client5.http.impl.io.PoolingHttpClientConnectionManager;
 import org.apache.hc.client5.http.impl.io.PoolingHttpClientConnectionManagerBuilder;
-import org.apache.hc.client5.http.ssl.DefaultClientTlsStrategy;
-import org.apache.hc.client5.http.ssl.HostnameVerificationPolicy;
-import org.apache.hc.client5.http.ssl.NoopHostnameVerifier;
-import org.apache.hc.client5.http.ssl.TlsSocketStrategy;
 import org.apache.hc.core5.http.config.Http1Config;
 import org.apache.hc.core5.util.TimeValue;
 import org.apache.hc.core5.util.Timeout;
@@ -35,18 +31,13 @@ final class HttpConnections {
     private final PoolingHttpClientConnectionManager connectionManager;
     private final CloseableHttpClient client;
 
-    private @Nullable TlsSocketStrategy tls;
-
     /**
      * @param warm whether a connection is used every few seconds, so that the millisecond-long validation before each
      *     use can be skipped
      * @param signerTls see {@link NodeEndpoint#signer}; null for a daemon
      */
+    @SuppressWarnings("deprecation") // see TlsSockets
     HttpConnections(RpcLimits limits, boolean warm, @Nullable SSLContext signerTls) {
-        if (signerTls != null) {
-            tls = new DefaultClientTlsStrategy(
-                    signerTls, HostnameVerificationPolicy.CLIENT, NoopHostnameVerifier.INSTANCE);
-        }
         ConnectionConfig connection = ConnectionConfig.custom()
                 .setConnectTimeout(Timeout.of(limits.connectTimeout()))
                 .setSocketTimeout(Timeout.of(limits.responseTimeout()))
@@ -58,8 +49,7 @@ final class HttpConnections {
                         .http1Config(HEADER_LIMITS)
                         .build())
                 .setDefaultConnectionConfig(connection)
-                .setTlsSocketStrategy((socket, host, port, attachment, context) ->
-                        tls().upgrade(socket, host, port, attachment, context))
+                .setSSLSocketFactory(new TlsSockets(signerTls))
                 .setMaxConnTotal(JsonRpcClient.MAX_CONNECTIONS)
                 .setMaxConnPerRoute(JsonRpcClient.MAX_CONNECTIONS)
                 .build();
@@ -72,17 +62,6 @@ final class HttpConnections {
                 .setDefaultCookieSpecRegistry(name -> null) // Otherwise the client loads the public suffix list.
                 .disableContentCompression()
                 .build();
-    }
-
-    /**
-     * Returns the TLS strategy, created on the first TLS connection because it loads the whole trust store and most
-     * daemons do not use TLS.
-     */
-    private synchronized TlsSocketStrategy tls() {
-        if (tls == null) {
-            tls = DefaultClientTlsStrategy.createDefault();
-        }
-        return tls;
     }
 
     CloseableHttpClient client() {

@@ -45,7 +45,6 @@ final class RpcMessage {
     static final ObjectMapper JSON = JsonMapper.builder(JsonFactory.builder()
                     .streamReadConstraints(StreamReadConstraints.builder()
                             .maxNestingDepth(MAX_NESTING)
-                            .maxTokenCount(ResponseBudget.MAX_JSON_TOKENS)
                             .maxStringLength(RpcLimits.MAX_TEMPLATE_BYTES)
                             .build())
                     .build())

@@ -56,7 +56,8 @@ final class RpcResponse {
 
     static RpcResponse read(int status, ResponseStream body, TransactionMapper mapper) throws IOException {
         Syntax syntax;
-        try (JsonParser parser = RpcMessage.JSON.createParser(body)) {
+        try (JsonParser parser =
+                new BoundedParser(RpcMessage.JSON.createParser(body), ResponseBudget.MAX_JSON_TOKENS)) {
             JsonNode json = parser.nextToken() == null ? MissingNode.getInstance() : readReply(parser, mapper);
             if (parser.nextToken() == null) {
                 return new RpcResponse(status, Syntax.VALID, json, body);

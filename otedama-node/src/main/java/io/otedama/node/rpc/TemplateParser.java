@@ -11,6 +11,7 @@ import io.otedama.chain.Target;
 import io.otedama.chain.TemplateTransaction;
 import io.otedama.error.NodeException;
 import io.otedama.internal.Calls;
+import io.otedama.internal.Streams;
 import io.otedama.job.WitnessCommitment;
 import io.otedama.session.SessionTerms;
 import java.io.ByteArrayOutputStream;
@@ -110,7 +111,7 @@ final class TemplateParser {
         BlockTemplate template = parser.template();
         String longPollId = fields.has("longpollid") ? fields.text("longpollid") : null;
         List<String> activeRules =
-                result.path("rules").valueStream().map(JsonNode::asText).toList();
+                Streams.of(result.path("rules")).map(JsonNode::asText).toList();
         int rollableBits = network == null ? 0 : network.rules().versionMask() & SessionTerms.BIP320_MASK;
         int unknownBits = template.version() & rollableBits & ~parser.signallingBits();
         return new NodeTemplate(template, longPollId, parser.unknownFields(), activeRules, unknownBits);

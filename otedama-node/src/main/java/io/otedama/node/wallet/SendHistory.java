@@ -7,6 +7,7 @@ import io.otedama.chain.Network;
 import io.otedama.error.WalletException;
 import io.otedama.error.WalletException.Reason;
 import io.otedama.internal.RecentMap;
+import io.otedama.internal.Streams;
 import io.otedama.node.rpc.RpcException;
 import io.otedama.spi.PaymentOutput;
 import io.otedama.spi.TxOutPoint;
@@ -222,7 +223,7 @@ final class SendHistory {
     /** Returns the outputs of one transaction that leave the wallet. Takes one call, however long the history is. */
     List<PaymentOutput> sentBy(Hash256 txid) {
         return rpc.find(txid).stream()
-                .flatMap(walletTx -> walletTx.path("details").valueStream())
+                .flatMap(walletTx -> Streams.of(walletTx.path("details")))
                 .filter(SendHistory::isSend)
                 .flatMap(entry -> output(entry).stream())
                 .toList();
@@ -263,8 +264,7 @@ final class SendHistory {
     private boolean wasReceived(TxOutPoint coin) {
         return rpc.find(coin.txid())
                 .filter(parent -> parent.has("fee")
-                        || parent.path("details")
-                                .valueStream()
+                        || Streams.of(parent.path("details"))
                                 .anyMatch(entry -> entry.path("vout").asInt(-1) == coin.index()))
                 .isPresent();
     }
@@ -301,8 +301,7 @@ final class SendHistory {
     /** Returns whether {@code abandontransaction} was called for the transaction and it has not reappeared since. */
     boolean isAbandoned(Hash256 txid) {
         return rpc.find(txid)
-                .filter(walletTx -> walletTx.path("details")
-                        .valueStream()
+                .filter(walletTx -> Streams.of(walletTx.path("details"))
                         .anyMatch(entry -> entry.path("abandoned").asBoolean(false)))
                 .isPresent();
     }

@@ -3,6 +3,7 @@ package io.otedama.node.wallet;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.otedama.chain.Hex;
 import io.otedama.error.SignerRefusedException;
+import io.otedama.internal.Streams;
 import io.otedama.node.rpc.RpcException;
 import io.otedama.spi.PaymentOutput;
 import io.otedama.spi.TxOutPoint;
@@ -31,13 +32,11 @@ final class SignerRpc {
     }
 
     List<Reward> undivided() {
-        return rpc.call(INFO).path("rewards").valueStream().map(this::reward).toList();
+        return Streams.of(rpc.call(INFO).path("rewards")).map(this::reward).toList();
     }
 
     List<Reward> dividedBeforeOpening() {
-        return rpc.call(INFO)
-                .path("beforeopening")
-                .valueStream()
+        return Streams.of(rpc.call(INFO).path("beforeopening"))
                 .map(this::reward)
                 .toList();
     }

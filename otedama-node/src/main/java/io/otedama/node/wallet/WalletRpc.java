@@ -8,6 +8,7 @@ import io.otedama.chain.Hex;
 import io.otedama.error.NodeException;
 import io.otedama.error.WalletException;
 import io.otedama.error.WalletException.Reason;
+import io.otedama.internal.Streams;
 import io.otedama.node.rpc.ForbiddenException;
 import io.otedama.node.rpc.JsonRpcClient;
 import io.otedama.node.rpc.RpcException;
@@ -200,7 +201,7 @@ final class WalletRpc {
 
     /** Decodes a list of outpoints, skipping Litecoin MWEB coins. */
     List<TxOutPoint> outPoints(String method, JsonNode list) {
-        return list.valueStream()
+        return Streams.of(list)
                 .filter(entry -> entry.path("vout").isIntegralNumber())
                 .map(entry -> outPoint(method, entry))
                 .toList();
@@ -370,8 +371,7 @@ final class WalletRpc {
 
     /** Returns the txids of the wallet's latest sends, newest last. */
     List<Hash256> recentSends() {
-        return history(RECENT_ENTRIES, 0)
-                .valueStream()
+        return Streams.of(history(RECENT_ENTRIES, 0))
                 .filter(entry -> entry.path("category").asText().equals("send")
                         && entry.path("txid").isTextual())
                 .map(entry -> hash("listtransactions", entry.path("txid")))

@@ -11,6 +11,7 @@ import java.util.Arrays;
 import java.util.function.Function;
 import org.bouncycastle.crypto.params.Ed25519PrivateKeyParameters;
 import org.bouncycastle.crypto.params.Ed25519PublicKeyParameters;
+import org.bouncycastle.crypto.signers.Ed25519Signer;
 import org.bouncycastle.math.ec.rfc8032.Ed25519;
 import org.jspecify.annotations.Nullable;
 
@@ -87,8 +88,12 @@ public final class SignedRecord {
         byte[] signedBytes = signedBytes(kind(), body());
         int signatureOffset = bytes.length - SIGNATURE_BYTES;
         // A key that is not a point on the curve counts as an invalid signature.
-        return Calls.falseIfInvalid(() -> new Ed25519PublicKeyParameters(bytes, 0)
-                .verify(Ed25519.Algorithm.Ed25519, null, signedBytes, 0, signedBytes.length, bytes, signatureOffset));
+        return Calls.falseIfInvalid(() -> {
+            Ed25519Signer verifier = new Ed25519Signer();
+            verifier.init(false, new Ed25519PublicKeyParameters(bytes, 0));
+            verifier.update(signedBytes, 0, signedBytes.length);
+            return verifier.verifySignature(Arrays.copyOfRange(bytes, signatureOffset, bytes.length));
+        });
     }
 
     /** Returns the signer's public key as 64 hex digits. */

@@ -6,6 +6,7 @@ import io.otedama.internal.StoreFailure;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.Properties;
 import java.util.function.BiFunction;
 import org.sqlite.SQLiteConfig;
 import org.sqlite.SQLiteErrorCode;
@@ -29,15 +30,17 @@ final class SqliteConnection implements AutoCloseable {
         this.file = file;
         this.beginStatement = beginStatement;
         SqliteStore.requireLibrary();
-        SQLiteConfig config = new SQLiteConfig();
-        config.setGetGeneratedKeys(false); // Otherwise the driver queries the row ID after every insert.
+        // Otherwise the driver queries the row ID after every insert. Older drivers lack the setter, and ignore this.
+        Properties options = new Properties();
+        options.setProperty("jdbc.get_generated_keys", "false");
+        SQLiteConfig config = new SQLiteConfig(options);
         config.setBusyTimeout(Math.toIntExact(busyTimeout.toMillis()));
         if (beginStatement.equals(NO_TRANSACTION)) {
             config.setReadOnly(true);
         } else {
             config.setJournalMode(SQLiteConfig.JournalMode.WAL);
             config.setSynchronous(SQLiteConfig.SynchronousMode.NORMAL);
-            config.setJournalSizeLimit(WAL_SIZE_LIMIT_BYTES);
+            config.setPragma(SQLiteConfig.Pragma.JOURNAL_SIZE_LIMIT, Integer.toString(WAL_SIZE_LIMIT_BYTES));
         }
         try {
             this.sql = new Sql(config.createConnection("jdbc:sqlite:" + file));

@@ -1,7 +1,5 @@
 package io.otedama.pool.data.amounts;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.core.exc.StreamConstraintsException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -12,6 +10,7 @@ import io.otedama.error.MemoryShortage;
 import io.otedama.internal.BoundedFile;
 import io.otedama.internal.MemoryBudget;
 import io.otedama.internal.WrittenDecimals;
+import io.otedama.node.rpc.BoundedParser;
 import io.otedama.pool.data.amounts.PaymentTable.InvalidLine;
 import io.otedama.pool.data.amounts.PaymentTable.Line;
 import io.otedama.pool.data.amounts.PaymentTable.Row;
@@ -161,12 +160,9 @@ public final class PaidAmounts {
             return text;
         }
         List<String> lines = new ArrayList<>();
-        JsonFactory parsers = JsonFactory.builder()
-                .streamReadConstraints(StreamReadConstraints.builder()
-                        .maxTokenCount(MAX_PLAN_TOKENS)
-                        .build())
-                .build();
-        for (JsonNode account : new ObjectMapper(parsers).readTree(text).path("accounts")) {
+        ObjectMapper json = new ObjectMapper();
+        JsonNode plan = BoundedParser.readTree(json, json.createParser(text), MAX_PLAN_TOKENS);
+        for (JsonNode account : plan.path("accounts")) {
             if (account.path("paid-now").asBoolean()) {
                 lines.add(account.path("address").asText() + "="
                         + amounts.format(account.path("payable").asLong()));

@@ -75,7 +75,7 @@ final class EllSwift {
             ECFieldElement t = inverse(target, element(candidate), draw[ELEMENT_BYTES] & (CASES - 1));
             if (t != null) {
                 System.arraycopy(draw, 0, encoded, 0, ELEMENT_BYTES);
-                t.encodeTo(encoded, ELEMENT_BYTES);
+                System.arraycopy(t.getEncoded(), 0, encoded, ELEMENT_BYTES, ELEMENT_BYTES);
                 return encoded;
             }
         }
