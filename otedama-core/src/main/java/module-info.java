@@ -65,6 +65,9 @@ module io.otedama.core {
             io.otedama.pool;
     exports io.otedama.region to
             io.otedama.pool;
+    exports io.otedama.status to
+            io.otedama.gateway,
+            io.otedama.pool;
     exports io.otedama.trial to
             io.otedama.pool;
     exports io.otedama.watch to

@@ -78,7 +78,7 @@ class ArchitectureTest {
             Set.of("coin"),
             Set.of("host", "outcome", "trial"),
             Set.of(VALUES),
-            Set.of("reconcile"),
+            Set.of("reconcile", "status"),
             Set.of("operator", "region"),
             Set.of("engine", "offline"),
             Set.of(FACADES));

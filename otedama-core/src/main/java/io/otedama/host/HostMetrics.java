@@ -48,7 +48,21 @@ public final class HostMetrics implements MetricsSink {
 
     @Override
     public Gauge gauge(String name, String description, DoubleSupplier value) {
-        Gauge gauge = delegate.gauge(name, description, value);
+        return guarded(name, delegate.gauge(name, description, value));
+    }
+
+    /** A series is added while the pool runs, so its failure does not propagate. */
+    @Override
+    public Gauge series(Series series, DoubleSupplier value) {
+        try {
+            return guarded(series.name(), delegate.series(series, value));
+        } catch (RuntimeException | Error e) {
+            reportOnce(series.name(), e);
+            return () -> {};
+        }
+    }
+
+    private Gauge guarded(String name, Gauge gauge) {
         return () -> {
             try {
                 gauge.close();

@@ -37,8 +37,15 @@ public final class TeeMetrics implements MetricsSink {
 
     @Override
     public Gauge gauge(String name, String description, DoubleSupplier value) {
-        Gauge one = first.gauge(name, description, value);
-        Gauge other = second.gauge(name, description, value);
+        return both(first.gauge(name, description, value), second.gauge(name, description, value));
+    }
+
+    @Override
+    public Gauge series(Series series, DoubleSupplier value) {
+        return both(first.series(series, value), second.series(series, value));
+    }
+
+    private static Gauge both(Gauge one, Gauge other) {
         return () -> {
             one.close();
             other.close();

@@ -62,6 +62,7 @@ import io.otedama.internal.Log;
 import io.otedama.security.RepeatLog;
 import io.otedama.spi.PoolClock;
 import io.otedama.spi.PoolControl;
+import io.otedama.status.StatusSeries;
 import io.vertx.core.Vertx;
 import io.vertx.ext.web.Router;
 import java.net.InetAddress;
@@ -161,9 +162,8 @@ final class GatewayAssembly implements AutoCloseable {
     }
 
     private List<ApiRoute> createRoutes() {
-        Supplier<String> metrics = () -> RegionMetrics.of(pool.regions())
-                + TrialMetrics.of(pool.trialBlocks())
-                + parts.metrics().get();
+        Supplier<String> metrics = () -> SeriesText.addTo(
+                parts.metrics().get(), StatusSeries.none().addServers(pool.regions(), pool.trialBlocks()));
         Supplier<ActivityLog> activity = activityLog();
         Stream<ApiRoute> routes = Stream.of(
                         new PoolRoutes(pool, views).routes(),

@@ -1,9 +1,11 @@
 package io.otedama.gateway.metrics;
 
 import io.micrometer.core.instrument.Counter;
+import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.Meter;
 import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.Tag;
 import io.micrometer.core.instrument.Tags;
 import io.micrometer.core.instrument.Timer;
 import io.otedama.metrics.GaugeSum;
@@ -40,8 +42,9 @@ public final class MicrometerMetrics implements MetricsSink {
 
     private final MeterRegistry registry;
     private final Tags tags;
+    private final boolean takesSeries;
     private final Set<String> names = new HashSet<>();
-    private final Map<String, RegisteredGauge> gauges = new HashMap<>();
+    private final Map<MeterName, RegisteredGauge> gauges = new HashMap<>();
 
     /** Creates a sink that adds no tags. */
     public MicrometerMetrics(MeterRegistry registry) {
@@ -54,6 +57,12 @@ public final class MicrometerMetrics implements MetricsSink {
      * @param tags added to every meter, for example to identify the pool
      */
     public MicrometerMetrics(MeterRegistry registry, Tags tags) {
+        this(registry, tags, true);
+    }
+
+    /** @param takesSeries false for a registry whose owner reads the pool's status at each scrape */
+    MicrometerMetrics(MeterRegistry registry, Tags tags, boolean takesSeries) {
+        this.takesSeries = takesSeries;
         this.registry = registry;
         this.tags = tags;
     }
@@ -100,11 +109,28 @@ public final class MicrometerMetrics implements MetricsSink {
      */
     @Override
     public Gauge gauge(String name, String description, DoubleSupplier value) {
-        MeterName meterName = admit(name);
+        return register(admit(name), description, false, value);
+    }
+
+    /** Registers a gauge or counter with the series' labels as tags. They take precedence over the common tags. */
+    @Override
+    public Gauge series(Series series, DoubleSupplier value) {
+        if (!takesSeries) {
+            return () -> {};
+        }
+        List<Tag> labels = series.labels().entrySet().stream()
+                .map(label -> Tag.of(label.getKey(), label.getValue()))
+                .toList();
+        MeterName meterName = new MeterName(admit(series.name()).name(), tags.and(labels));
+        return register(meterName, series.description(), series.isCounter(), value);
+    }
+
+    private Gauge register(MeterName meterName, String description, boolean isCounter, DoubleSupplier value) {
         synchronized (gauges) {
-            RegisteredGauge registered = gauges.computeIfAbsent(name, n -> new RegisteredGauge(meterName, description));
+            RegisteredGauge registered =
+                    gauges.computeIfAbsent(meterName, n -> new RegisteredGauge(meterName, description));
             Gauge source = registered.sum.add(value);
-            registered.register();
+            registered.register(isCounter);
             return () -> registered.removeSource(source);
         }
     }
@@ -133,8 +159,13 @@ public final class MicrometerMetrics implements MetricsSink {
             this.description = description;
         }
 
-        private void register() {
-            if (meter == null) {
+        private void register(boolean isCounter) {
+            if (meter == null && isCounter) {
+                meter = FunctionCounter.builder(meterName.name(), sum, GaugeSum::value)
+                        .description(description)
+                        .tags(meterName.tags())
+                        .register(registry);
+            } else if (meter == null) {
                 meter = io.micrometer.core.instrument.Gauge.builder(meterName.name(), sum, GaugeSum::value)
                         .description(description)
                         .tags(meterName.tags())
@@ -148,6 +179,7 @@ public final class MicrometerMetrics implements MetricsSink {
                 source.close();
                 if (meter != null && sum.isEmpty()) {
                     registry.remove(meter);
+                    gauges.remove(meterName);
                     meter = null;
                 }
             }

@@ -7,6 +7,7 @@ import io.otedama.Pool;
 import io.otedama.PoolHealth;
 import io.otedama.PoolState;
 import io.otedama.spi.ComponentHealth;
+import io.otedama.status.StatusSeries;
 import io.otedama.testkit.FakeFrontEnd;
 import io.otedama.testkit.FakeMiner;
 import io.otedama.testkit.FakeNode;
@@ -140,7 +141,7 @@ class PrometheusExpositionTest {
     @Test
     void manyFederationPeersDoNotCrowdOutOtherComponents() throws Exception {
         ComponentHealth federation = ComponentHealth.up("federation", "all linked");
-        for (int i = 0; i < PrometheusExposition.MAX_COMPONENTS; i++) {
+        for (int i = 0; i < StatusSeries.MAX_COMPONENTS; i++) {
             federation = federation.with(ComponentHealth.up("pool " + i, "linked"));
         }
         PoolHealth health = health(federation, ComponentHealth.down("payments", "held"));
