@@ -10,6 +10,7 @@ import io.otedama.chain.Hash256;
 import io.otedama.chain.Network;
 import io.otedama.coin.OfflineReplay;
 import io.otedama.coin.PayoutSchemeChange;
+import io.otedama.error.ConfigProblem;
 import io.otedama.error.JournalException;
 import io.otedama.error.PoolException;
 import io.otedama.ledger.BlockBook;
@@ -105,9 +106,21 @@ public final class OfflineLedger {
     @Internal
     public static Optional<String> changeOfTerms(
             JournalSource journal, LedgerStore snapshots, @Nullable PayoutTerms terms) {
+        return changeOfTerms(journal, snapshots, terms, warning -> {});
+    }
+
+    /** Like {@link #changeOfTerms(JournalSource, LedgerStore, PayoutTerms)}, and warns if unpaid work may be lost. */
+    @Internal
+    public static Optional<String> changeOfTerms(
+            JournalSource journal,
+            LedgerStore snapshots,
+            @Nullable PayoutTerms terms,
+            Consumer<ConfigProblem> warnings) {
         try (Accounting accounting = new OfflineReplay(journal, snapshots).latest()) {
-            return Network.ofGenesis(accounting.genesis())
-                    .flatMap(chain -> PayoutSchemeChange.describe(accounting, terms, chain));
+            return Network.ofGenesis(accounting.genesis()).flatMap(chain -> {
+                PayoutSchemeChange.warning(accounting, terms, chain).ifPresent(warnings);
+                return PayoutSchemeChange.describe(accounting, terms, chain);
+            });
         }
     }
 

@@ -1,6 +1,7 @@
 package io.otedama;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.otedama.chain.BlockTemplate;
@@ -8,8 +9,10 @@ import io.otedama.chain.Difficulty;
 import io.otedama.chain.Hash256;
 import io.otedama.job.CustomJobs;
 import io.otedama.job.CustomWork;
+import io.otedama.payout.PayoutSchemes;
 import io.otedama.payout.PayoutTerms;
 import io.otedama.share.ShareVerdict;
+import io.otedama.spi.BootRecord;
 import io.otedama.spi.ConfigRecord;
 import io.otedama.spi.JobRecord;
 import io.otedama.spi.JoinRecord;
@@ -23,6 +26,7 @@ import io.otedama.testkit.FakeNode;
 import io.otedama.testkit.FaultyJournal;
 import io.otedama.testkit.InMemoryLedgerStore;
 import io.otedama.testkit.PlainPool;
+import io.otedama.testkit.SmppsScheme;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.ArrayList;
@@ -113,6 +117,27 @@ class TermsAtStartTest {
 
         runPool("tides");
         assertThat(terms()).containsExactly("prop 100", " 0", "tides 0");
+    }
+
+    @Test
+    @SuppressWarnings("try")
+    void debtsAreHandedOverOnlyOnceEveryClusterNodeCanReplayThat() throws Exception {
+        try (PayoutSchemes.Registration plugIn = PayoutSchemes.register(List.of(new SmppsScheme()))) {
+            journal.bootFormat = 12;
+            runPool("smpps:fee=100");
+            runPool("smpps:fee=100");
+
+            assertThatThrownBy(() -> runPool("smpps:fee=200"))
+                    .hasMessageContaining("until every cluster node is upgraded");
+            assertThat(terms()).containsExactly("smpps 100");
+
+            journal.bootFormat = BootRecord.newestFormat();
+            runPool("smpps:fee=200");
+            assertThat(records(
+                            RecordType.CONFIG, record -> ConfigRecord.of(record).handover()))
+                    .last()
+                    .isNotEqualTo(ConfigRecord.Handover.STANDARD);
+        }
     }
 
     @Test

@@ -658,6 +658,59 @@ public abstract class PayoutSchemeContract {
         }
     }
 
+    /** Unpaid work may be paid at either fee, but it must be paid, and only once. */
+    @Test
+    void unpaidWorkSurvivesAChangeOfTheFee() {
+        int low = 100;
+        int high = 2_000;
+        Earned atLow = earnedAcrossChange(low, low);
+        Earned atHigh = earnedAcrossChange(high, high);
+
+        assertSurvives(earnedAcrossChange(low, high), atLow, atHigh);
+        assertSurvives(earnedAcrossChange(high, low), atHigh, atLow);
+    }
+
+    private static void assertSurvives(Earned changed, Earned atOldFee, Earned atNewFee) {
+        long least = Math.min(atOldFee.earlier(), atNewFee.earlier());
+        long most = Math.max(atOldFee.earlier(), atNewFee.earlier());
+        assertThat(changed.earlier())
+                .as("earned by work from before a change of the fee, compared with pools that keep either fee;"
+                        + " write() must save every debt, and read() must restore it under any fee")
+                .isBetween(least - least / 1_000, most + most / 1_000);
+        assertThat(Math.abs(changed.later() - atNewFee.later()))
+                .as(
+                        "how far the earnings after a change of the fee are from those at the new fee, compared with the old"
+                                + " one; read() must not restore the fee")
+                .isLessThanOrEqualTo(Math.abs(changed.later() - atOldFee.later()));
+    }
+
+    /** The balances of a miner who stops at a change of the settings, and of one who starts then. */
+    private record Earned(long earlier, long later) {}
+
+    /** The pool has no deposit and bad luck before the change, and ample funds and good luck after it. */
+    private Earned earnedAcrossChange(int oldFee, int newFee) {
+        try (SchemeLedger ledger = new SchemeLedger(scheme(), parameters(), oldFee)) {
+            ledger.job(NetworkBits.MAINNET, SUBSIDY, 0);
+            ledger.block("alice", LARGE_SHARE);
+            for (int share = 0; share < 2 * MINERS.size(); share++) {
+                ledger.job(NetworkBits.MAINNET, SUBSIDY, 0);
+                ledger.pass(Duration.ofSeconds(20));
+                ledger.share("alice", LARGE_SHARE);
+            }
+            if (newFee != oldFee) {
+                ledger.changeFee(newFee);
+            }
+            ledger.deposit(LARGE_RESERVE);
+            for (int block = 0; block < ASSUMED_WINDOW_BLOCKS; block++) {
+                ledger.pass(Duration.ofSeconds(20));
+                ledger.block("bob", LARGE_SHARE);
+            }
+            ledger.job(NetworkBits.TWICE_MAINNET, SUBSIDY, 0);
+            ledger.payout("solo"); // A book may credit the rest only when it ends.
+            return new Earned(ledger.balance("alice"), ledger.balance("bob"));
+        }
+    }
+
     /** Returns the pool's own ledger under the scheme, with a large reserve and a job at mainnet difficulty. */
     private SchemeLedger ledger(int feeBasisPoints, long jobFees) {
         SchemeLedger ledger = new SchemeLedger(scheme(), parameters(), feeBasisPoints);

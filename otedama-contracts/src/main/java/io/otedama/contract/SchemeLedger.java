@@ -58,6 +58,7 @@ public class SchemeLedger implements AutoCloseable {
     private long deposits;
     private int bits;
     private long blockValue;
+    private String scheme = "";
 
     /**
      * Opens a ledger under a built-in scheme or an installed plug-in.
@@ -102,6 +103,7 @@ public class SchemeLedger implements AutoCloseable {
     /** Changes the {@code payout} setting, as a restart does. An empty text removes the setting. */
     public final void payout(String terms) {
         PayoutTerms next = terms.isEmpty() ? new PayoutTerms("", Map.of(), 0, 0, "") : PayoutTerms.parse(terms);
+        scheme = next.scheme();
         append(new ConfigRecord()
                 .encodeKeeping(
                         bytes,
@@ -110,7 +112,13 @@ public class SchemeLedger implements AutoCloseable {
                         next.parameterText(),
                         next.feeBasisPoints(),
                         next.donationBasisPoints(),
-                        next.donationAccount()));
+                        next.donationAccount())
+                .withHandover(engine.handover(terms.isEmpty() ? null : next)));
+    }
+
+    /** Changes the fee of a scheme that was passed as an object. */
+    final void changeFee(int basisPoints) {
+        payout(scheme + ":fee=" + basisPoints);
     }
 
     /** Adds an amount to the reserve. */

@@ -391,6 +391,86 @@ class PayoutSchemeContractTest {
         assertThat(failedChecks(OwnPps::new)).isEmpty();
     }
 
+    /** Credits nothing while the reserve cannot pay all its debts. */
+    private static class Deferring extends OwnPps {
+        Deferring(SchemeContext context) {
+            super(context);
+        }
+
+        @Override
+        public void end(ReserveAccount reserve) {
+            BigInteger total = owed.values().stream().reduce(BigInteger.ZERO, BigInteger::add);
+            if (total.shiftRight(FRACTION_BITS).longValueExact() <= reserve.balance()) {
+                super.end(reserve);
+            }
+        }
+    }
+
+    @Test
+    void detectsSchemeThatLosesItsDebtsAtAnotherFee() {
+        new ContractOf(OwnPps::new).unpaidWorkSurvivesAChangeOfTheFee();
+        new ContractOf(Deferring::new).unpaidWorkSurvivesAChangeOfTheFee();
+        PayoutSchemeContract forgetful = new ContractOf(context -> new Deferring(context) {
+            @Override
+            public void write(StateWriter out) {
+                super.write(out);
+                out.putInt(keptBasisPoints);
+            }
+
+            @Override
+            public void read(StateReader in) {
+                super.read(in);
+                if (in.getInt() != keptBasisPoints) {
+                    owed.clear();
+                }
+            }
+        });
+
+        assertThatThrownBy(forgetful::unpaidWorkSurvivesAChangeOfTheFee).hasMessageContaining("must save every debt");
+    }
+
+    @Test
+    void savedFeeIsAMistakeOnlyInASchemeWithDebts() {
+        new ContractOf(context -> new SavingItsFee(context, false)).unpaidWorkSurvivesAChangeOfTheFee();
+
+        assertThatThrownBy(
+                        new ContractOf(context -> new SavingItsFee(context, true))::unpaidWorkSurvivesAChangeOfTheFee)
+                .hasMessageContaining("must not restore the fee");
+    }
+
+    private static final class SavingItsFee extends OwnPps {
+        private final boolean defers;
+        private int kept = keptBasisPoints;
+
+        SavingItsFee(SchemeContext context, boolean defers) {
+            super(context);
+            this.defers = defers;
+        }
+
+        @Override
+        long price(CreditedShare share) {
+            return PayoutTerms.part(share.subsidy(), kept);
+        }
+
+        @Override
+        public void end(ReserveAccount reserve) {
+            if (!defers || reserve.balance() > 0) {
+                super.end(reserve);
+            }
+        }
+
+        @Override
+        public void write(StateWriter out) {
+            super.write(out.putInt(kept));
+        }
+
+        @Override
+        public void read(StateReader in) {
+            kept = in.getInt();
+            super.read(in);
+        }
+    }
+
     @Test
     void detectsProductThatOverflowsAtMainnetNumbers() {
         assertThat(failedChecks(context -> new OwnPps(context) {

@@ -9,12 +9,17 @@ import io.otedama.ledger.StateReader;
 import io.otedama.ledger.StateWriter;
 import io.otedama.payout.BlockWeights;
 import io.otedama.payout.CreditedShare;
+import io.otedama.payout.DecayingScore;
 import io.otedama.payout.JobTerms;
 import io.otedama.payout.PayoutBook;
 import io.otedama.payout.PayoutBook.DirectPayment;
+import io.otedama.payout.PayoutSchemes;
 import io.otedama.payout.PayoutTerms;
+import io.otedama.payout.PerShareBook;
 import io.otedama.payout.ReserveAccount;
+import io.otedama.payout.SlidingWindow;
 import io.otedama.spi.ConfigRecord;
+import io.otedama.spi.ConfigRecord.Handover;
 import io.otedama.spi.JobRecord;
 import io.otedama.spi.JournalSource;
 import java.util.ArrayList;
@@ -43,8 +48,8 @@ import org.jspecify.annotations.Nullable;
  *   <li>If no scheme is set, the pool keeps its block rewards and all schemes are paused (see {@link PayoutPauses}).
  * </ul>
  *
- * <p>A scheme that bears the risk has paid for its shares, so any change ends it. A hybrid keeps its window, unless
- * shares are counted differently.
+ * <p>These rules end a scheme that bears the risk at any change, and a hybrid if shares are counted differently. A plug-in
+ * may still have debts then, so the record can override them with a {@link Handover}, which {@link #forecast} chooses.
  */
 public final class ActiveSchemes implements ReserveAccount {
     /**
@@ -60,6 +65,7 @@ public final class ActiveSchemes implements ReserveAccount {
     private final BooleanSupplier openRounds;
     private final PayoutPauses pauses = new PayoutPauses();
     private final ShareRewards rewards;
+    private final OwnFees ownFees;
     private final ShareCredits shareCredits;
     private final List<ReplacedScheme> replaced = new ArrayList<>();
     private @Nullable SchemeInstance current;
@@ -86,6 +92,7 @@ public final class ActiveSchemes implements ReserveAccount {
         this.ledger = ledger;
         this.source = new SchemeTails.Source(journal, owners, pauses, new TailReader());
         this.rewards = new ShareRewards(rules, journal.isPoolPaid());
+        this.ownFees = ownFees;
         this.shareCredits = new ShareCredits(this, ownFees);
     }
 
@@ -287,18 +294,87 @@ public final class ActiveSchemes implements ReserveAccount {
 
     void onTerms(ConfigRecord record) {
         hasModernTerms = true;
+        SchemeInstance carried = record.handover() == Handover.STANDARD ? null : current;
+        if (carried != null) {
+            settle(carried.book(), record.handover(), jobTerms, currentReserve());
+        }
         if (record.scheme().isEmpty()) {
-            if (payingFromBlocks() == null) {
+            if (carried == null && payingFromBlocks() == null) {
                 endCurrent();
             }
             settleHybrid();
             pauses.start(ledger.sequence());
         } else {
             pauses.end(ledger.sequence(), firstNeeded());
-            changeTerms(termsOf(record));
+            if (carried == null) {
+                changeTerms(termsOf(record));
+            } else {
+                carryOver(carried, termsOf(record));
+            }
         }
         deposit();
         publishTerms();
+    }
+
+    /** Lets a book credit what it can under its own settings, before its state is carried over. */
+    static void settle(PayoutBook book, Handover handover, @Nullable JobTerms job, ReserveAccount reserve) {
+        if (handover == Handover.END_AND_CONTINUE) {
+            book.end(reserve);
+        } else if (job != null) {
+            book.onTerms(job, reserve);
+        }
+    }
+
+    private void carryOver(SchemeInstance previous, PayoutTerms next) {
+        previous.close();
+        open(next).read(new StateReader(state(previous.book())));
+    }
+
+    /** Returns whether every reader of the journal supports each {@link Handover}. */
+    public boolean supportsHandovers() {
+        return rules.supportsHandovers();
+    }
+
+    /**
+     * Decides how to record a change of the settings, and returns its effect. Changes nothing.
+     *
+     * @param next null if the pool is to keep all rewards
+     */
+    public ChangeForecast forecast(@Nullable PayoutTerms next) {
+        if (current == null) {
+            return ChangeForecast.of(UnpaidWork.NONE);
+        }
+        PayoutTerms later = next == null ? current.terms() : next; // A pause keeps what the same settings would keep.
+        UnpaidWork work = unpaidWork(later);
+        HandoverTrial trial = work == UnpaidWork.NONE || work == UnpaidWork.DISCARDED ? trial() : null;
+        if (trial == null) {
+            return ChangeForecast.of(work);
+        }
+        return work == UnpaidWork.NONE
+                ? trial.forecast(later)
+                : new ChangeForecast(work, Handover.STANDARD, trial.lostAtEnd());
+    }
+
+    /** Returns a trial of the current scheme; null if it has had no job, or the engine knows all that its book can owe. */
+    private @Nullable HandoverTrial trial() {
+        return current == null
+                        || jobTerms == null
+                        || current.book() instanceof PerShareBook
+                        || current.book() instanceof SlidingWindow
+                        || current.book() instanceof DecayingScore
+                        || PayoutSchemes.builtIn().contains(current.terms().scheme())
+                ? null
+                : new HandoverTrial(this, accounts, current, jobTerms, ledger.sequence() + 1);
+    }
+
+    /** Returns a trial's reserve as this scheme would see it. */
+    ReserveAccount withOwnFees(ReserveAccount reserve, SchemeInstance scheme) {
+        if (!needsConversion(scheme.book())) {
+            return reserve;
+        }
+        ShareCredits credits = new ShareCredits(reserve, ownFees);
+        credits.reset(FeeRates.of(scheme.terms()), null);
+        return credits;
     }
 
     static PayoutTerms termsOf(ConfigRecord record) {
@@ -310,7 +386,7 @@ public final class ActiveSchemes implements ReserveAccount {
                 record.donationAccount());
     }
 
-    /** Returns what would happen to unpaid shares if these terms were recorded now. */
+    /** Returns what would happen to unpaid shares if these terms were recorded now with the standard handover. */
     public UnpaidWork unpaidWork(PayoutTerms next) {
         SchemeInstance scheme = payingFromBlocks();
         if (scheme == null) {
@@ -328,7 +404,11 @@ public final class ActiveSchemes implements ReserveAccount {
     /** Returns whether any scheme, in force, replaced or paused, has shares that a future block would pay for. */
     public boolean hasUnpaidWork() {
         SchemeInstance scheme = payingFromBlocks();
-        return !replaced.isEmpty() || (scheme != null && hasUnpaid(scheme));
+        if (!replaced.isEmpty() || (scheme != null && hasUnpaid(scheme))) {
+            return true;
+        }
+        HandoverTrial trial = trial();
+        return trial != null && !(pauses.isPaused() ? trial.debts() : trial.lostAtEnd()).isEmpty();
     }
 
     /** Returns how the last scheme with unpaid shares would divide a block if payouts resumed. Changes nothing. */
@@ -357,7 +437,7 @@ public final class ActiveSchemes implements ReserveAccount {
         return openRounds.getAsBoolean() || !Arrays.equals(state(scheme.book()), empty);
     }
 
-    private static byte[] state(PayoutBook book) {
+    static byte[] state(PayoutBook book) {
         StateWriter out = new StateWriter();
         book.write(out);
         return out.toBytes();
@@ -401,8 +481,7 @@ public final class ActiveSchemes implements ReserveAccount {
             open(next);
         } else if (work == UnpaidWork.GOES_ON) {
             settleHybrid();
-            previous.close();
-            open(next).read(new StateReader(state(previous.book())));
+            carryOver(previous, next);
         } else {
             replaced.add(new ReplacedScheme(previous, ledger.sequence()));
             if (replaced.size() > MAX_REPLACED) {
@@ -425,19 +504,24 @@ public final class ActiveSchemes implements ReserveAccount {
         if (!next.donationAccount().isEmpty()) {
             accounts.acquire(next.donationAccount());
         }
-        int deductedBasisPoints =
-                hasModernTerms ? next.feeBasisPoints() + next.donationBasisPoints() : next.feeBasisPoints();
-        SchemeInstance opened = SchemeInstance.open(next, deductedBasisPoints, source);
-        FeeRates rates = FeeRates.of(next);
+        SchemeInstance opened = newInstance(next);
         convertsCredits = needsConversion(opened.book());
-        if (convertsCredits && rates.takesAll()) {
-            opened.close();
-            opened = SchemeInstance.open(next, rates.donation(), source);
-        }
         // A scheme that prices shares by itself may deduct anything, so its fee is unknown.
-        shareCredits.reset(rates, opened.book().perShare() == null ? null : ledger.feeListener());
+        shareCredits.reset(FeeRates.of(next), opened.book().perShare() == null ? null : ledger.feeListener());
         current = opened;
         return opened.book();
+    }
+
+    /** Opens an empty scheme, without putting it in force. The caller closes it. */
+    SchemeInstance newInstance(PayoutTerms terms) {
+        FeeRates rates = FeeRates.of(terms);
+        SchemeInstance opened =
+                SchemeInstance.open(terms, rates.poolFee() + (hasModernTerms ? rates.donation() : 0), source);
+        if (needsConversion(opened.book()) && rates.takesAll()) {
+            opened.close();
+            return SchemeInstance.open(terms, rates.donation(), source);
+        }
+        return opened;
     }
 
     private void deposit() {

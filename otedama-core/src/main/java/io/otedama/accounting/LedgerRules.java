@@ -38,6 +38,7 @@ import io.otedama.spi.BootRecord;
  *   <li>Version 13 starts with BOOT format 11. After a restore, the state keeps how much of each balance is older than the
  *       restore, and a reconciliation sheet can be approved.
  *   <li>Version 14 starts with BOOT format 12. Accounts can have an owner's link and an opening balance.
+ *   <li>Version 15 starts with BOOT format 13. A CONFIG record can pass a plug-in's state on to the new settings.
  * </ul>
  */
 final class LedgerRules {
@@ -54,7 +55,8 @@ final class LedgerRules {
     static final int ACCESS = 12;
     static final int RECONCILIATION = 13;
     static final int HOSTING = 14;
-    static final int NEWEST = HOSTING;
+    static final int HANDOVERS = 15;
+    static final int NEWEST = HANDOVERS;
 
     private int version = OLDEST;
 
@@ -69,7 +71,9 @@ final class LedgerRules {
                     + " on, the journal uses the accounting rules of a newer version of Otedama. Run that"
                     + " version or a later one");
         }
-        if (boot.supportsHosting()) {
+        if (boot.supportsHandovers()) {
+            upgradeTo(HANDOVERS);
+        } else if (boot.supportsHosting()) {
             upgradeTo(HOSTING);
         } else if (boot.supportsReconciliation()) {
             upgradeTo(RECONCILIATION);
@@ -92,6 +96,10 @@ final class LedgerRules {
         } else if (boot.weighsWhenFound()) {
             upgradeTo(WEIGH_WHEN_FOUND);
         }
+    }
+
+    static boolean isKnown(int version) {
+        return version >= OLDEST && version <= NEWEST;
     }
 
     void upgradeTo(int newVersion) {
@@ -141,6 +149,10 @@ final class LedgerRules {
 
     boolean supportsHosting() {
         return version >= HOSTING;
+    }
+
+    boolean supportsHandovers() {
+        return version >= HANDOVERS;
     }
 
     boolean supportsRegions() {

@@ -76,7 +76,7 @@ final class LedgerState {
     }
 
     static boolean isKnownFormat(int format) {
-        return format >= LedgerRules.OLDEST && format <= LedgerRules.NEWEST;
+        return LedgerRules.isKnown(format);
     }
 
     /** See {@link Accounting#state()}. */

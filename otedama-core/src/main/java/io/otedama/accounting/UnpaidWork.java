@@ -4,10 +4,12 @@ package io.otedama.accounting;
 public enum UnpaidWork {
     /** There are no unpaid shares, or each share was paid for on arrival. */
     NONE,
-    /** The current window or round continues. */
+    /** The current window, round or other state continues. */
     GOES_ON,
     /** The old scheme pays for them out of the next blocks, and the new scheme divides the rest. */
     PAID_BESIDE,
     /** The window of a hybrid scheme is discarded. Its shares keep the price that they were paid on arrival. */
-    DISCARDED
+    DISCARDED,
+    /** The state of a plug-in is discarded, and the engine cannot rule out that it holds unpaid work. */
+    UNKNOWN
 }

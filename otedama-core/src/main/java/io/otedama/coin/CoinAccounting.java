@@ -164,10 +164,11 @@ public final class CoinAccounting implements BlockStatusListener, AutoCloseable 
     /**
      * Loads the accounts, payout terms and blocks from the replayed ledger.
      *
+     * @param bootFormat the format of the BOOT record that this start will write
      * @throws io.otedama.error.ConfigurationException if the configured terms cannot replace the current ones; nothing
      *     was written
      */
-    public void read() {
+    public void read(int bootFormat) {
         long now = clock.epochMillis();
         if (coin.terms() != null && coin.hasAddresses()) {
             unpayable = LedgerWarnings.unpayableAccounts(accounting, coin.chain());
@@ -177,6 +178,7 @@ public final class CoinAccounting implements BlockStatusListener, AutoCloseable 
             untrackedPayments = LedgerWarnings.untrackedPayments(accounting, clock);
         }
         ConfigRecord terms = PayoutSchemeChange.record(accounting, coin.terms(), coin.chain(), now);
+        PayoutSchemeChange.requireFormat(accounting, coin.terms(), terms, bootFormat);
         if (terms != null) {
             startupRecords.add(terms);
         }
@@ -184,9 +186,7 @@ public final class CoinAccounting implements BlockStatusListener, AutoCloseable 
         Stream.of(unpayable, untrackedPayments.get())
                 .filter(Objects::nonNull)
                 .forEach(problem -> coin.warn(LOG, problem.detail()));
-        PayoutSchemeChange.describe(accounting, coin.terms(), coin.chain())
-                .map(change -> coin.message("payout scheme change: " + change))
-                .ifPresent(coin.terms() == null && !coin.keepsRewards() ? LOG::warn : LOG::info);
+        PayoutSchemeChange.log(accounting, coin, LOG);
         ComponentHealth ended = PayoutSchemeChange.unconfirmedEnd(accounting, coin);
         if (ended != null) {
             coin.warn(LOG, ended.detail() + ". " + ended.remedy());

@@ -2,16 +2,21 @@ package io.otedama.coin;
 
 import io.otedama.accounting.Accounting;
 import io.otedama.accounting.ActiveSchemes;
+import io.otedama.accounting.ChangeForecast;
 import io.otedama.accounting.UnpaidWork;
 import io.otedama.chain.Address;
+import io.otedama.chain.CoinUnit;
 import io.otedama.chain.Hash256;
 import io.otedama.chain.Network;
+import io.otedama.error.ConfigProblem;
 import io.otedama.error.ConfigurationException;
 import io.otedama.internal.LittleEndian;
+import io.otedama.internal.Log;
 import io.otedama.payout.PayoutTerms;
 import io.otedama.spi.BootRecord;
 import io.otedama.spi.ComponentHealth;
 import io.otedama.spi.ConfigRecord;
+import io.otedama.spi.ConfigRecord.Handover;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -32,35 +37,97 @@ public final class PayoutSchemeChange {
      * @throws ConfigurationException if the pool would not start with these terms
      */
     public static Optional<String> describe(Accounting accounting, @Nullable PayoutTerms terms, Network chain) {
-        String currentScheme = accounting.terms().map(PayoutTerms::scheme).orElse("");
+        return forecast(accounting, terms, chain).flatMap(forecast -> describe(accounting, terms, chain, forecast));
+    }
+
+    private static Optional<String> describe(
+            Accounting accounting, @Nullable PayoutTerms terms, Network chain, ChangeForecast forecast) {
+        boolean isPaused = accounting.terms().isEmpty();
+        String old = accounting.terms().map(PayoutTerms::scheme).orElse("an earlier scheme");
+        String discarded = "the state of " + old + " is discarded, with any unpaid work that it holds";
+        String amounts = amounts(forecast, chain);
         if (terms == null) {
-            return accounting
-                    .terms()
-                    .map(old -> "payouts under " + currentScheme
-                            + " end, and the pool keeps every block reward from now on; work that " + currentScheme
-                            + " has not paid for is kept until payouts are enabled again");
+            return Optional.of("payouts under " + old + " end, and the pool keeps every block reward from now on; "
+                    + (forecast.work() == UnpaidWork.UNKNOWN
+                            ? discarded
+                            : "work that " + old + " has not paid for is kept until payouts are enabled again")
+                    + amounts);
         }
-        PayoutTerms requested = validated(accounting, terms, chain);
-        if (accounting.terms().equals(Optional.of(requested))) {
-            return Optional.empty();
-        }
-        return switch (accounting.schemes().unpaidWork(requested)) {
+        String effect = switch (forecast.work()) {
             case GOES_ON ->
-                Optional.of(
-                        currentScheme.isEmpty()
-                                ? "payouts under " + requested.scheme() + " resume where they stopped"
-                                : "the new parameters apply from the next block; unpaid work still counts");
+                isPaused
+                        ? "payouts under " + terms.scheme() + " resume where they stopped"
+                        : forecast.handover() == Handover.STANDARD
+                                ? "the new parameters apply from the next block; unpaid work still counts"
+                                : old + " keeps its state under the new parameters";
             case PAID_BESIDE ->
-                Optional.of((currentScheme.isEmpty() ? "an earlier scheme" : currentScheme)
-                        + " has unpaid work, which still receives its part of each block; " + requested.scheme()
-                        + " distributes the rest");
+                old + " has unpaid work, which still receives its part of each block; " + terms.scheme()
+                        + " distributes the rest";
             case DISCARDED ->
-                Optional.of("the share window of " + (currentScheme.isEmpty() ? "an earlier scheme" : currentScheme)
+                "the share window of " + old
                         + " is discarded: its shares keep what they were paid per share, but receive no"
-                        + " part of later blocks");
-            case NONE ->
-                currentScheme.isEmpty() ? Optional.empty() : Optional.of(currentScheme + " ends with no unpaid work");
+                        + " part of later blocks";
+            case UNKNOWN -> discarded;
+            case NONE -> isPaused ? null : old + " ends with no unpaid work";
         };
+        return Optional.ofNullable(effect).map(text -> text + amounts);
+    }
+
+    private static String amounts(ChangeForecast forecast, Network chain) {
+        long lost = forecast.losses().values().stream()
+                .mapToLong(loss -> Math.max(0, loss))
+                .sum();
+        long gained = forecast.losses().values().stream()
+                .mapToLong(loss -> Math.max(0, -loss))
+                .sum();
+        return (lost == 0 ? "" : "; miners lose " + coins(lost, chain) + " that they are owed")
+                + (gained == 0 ? "" : "; miners are owed " + coins(gained, chain) + " more than before");
+    }
+
+    private static String coins(long baseUnits, Network chain) {
+        return CoinUnit.of(chain).format(baseUnits, chain.rules().ticker());
+    }
+
+    /** Returns a warning if the change discards unpaid work, may do so, or changes what miners are owed. */
+    public static Optional<ConfigProblem> warning(Accounting accounting, @Nullable PayoutTerms terms, Network chain) {
+        return forecast(accounting, terms, chain)
+                .filter(PayoutSchemeChange::needsWarning)
+                .flatMap(forecast -> describe(accounting, terms, chain, forecast))
+                .map(effect -> new ConfigProblem(
+                        "payout",
+                        "has changed: " + effect,
+                        "Keep the previous value, or settle the difference with `ledger correct`. The start logs each account's"
+                                + " amount, if that is known"));
+    }
+
+    private static boolean needsWarning(ChangeForecast forecast) {
+        return forecast.work() == UnpaidWork.DISCARDED
+                || forecast.work() == UnpaidWork.UNKNOWN
+                || !forecast.losses().isEmpty();
+    }
+
+    /** Logs the effect of starting this coin, with the amounts that the operator needs to make up for a loss. */
+    static void log(Accounting accounting, MinedCoin coin, Log log) {
+        forecast(accounting, coin.terms(), coin.chain()).ifPresent(forecast -> {
+            boolean isUnconfirmed = coin.terms() == null && !coin.keepsRewards();
+            describe(accounting, coin.terms(), coin.chain(), forecast)
+                    .map(change -> coin.message("payout scheme change: " + change))
+                    .ifPresent(isUnconfirmed || needsWarning(forecast) ? log::warn : log::info);
+            forecast.losses()
+                    .forEach((account, loss) -> coin.warn(
+                            log,
+                            "payout scheme change: " + account + (loss > 0 ? " loses " : " gains ") + Math.abs(loss)
+                                    + " base units. To settle that, use `ledger correct`"));
+        });
+    }
+
+    /** Returns the effect of these terms; empty if they already apply. */
+    private static Optional<ChangeForecast> forecast(
+            Accounting accounting, @Nullable PayoutTerms terms, Network chain) {
+        PayoutTerms requested = terms == null ? null : validated(accounting, terms, chain);
+        return accounting.terms().equals(Optional.ofNullable(requested))
+                ? Optional.empty()
+                : Optional.of(accounting.schemes().forecast(requested));
     }
 
     /**
@@ -96,13 +163,16 @@ public final class PayoutSchemeChange {
     }
 
     /**
-     * Checks that every cluster node can replay the shares of these terms.
+     * Checks that every cluster node can replay the change to these terms, and their shares.
      *
      * @param terms null if the pool keeps all rewards
+     * @param change the result of {@link #record}
      * @param bootFormat the format of the BOOT record that this start will write
-     * @throws ConfigurationException if the scheme needs transaction fees and the ledger will not record them
+     * @throws ConfigurationException if the scheme needs transaction fees and the ledger will not record them, or if
+     *     a node would drop the state that the change carries over
      */
-    public static void requireFormat(Accounting accounting, @Nullable PayoutTerms terms, int bootFormat) {
+    static void requireFormat(
+            Accounting accounting, @Nullable PayoutTerms terms, @Nullable ConfigRecord change, int bootFormat) {
         BootRecord boot = new BootRecord()
                 .encode(LittleEndian.bytes(MAX_RECORD_BYTES), 0, 0, Hash256.ZERO, "")
                 .withRules(bootFormat);
@@ -112,6 +182,15 @@ public final class PayoutSchemeChange {
                     "is " + terms.scheme() + ", but a cluster node runs an older version that does not record"
                             + " transaction fees",
                     "Keep the previous scheme until every cluster node is upgraded");
+        }
+        if (change != null
+                && change.handover() != Handover.STANDARD
+                && !boot.supportsHandovers()
+                && !accounting.schemes().supportsHandovers()) {
+            throw new ConfigurationException(
+                    "payout",
+                    "has changed, but a cluster node runs an older version that would discard the scheme's unpaid work",
+                    "Keep the previous value until every cluster node is upgraded");
         }
     }
 
@@ -140,13 +219,17 @@ public final class PayoutSchemeChange {
     static @Nullable ConfigRecord record(
             Accounting accounting, @Nullable PayoutTerms terms, Network chain, long nowMillis) {
         if (terms == null) {
-            return accounting.terms().isEmpty() ? null : record(PayoutTerms.of(""), nowMillis);
+            return accounting.terms().isEmpty()
+                    ? null
+                    : record(PayoutTerms.of(""), nowMillis)
+                            .withHandover(accounting.schemes().forecast(null).handover());
         }
         PayoutTerms requested = validated(accounting, terms, chain);
         if (accounting.schemes().hasModernTerms() && accounting.terms().equals(Optional.of(requested))) {
             return null;
         }
-        return record(requested, nowMillis);
+        return record(requested, nowMillis)
+                .withHandover(accounting.schemes().forecast(requested).handover());
     }
 
     /**

@@ -16,7 +16,6 @@ import io.otedama.coin.LedgerWarnings;
 import io.otedama.coin.MinedCoin;
 import io.otedama.coin.PastLedger;
 import io.otedama.coin.PaymentEvents;
-import io.otedama.coin.PayoutSchemeChange;
 import io.otedama.error.ErrorHandler;
 import io.otedama.event.EventBus;
 import io.otedama.event.PoolEvent;
@@ -274,8 +273,7 @@ final class PoolAccounting {
         JournalRole.require(accounting, settings.mainPool == null ? "" : settings.mainPool.name());
         long now = settings.clock.epochMillis();
         List<RecordView> introductions = openMerged(start, now);
-        PayoutSchemeChange.requireFormat(accounting, settings.config.payout(), settings.journal.bootFormat());
-        forEachCoin(CoinAccounting::read);
+        forEachCoin(coin -> coin.read(settings.journal.bootFormat()));
         // at least the current time, so that boot numbers increase even if the journal was lost
         long boot = Math.max(accounting.bootNumber() + 1, now);
         BackupSession backup = BackupSession.start(

@@ -71,8 +71,8 @@ public interface PayoutBook {
     }
 
     /**
-     * Whether the pool pays for shares regardless of the blocks that it finds, as in PPS. Every reward then goes to
-     * the reserve, which keeps the fee, and the scheme credits accounts from there. {@link PerShareBook} does all that.
+     * Whether the pool pays for shares from its reserve: at once as in PPS, or as funds allow as in SMPPS. Every reward then
+     * goes to the reserve, which keeps the fee, and the scheme credits accounts from there. {@link PerShareBook} does all that for PPS.
      */
     default boolean bearsRisk() {
         return false;
@@ -128,7 +128,8 @@ public interface PayoutBook {
 
     /**
      * Called when the scheme is dropped, either with no unpaid shares or because the pool discards them. A {@linkplain
-     * #isHybrid hybrid} receives it at every change of the payout settings, and must then credit all that it owes.
+     * #isHybrid hybrid} receives it at every change of the payout settings, and must then credit all that it owes. Another
+     * book may receive it before its state is {@linkplain #read restored} under new settings, so keep what remains unpaid.
      */
     default void end(ReserveAccount reserve) {}
 
@@ -173,7 +174,10 @@ public interface PayoutBook {
     /** Saves all state that affects future results. */
     void write(StateWriter out);
 
-    /** Restores the state that {@link #write} saved. Called on a new instance. */
+    /**
+     * Restores the state that {@link #write} saved. Called on a new instance, whose fee and parameters may differ from the
+     * writer's. Unpaid work must survive that, and the old fee must not.
+     */
     void read(StateReader in);
 
     /** Which accounts a coinbase pays directly. */

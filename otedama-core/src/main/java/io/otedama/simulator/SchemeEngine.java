@@ -7,12 +7,15 @@ import io.otedama.chain.Work;
 import io.otedama.ledger.Bucket;
 import io.otedama.payout.CreditedShare;
 import io.otedama.payout.PayoutBook;
+import io.otedama.payout.PayoutTerms;
 import io.otedama.payout.ShareTail;
 import io.otedama.payout.SlidingWindow.Worker;
+import io.otedama.spi.ConfigRecord.Handover;
 import io.otedama.spi.JournalSource;
 import io.otedama.spi.RecordView;
 import java.util.Objects;
 import java.util.concurrent.ThreadFactory;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The engine's accounting, as the fixtures of {@code otedama-contracts} and {@code otedama-jmh} drive it. When Maven
@@ -30,6 +33,11 @@ public final class SchemeEngine implements AutoCloseable {
     /** Applies the journal's next record. */
     public void apply(RecordView record) {
         accounting.apply(record);
+    }
+
+    /** Returns the handover that a start would record with these terms, which are null for no scheme. */
+    public Handover handover(@Nullable PayoutTerms next) {
+        return accounting.schemes().forecast(next).handover();
     }
 
     /** Throws if the ledger does not balance. This is a pass over all accounts. */

@@ -43,6 +43,7 @@ public final class BootRecord extends RecordView {
     private static final byte FORMAT_ACCESS = 10;
     private static final byte FORMAT_RECONCILIATION = 11;
     private static final byte FORMAT_HOSTING = 12;
+    private static final byte FORMAT_HANDOVERS = 13;
 
     /**
      * Format 3.
@@ -62,7 +63,7 @@ public final class BootRecord extends RecordView {
 
     /** Returns the newest format that this version writes and reads. */
     public static int newestFormat() {
-        return FORMAT_HOSTING;
+        return FORMAT_HANDOVERS;
     }
 
     public BootRecord encode(ByteBuffer bytes, long epochMillis, long bootNumber, Hash256 genesis, String poolName) {
@@ -160,6 +161,12 @@ public final class BootRecord extends RecordView {
     @Internal
     public boolean supportsHosting() {
         return format() >= FORMAT_HOSTING;
+    }
+
+    /** Returns whether a {@link ConfigRecord} may pass a plug-in's state on to new settings. */
+    @Internal
+    public boolean supportsHandovers() {
+        return format() >= FORMAT_HANDOVERS;
     }
 
     public long bootNumber() {

@@ -21,7 +21,8 @@ import java.nio.ByteBuffer;
  *
  * <p>Format 1, written by older versions, discards shares that are not yet paid for. Format 2 keeps those shares. If
  * the scheme stays the same, they remain as they are; otherwise they are tracked alongside the new scheme until they
- * are paid. An empty scheme means that the pool keeps the whole reward from here on.
+ * are paid. An empty scheme means that the pool keeps the whole reward from here on. Formats 3 and 4 add a
+ * {@link Handover}, and require a {@link BootRecord} of format 13.
  */
 @Internal
 public final class ConfigRecord extends RecordView {
@@ -31,6 +32,19 @@ public final class ConfigRecord extends RecordView {
     private static final int SCHEME_OFFSET = 32;
 
     private static final byte FORMAT_KEEP_UNPAID = 2;
+    private static final byte FORMAT_CONTINUE = 3;
+    private static final byte FORMAT_END_AND_CONTINUE = 4;
+
+    /** How the state of the current scheme passes to the new settings. If those have no scheme, it is kept for later. */
+    @Internal
+    public enum Handover {
+        /** By the rules of format 2, which keep only windows and rounds. */
+        STANDARD,
+        /** The old book receives {@code onTerms}, and its state is restored into the new one. */
+        CONTINUE,
+        /** The old book receives {@code end}, and its state is restored into the new one. */
+        END_AND_CONTINUE
+    }
 
     public ConfigRecord() {}
 
@@ -80,6 +94,27 @@ public final class ConfigRecord extends RecordView {
     /** Returns whether shares that are not yet paid for survive this change. */
     public boolean keepsUnpaidWork() {
         return format() >= FORMAT_KEEP_UNPAID;
+    }
+
+    /** Sets the handover of a record that {@link #encodeKeeping} has encoded. */
+    @Internal
+    public ConfigRecord withHandover(Handover handover) {
+        byte format = switch (handover) {
+            case STANDARD -> FORMAT_KEEP_UNPAID;
+            case CONTINUE -> FORMAT_CONTINUE;
+            case END_AND_CONTINUE -> FORMAT_END_AND_CONTINUE;
+        };
+        buffer.put(offset + FORMAT_OFFSET, format);
+        return this;
+    }
+
+    @Internal
+    public Handover handover() {
+        return switch (format()) {
+            case FORMAT_CONTINUE -> Handover.CONTINUE;
+            case FORMAT_END_AND_CONTINUE -> Handover.END_AND_CONTINUE;
+            default -> Handover.STANDARD;
+        };
     }
 
     public int feeBasisPoints() {

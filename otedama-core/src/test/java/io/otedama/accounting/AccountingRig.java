@@ -174,6 +174,10 @@ final class AccountingRig {
      * @param text the terms; if empty, the pool keeps all rewards from now on
      */
     void changeTerms(String text) {
+        changeTerms(text, ConfigRecord.Handover.STANDARD);
+    }
+
+    void changeTerms(String text, ConfigRecord.Handover handover) {
         PayoutTerms terms = text.isEmpty() ? new PayoutTerms("", Map.of(), 0, 0, "") : PayoutTerms.parse(text);
         append(new ConfigRecord()
                 .encodeKeeping(
@@ -183,7 +187,8 @@ final class AccountingRig {
                         terms.parameterText(),
                         terms.feeBasisPoints(),
                         terms.donationBasisPoints(),
-                        terms.donationAccount()));
+                        terms.donationAccount())
+                .withHandover(handover));
     }
 
     /** Merges two accounts into one. */

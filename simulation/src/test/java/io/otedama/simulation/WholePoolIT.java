@@ -121,6 +121,13 @@ class WholePoolIT {
     }
 
     @Test
+    void debtsOfAPlugInArePaidAcrossChangesOfTheFee() {
+        Result result = simulate(1, "scheme=pps,smpps=true,merged=true,miners=2", "5:change-fee,8:kill,12:change-fee");
+
+        assertThat(result.notes()).anyMatch(note -> note.contains("funds the debts of smpps"));
+    }
+
+    @Test
     void decayingScoresArePaidAcrossChangesOfScheme() {
         Result result = simulate(
                 1,

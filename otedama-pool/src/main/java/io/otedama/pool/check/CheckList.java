@@ -40,7 +40,7 @@ final class CheckList {
     final Problems problems;
     final Problems hints;
 
-    /** What is wrong with services that a pool can start without. */
+    /** What a reload warns about: services that a pool can start without, and unpaid work that it may discard. */
     final Problems outages;
 
     final Problems portsInUse;
@@ -87,7 +87,7 @@ final class CheckList {
             return new Result(settings, network, Optional.empty());
         }
         backup.checkSettings();
-        return new Result(settings, network, journal.check(network));
+        return new Result(settings, network, journal.check(network, purpose == Purpose.COMMAND ? hints : outages));
     }
 
     /** A start waits for a node that is syncing, so a reload may too, unless the running pool has miners to lose. */

@@ -56,8 +56,9 @@ final class JournalCheck {
      * would not.
      *
      * @param network the nodes' chain; null if no node has reported it
+     * @param losses receives a warning if that work may be lost
      */
-    Optional<String> check(@Nullable Network network) {
+    Optional<String> check(@Nullable Network network, Problems losses) {
         Path data = settings.data();
         if (data == null) {
             return Optional.empty();
@@ -68,12 +69,12 @@ final class JournalCheck {
         }
         // A running pool may archive or delete a segment under the reader, so only a repeated failure counts.
         Problems firstFailure = new Problems(key -> key);
-        Optional<String> change = replay(data, network, FilesCheck.isInUse(data) ? firstFailure : problems);
-        return firstFailure.isEmpty() ? change : replay(data, network, problems);
+        Optional<String> change = replay(data, network, FilesCheck.isInUse(data) ? firstFailure : problems, losses);
+        return firstFailure.isEmpty() ? change : replay(data, network, problems, losses);
     }
 
     /** @param findings receives a journal that cannot be read */
-    private Optional<String> replay(Path data, @Nullable Network network, Problems findings) {
+    private Optional<String> replay(Path data, @Nullable Network network, Problems findings, Problems losses) {
         try (JournalReader journal = JournalReader.open(DataDirectory.JOURNAL.in(data))) {
             LedgerStore snapshots = FileLedgerStore.open(DataDirectory.SNAPSHOTS.in(data));
             Optional<Network> journalChain = OfflineCoin.OWN.network(journal, snapshots);
@@ -103,7 +104,8 @@ final class JournalCheck {
                         "is missing, so the pool keeps every block reward, but miners have unpaid work in " + data,
                         "Set the scheme that this pool had. To end payouts on purpose, set it to none");
             }
-            return OfflineLedger.changeOfTerms(journal, snapshots, terms);
+            return OfflineLedger.changeOfTerms(
+                    journal, snapshots, terms, loss -> losses.add(loss.key(), loss.problem(), loss.remedy()));
         } catch (ConfigurationException e) {
             problems.addAll(e, PoolSettings::key);
         } catch (JournalException e) {

@@ -108,7 +108,8 @@ class EarlierDataCheckTest {
             PoolSettings settings = new SettingsReader(
                             new Section("", written, problems, new EnvironmentText(name -> null)), problems)
                     .read();
-            assertThat(new JournalCheck(settings, problems, hints).check(null)).isEmpty();
+            assertThat(new JournalCheck(settings, problems, hints).check(null, hints))
+                    .isEmpty();
             assertThat(problems.list()).isEmpty();
             assertThat(hints.list()).singleElement().asString().contains(other.toString());
         } finally {
@@ -130,9 +131,9 @@ class EarlierDataCheckTest {
             Problems hints = new Problems(key -> key);
             JournalCheck check = new JournalCheck(settings, hints, hints);
 
-            assertThat(check.check(Network.LITECOIN_REGTEST)).isEmpty();
+            assertThat(check.check(Network.LITECOIN_REGTEST, hints)).isEmpty();
             assertThat(hints.list()).isEmpty();
-            assertThat(check.check(Network.BITCOIN_REGTEST)).isEmpty();
+            assertThat(check.check(Network.BITCOIN_REGTEST, hints)).isEmpty();
             assertThat(hints.list()).singleElement().asString().contains(other.toString());
         } finally {
             Directories.delete(own);

@@ -1,10 +1,12 @@
 package io.otedama.simulation.feature;
 
+import io.otedama.Deposit;
 import io.otedama.simulation.oracle.Terms;
 import io.otedama.simulation.oracle.Terms.Scheme;
 import io.otedama.simulation.world.Choices;
 import io.otedama.simulation.world.Feature;
 import io.otedama.simulation.world.World;
+import io.otedama.testkit.SmppsScheme;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
@@ -13,17 +15,20 @@ import java.util.SplittableRandom;
 /** The payout scheme, changes of it, and the reserve of {@code pps} and {@code fpps}. */
 public final class PayoutSchemes implements Feature {
     private static final List<Scheme> BUILT_IN = List.copyOf(EnumSet.complementOf(EnumSet.of(Scheme.DGM)));
+    private static final SmppsScheme SMPPS = new SmppsScheme();
     private static final List<Integer> FEES = List.of(0, 100, 100, 500);
     private static final List<Integer> WINDOWS = List.of(1, 2, 4);
     private static final int DEFAULT_MAX_FEES_PERCENT = 100;
     private static final List<Integer> MAX_FEES_PERCENT =
             List.of(DEFAULT_MAX_FEES_PERCENT, DEFAULT_MAX_FEES_PERCENT, 20, 200);
     private static final int DEPOSIT_BLOCKS = 20;
+    private static final int SMPPS_UNFUNDED_HOURS = 5;
 
     private static final String UNFUNDED = "FUNDS_SHORTFALL|WALLET_INSUFFICIENT_FUNDS|WALLET_BUSY";
 
     private World world;
     private boolean canPayInCoinbase;
+    private boolean isSmpps;
     private long reserve;
 
     /** What {@code reserve=} has put into the ledger. */
@@ -37,12 +42,16 @@ public final class PayoutSchemes implements Feature {
         boolean hasRegions = choices.isChosen("regions");
         canPayInCoinbase =
                 !choices.isChosen("family") && (!hasRegions || scheme == Scheme.SOLO) && choices.chance("direct", 70);
+        isSmpps = scheme == Scheme.PPS && choices.chance("smpps", 0);
+        if (isSmpps) {
+            installSmpps();
+        }
         apply(terms(
                 scheme,
                 choices.pick("window", WINDOWS),
                 choices.pick("fee", FEES),
                 choices.pick("maxFees", MAX_FEES_PERCENT)));
-        if (!hasRegions || !canPayInCoinbase) {
+        if (!isSmpps && (!hasRegions || !canPayInCoinbase)) {
             world.addFault("change-scheme", this::changeScheme);
         }
         world.addFault("change-fee", fault -> {
@@ -57,6 +66,21 @@ public final class PayoutSchemes implements Feature {
             deposit();
             apply(world.oracle().terms());
             world.restart();
+        });
+    }
+
+    /** Debts build up until a deposit covers them. From then on, miners must have earned exactly what {@code pps} pays. */
+    private void installSmpps() {
+        world.onClose(io.otedama.payout.PayoutSchemes.register(List.of(SMPPS))::close);
+        world.undividedDebts(world.coin()).addAnyAmountForEveryAddress();
+        world.after(SMPPS_UNFUNDED_HOURS * World.STEPS_PER_HOUR, () -> {
+            long amount = DEPOSIT_BLOCKS * world.coin().subsidy();
+            world.fundWallet(world.coin(), amount);
+            world.after(2, () -> {
+                world.poolCoin(world.coin()).treasury().deposit(new Deposit("pool:reserve", amount, "debts", "smpps"));
+                world.addOutsideFunds(world.coin(), -amount);
+                world.note("the operator funds the debts of smpps");
+            });
         });
     }
 
@@ -87,7 +111,8 @@ public final class PayoutSchemes implements Feature {
     }
 
     private void apply(Terms terms) {
-        StringBuilder text = new StringBuilder(terms.scheme().name().toLowerCase(Locale.ROOT))
+        StringBuilder text = new StringBuilder(
+                        isSmpps ? SMPPS.name() : terms.scheme().name().toLowerCase(Locale.ROOT))
                 .append(":fee=")
                 .append(terms.feeBasisPoints());
         if (terms.hasWindow()) {
@@ -99,7 +124,7 @@ public final class PayoutSchemes implements Feature {
         if (terms.scheme() == Scheme.FPPS && terms.maxFeesPercent() != DEFAULT_MAX_FEES_PERCENT) {
             text.append(",maxFees=").append(terms.maxFeesPercent()).append('%');
         }
-        if (terms.paysPerShare()) {
+        if (terms.paysPerShare() && !isSmpps) {
             if (reserve == 0) {
                 deposit();
             }

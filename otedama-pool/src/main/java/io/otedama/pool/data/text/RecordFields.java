@@ -342,6 +342,9 @@ public final class RecordFields {
         fields.put("scheme", config.scheme());
         fields.put("parameters", config.parameters());
         fields.put("donationAccount", config.donationAccount());
+        if (config.handover() != ConfigRecord.Handover.STANDARD) {
+            fields.put("handover", config.handover().name());
+        }
     }
 
     private static void correction(Map<String, Object> fields, CorrectionRecord correction) {
