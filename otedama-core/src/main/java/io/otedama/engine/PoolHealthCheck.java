@@ -6,7 +6,6 @@ import io.otedama.error.ErrorHandler;
 import io.otedama.internal.Threads;
 import io.otedama.metrics.FreeSpace;
 import io.otedama.pipeline.PipelineIngress;
-import io.otedama.pipeline.Refusals;
 import io.otedama.pipeline.SharePipeline;
 import io.otedama.session.FrontEnd;
 import io.otedama.spi.CoinNode;
@@ -241,12 +240,18 @@ final class PoolHealthCheck implements AutoCloseable {
     /** Returns the payout reserve's health, or null if the payout scheme has no reserve. */
     private @Nullable ComponentHealth reserve() {
         SharePipeline pipeline = this.pipeline;
-        ComponentHealth reserve = pipeline == null ? null : pipeline.refusals().reserve();
+        if (pipeline == null) {
+            return null;
+        }
+        ComponentHealth reserve = pipeline.refusals().reserve();
         SourceSwitch upstreams = sources;
         if (reserve != null && reserve.status() == Status.DOWN && upstreams != null && upstreams.isMiningUpstream()) {
             return reserve.saying(
                             Status.DEGRADED, "the payout reserve is exhausted; the pool mines at its upstreams only")
-                    .because("RESERVE_EXHAUSTED", "the payout reserve is exhausted", Refusals.RESERVE_REMEDY);
+                    .because(
+                            "RESERVE_EXHAUSTED",
+                            "the payout reserve is exhausted",
+                            pipeline.refusals().reserveRemedy());
         }
         return reserve;
     }

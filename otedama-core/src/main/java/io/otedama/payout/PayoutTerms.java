@@ -105,12 +105,13 @@ public record PayoutTerms(
     }
 
     /** Returns a copy with this {@code window} of PPLNS or TIDES, as a multiple of the network difficulty from 0.01 to 1000. */
-    public PayoutTerms withWindow(double blocks) {
-        return withParameter(
-                "window",
-                Double.isFinite(blocks)
-                        ? BigDecimal.valueOf(blocks).stripTrailingZeros().toPlainString()
-                        : Double.toString(blocks));
+    public PayoutTerms withWindow(BigDecimal blocks) {
+        return withParameter("window", blocks.toPlainString());
+    }
+
+    /** Like {@link #withWindow(BigDecimal)}, for a whole number. */
+    public PayoutTerms withWindow(int blocks) {
+        return withWindow(BigDecimal.valueOf(blocks));
     }
 
     /**
@@ -256,7 +257,7 @@ public record PayoutTerms(
         return book.bearsRisk() && book.isHybrid();
     }
 
-    /** Whether the pool pays per share regardless of the blocks that it finds, as in PPS. */
+    /** Whether the pool pays for shares from its reserve, as in PPS; see {@link PayoutBook#bearsRisk}. */
     public boolean bearsRisk() {
         return openBook().bearsRisk();
     }
@@ -312,7 +313,7 @@ public record PayoutTerms(
         return feeBasisPoints == 0 && donationBasisPoints == 0 && paysFinderInCoinbase();
     }
 
-    private PayoutBook openBook() {
+    PayoutBook openBook() {
         return PayoutSchemes.byName(scheme).open(new SchemeParameters(scheme, parameters), new NoContext());
     }
 
@@ -334,7 +335,7 @@ public record PayoutTerms(
         return new PayoutTerms(scheme, all, feeBasisPoints, donationBasisPoints, donationAccount);
     }
 
-    private SchemeParameters readParameters() {
+    SchemeParameters readParameters() {
         SchemeParameters schemeParameters = new SchemeParameters(scheme, parameters);
         var unused = PayoutSchemes.byName(scheme).open(schemeParameters, new NoContext());
         return schemeParameters;

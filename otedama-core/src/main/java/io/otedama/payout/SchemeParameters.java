@@ -152,6 +152,11 @@ public final class SchemeParameters {
         return effective;
     }
 
+    /** Returns whether the scheme has read {@code reserve}, through any getter. */
+    boolean supportsReserve() {
+        return supportedKeys.contains(DEPOSIT);
+    }
+
     /** Returns the effective parameters, except the one that {@link #deposit} has read. */
     Map<String, String> withoutDeposit() {
         Map<String, String> counting = new TreeMap<>(effective);

@@ -7,6 +7,7 @@ import io.otedama.ledger.AccountTable;
 import io.otedama.ledger.Bucket;
 import io.otedama.payout.PayoutBook;
 import io.otedama.payout.ReserveBudget;
+import io.otedama.payout.ReserveUse;
 import io.otedama.spi.ComponentHealth;
 import java.math.BigInteger;
 import org.jspecify.annotations.Nullable;
@@ -25,9 +26,8 @@ public final class Refusals {
     private static final String RESERVE = "reserve";
     private static final String EXHAUSTED_MESSAGE =
             "the payout reserve is exhausted: all shares of the pool's own jobs are rejected until it finds a block. "
-                    + "To resume now, fund the wallet, raise reserve= in payout and restart";
-    private static final String LOW_MESSAGE =
-            "less than 10% of the payout reserve is left; once it is exhausted, all shares are rejected";
+                    + "To resume now, fund the wallet, ";
+    private static final String LOW_MESSAGE = "less than 10% of the payout reserve is left";
     private static final String DEFICIT_MESSAGE =
             "less than 10% of the payout reserve is left after the deficit of pool:fee, which bears transaction fees "
                     + "and payments that a restored backup lacked; the wallet may be unable to pay for new shares";
@@ -44,6 +44,10 @@ public final class Refusals {
     private volatile boolean reserveSpent;
     private volatile boolean filterFull;
     private volatile @Nullable ComponentHealth reserve;
+
+    // The book of the current terms, and what they imply. Finding that out for each record would open the scheme again.
+    private @Nullable PayoutBook knownBook;
+    private volatile ReserveUse use = new ReserveUse(true, true);
 
     Refusals() {}
 
@@ -74,32 +78,52 @@ public final class Refusals {
             reserve = reserveHealth(accounting, spent);
         }
         if (spent && !wasSpent) {
-            LOG.warn(EXHAUSTED_MESSAGE);
+            LOG.warn(exhaustedMessage());
         }
     }
 
-    private static @Nullable ComponentHealth reserveHealth(Accounting accounting, boolean spent) {
+    private String exhaustedMessage() {
+        return EXHAUSTED_MESSAGE
+                + (use.hasParameter()
+                        ? "raise reserve= in payout and restart"
+                        : "and run " + ReserveUse.DEPOSIT_COMMAND);
+    }
+
+    /** Returns how to add to the reserve of the current scheme. */
+    public String reserveRemedy() {
+        return use.hasParameter()
+                ? RESERVE_REMEDY
+                : "Send more coins to the wallet, and book them with " + ReserveUse.DEPOSIT_COMMAND + ".";
+    }
+
+    private @Nullable ComponentHealth reserveHealth(Accounting accounting, boolean spent) {
         PayoutBook book = accounting.book();
         if (book == null || !book.bearsRisk()) {
             return null;
         }
+        if (book != knownBook) {
+            knownBook = book;
+            use = ReserveUse.of(accounting.terms().orElseThrow());
+        }
         long balance = accounting.ledger().balance(AccountTable.RESERVE, Bucket.PAYABLE)
                 + accounting.ledger().balance(AccountTable.RESERVE, Bucket.IMMATURE);
         if (spent) {
-            return ComponentHealth.down(RESERVE, EXHAUSTED_MESSAGE)
+            return ComponentHealth.down(RESERVE, exhaustedMessage())
                     .because(
                             "RESERVE_EXHAUSTED",
                             "the payout reserve is exhausted, so all shares are rejected",
-                            RESERVE_REMEDY + " A block also refills the reserve.")
+                            reserveRemedy() + " A block also refills the reserve.")
                     // Shares are debited from the reserve later, so the ledger may still show a positive balance.
                     .with("balance", Math.min(balance, 0));
         }
         // These schemes give pool:fee no income, so what it bears has left the wallet at the reserve's expense.
         long deficit = Math.max(0, -accounting.ledger().balance(AccountTable.POOL, Bucket.PAYABLE));
         long lowBalance = book.deposit() / LOW_RESERVE_DIVISOR;
-        ComponentHealth health = balance - deficit < lowBalance
-                ? ComponentHealth.degraded(RESERVE, balance < lowBalance ? LOW_MESSAGE : DEFICIT_MESSAGE)
-                        .because("RESERVE_LOW", "the payout reserve is low", RESERVE_REMEDY)
+        boolean isEmptyByDesign = !use.rejectsShares() && book.deposit() == 0 && balance >= 0;
+        String low = LOW_MESSAGE + (use.rejectsShares() ? "; once it is exhausted, all shares are rejected" : "");
+        ComponentHealth health = balance - deficit < lowBalance && !isEmptyByDesign
+                ? ComponentHealth.degraded(RESERVE, balance < lowBalance ? low : DEFICIT_MESSAGE)
+                        .because("RESERVE_LOW", "the payout reserve is low", reserveRemedy())
                 : ComponentHealth.up(RESERVE, "the payout reserve is sufficient");
         return health.with("balance", balance);
     }

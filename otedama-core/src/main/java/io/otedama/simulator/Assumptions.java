@@ -2,6 +2,7 @@ package io.otedama.simulator;
 
 import io.otedama.chain.CoinUnit;
 import io.otedama.payout.PayoutTerms;
+import io.otedama.payout.ReserveUse;
 import io.otedama.payout.WindowLength;
 import java.math.BigDecimal;
 import java.math.MathContext;
@@ -41,7 +42,8 @@ final class Assumptions {
                     .distinct()
                     .forEach(assumptions::addWindowInTime);
         }
-        assumptions.addConditions(schemes.stream().anyMatch(PayoutTerms::bearsRisk));
+        assumptions.addConditions(
+                schemes.stream().anyMatch(terms -> ReserveUse.of(terms).rejectsShares()));
         return assumptions.notes;
     }
 

@@ -4,6 +4,7 @@ import static io.otedama.simulator.NetworkSchedule.DAY_MILLIS;
 import static io.otedama.simulator.Statistics.MIN_EVENTS;
 import static io.otedama.simulator.Statistics.isCommon;
 
+import io.otedama.payout.ReserveUse;
 import io.otedama.simulator.RunOutcome.Account;
 import io.otedama.simulator.RunOutcome.Sample;
 import io.otedama.simulator.SchemeReport.Band;
@@ -74,7 +75,7 @@ final class PopulationStudy {
 
     SchemeReport.Operator operator() {
         List<double[]> luck = hasEnoughBlocks ? List.of(runs.of(RunOutcome::poolLuck)) : List.of();
-        boolean drawsOnReserve = runner.terms().bearsRisk()
+        boolean drawsOnReserve = ReserveUse.of(runner.terms()).rejectsShares()
                 || runs.outcomes().stream().anyMatch(run -> run.reserve().drawdown() > 0);
         return new SchemeReport.Operator(
                 Statistics.spread(runs.of(RunOutcome::feeIncome), luck),

@@ -1,5 +1,6 @@
 package io.otedama.upstream;
 
+import io.otedama.payout.ReserveUse;
 import io.otedama.pipeline.Refusals;
 
 /** The reasons why a source is down. The texts are fixed, because health checks and the dashboard publish them. */
@@ -36,7 +37,10 @@ enum Fault {
             "NODE_BEHIND_UPSTREAM",
             "the nodes are at a lower block height than an upstream",
             "Check that the nodes have peers and are synchronised, and that the upstreams mine the same chain."),
-    RESERVE_EXHAUSTED("RESERVE_EXHAUSTED", "the payout reserve is exhausted", Refusals.RESERVE_REMEDY),
+    RESERVE_EXHAUSTED(
+            "RESERVE_EXHAUSTED",
+            "the payout reserve is exhausted",
+            Refusals.RESERVE_REMEDY + " If the scheme has no such parameter, use " + ReserveUse.DEPOSIT_COMMAND + "."),
     UNRESPONSIVE("UPSTREAM_UNRESPONSIVE", "it does not respond to shares", "Check the network path to the upstream."),
     REJECTING(
             "UPSTREAM_REJECTING",

@@ -4,6 +4,7 @@ import io.otedama.chain.CoinUnit;
 import io.otedama.chain.Network;
 import io.otedama.payment.PaymentPolicy;
 import io.otedama.payout.PayoutTerms;
+import io.otedama.payout.ReserveUse;
 import io.otedama.pool.input.Problems;
 import io.otedama.pool.run.GatewayRun;
 import io.otedama.pool.settings.PoolSettings;
@@ -44,7 +45,7 @@ final class AmountsCheck {
      */
     void checkReserve(@Nullable Network network, ToLongFunction<Network> nextSubsidy) {
         PayoutTerms terms = settings.payout();
-        if (terms == null || !terms.bearsRisk()) {
+        if (terms == null || !ReserveUse.of(terms).rejectsShares()) {
             return;
         }
         long subsidy = network == null || !network.hasSubsidyRule() ? 0 : nextSubsidy.applyAsLong(network);
@@ -78,6 +79,10 @@ final class AmountsCheck {
     private static String remedy(PayoutTerms terms, long subsidy) {
         int fee = terms.feeBasisPoints() == 0 ? SUGGESTED_FEE_BASIS_POINTS : terms.feeBasisPoints();
         int blocks = requiredReserveBlocks(fee);
+        if (!ReserveUse.of(terms).hasParameter()) {
+            return "Unless you have done so, fund a reserve worth " + blocks + " blocks at fee=" + fee
+                    + ", and book it with " + ReserveUse.DEPOSIT_COMMAND;
+        }
         return "Fund a reserve worth " + blocks + " blocks and declare it: " + terms.scheme() + ":fee=" + fee
                 + ",reserve=" + (subsidy == 0 ? "BASE_UNITS" : blocks * subsidy);
     }

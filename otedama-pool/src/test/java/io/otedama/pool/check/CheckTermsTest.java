@@ -1,17 +1,32 @@
 package io.otedama.pool.check;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
+import io.otedama.chain.Difficulty;
+import io.otedama.chain.Hash256;
 import io.otedama.chain.Network;
+import io.otedama.chain.ShareTarget;
+import io.otedama.chain.Target;
+import io.otedama.chain.Work;
+import io.otedama.contract.NetworkBits;
 import io.otedama.node.regtest.RegtestChain;
 import io.otedama.node.regtest.RegtestServer;
+import io.otedama.payout.PayoutSchemes;
+import io.otedama.payout.PerShareBook;
 import io.otedama.pool.embed.Otedama;
 import io.otedama.pool.settings.DataDirectory;
+import io.otedama.pool.settings.PoolOptions;
 import io.otedama.pool.testkit.CommandRun;
+import io.otedama.pool.testkit.LoggedLines;
 import io.otedama.spi.BootRecord;
 import io.otedama.spi.ConfigRecord;
+import io.otedama.spi.JobRecord;
+import io.otedama.spi.ShareRecord;
+import io.otedama.spi.WorkerRecord;
 import io.otedama.storage.journal.FileJournal;
 import io.otedama.storage.journal.JournalConfig;
+import io.otedama.testkit.SmppsScheme;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.file.Files;
@@ -22,6 +37,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What {@code check} reports about the payout scheme recorded in a data directory. */
 class CheckTermsTest {
@@ -65,16 +81,99 @@ class CheckTermsTest {
     }
 
     @Test
+    @SuppressWarnings("try")
+    void debtsOfAPlugInSurviveARestartAndTheirLossIsAnnounced(@TempDir Path directory) throws Exception {
+        try (PayoutSchemes.Registration plugIn = PayoutSchemes.register(List.of(new SmppsScheme()));
+                RegtestServer node = RegtestServer.start(RegtestChain.builder().build())) {
+            journalHalfABlockUnder("smpps");
+            assertThat(check(node, "--payout", "smpps:fee=2%"))
+                    .contains("check: payout: smpps keeps its state under the new parameters");
+            start(node, "smpps:fee=2%").close();
+
+            String loss = "miners lose 24.75";
+            assertThat(run(node, "--payout", "prop").err()).contains(loss, "Keep the previous value");
+            Path file = Files.writeString(
+                    directory.resolve("pool.yaml"),
+                    "{nodes: ['%s'], address: %s, data: '%s', listen: '127.0.0.1:0', http: 'off', payout: prop}"
+                            .formatted(node.url(), ADDRESS, data));
+            assertThat(StartCheck.requireForReload(PoolOptions.ofFile(file).load(), key -> key))
+                    .singleElement()
+                    .asString()
+                    .contains(loss);
+            assertThat(LoggedLines.of("otedama-pool", () -> start(node, "prop").close()))
+                    .contains(loss, ADDRESS + " loses 2475000000 base units")
+                    .doesNotContain("no unpaid work");
+        }
+    }
+
+    private void journalHalfABlockUnder(String scheme) {
+        ByteBuffer bytes = ByteBuffer.allocate(512).order(ByteOrder.LITTLE_ENDIAN);
+        int bits = NetworkBits.ofWork(1_000);
+        ShareTarget half = new ShareTarget(Difficulty.ONE, Target.MAX, new Work(0, 500));
+        try (FileJournal journal = FileJournal.open(DataDirectory.JOURNAL.in(data), JournalConfig.defaults())) {
+            journal.append(new BootRecord()
+                    .encode(bytes, 1, 1, Network.BITCOIN_REGTEST.genesis(), "otedama")
+                    .withRules(12));
+            journal.append(new ConfigRecord().encodeKeeping(bytes, 2, scheme, "", 100, 0, ""));
+            journal.append(new JobRecord().encode(bytes, 3, 1, Hash256.ZERO, 1, bits, 5_000_000_000L, 5_000_000_000L));
+            journal.append(new WorkerRecord().encode(bytes, 4, 1, ADDRESS, ADDRESS));
+            journal.append(new ShareRecord().encode(bytes, 5, 1, 1, 0, Hash256.ZERO.toBytes(), half, bits));
+            journal.flush();
+        }
+    }
+
+    private Otedama start(RegtestServer node, String payout) {
+        return Otedama.builder()
+                .node(node.url())
+                .address(ADDRESS)
+                .payout(payout)
+                .data(data)
+                .listen("127.0.0.1:0")
+                .noDashboard()
+                .start();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    @SuppressWarnings("try")
+    void adviceOnTheReserveFitsThePlugIn(boolean rejectsShares) throws Exception {
+        SmppsScheme scheme = rejectsShares
+                ? new SmppsScheme((context, price) -> PerShareBook.bySubsidy(context, 0, subsidy -> subsidy))
+                : new SmppsScheme();
+        try (PayoutSchemes.Registration plugIn = PayoutSchemes.register(List.of(scheme));
+                RegtestServer node = RegtestServer.start(RegtestChain.builder().build())) {
+            String hints = run(node, "--payout", "smpps:fee=1%").err();
+            assertThat(hints).doesNotContain("reserve=");
+            assertThat(hints.contains("every share is rejected")).as(hints).isEqualTo(rejectsShares);
+
+            try (Otedama pool = start(node, "smpps:fee=1%")) {
+                if (rejectsShares) {
+                    await().until(() -> pool.health().toString().contains("RESERVE_EXHAUSTED"));
+                    assertThat(pool.health().toString())
+                            .contains("ledger deposit")
+                            .doesNotContain("reserve=");
+                    CommandRun deposit = CommandRun.of(
+                            "ledger",
+                            "deposit",
+                            "--to",
+                            "pool:reserve",
+                            "--amount",
+                            "5000000000",
+                            "--reason",
+                            "test",
+                            "--data",
+                            data.toString());
+                    assertThat(deposit.exitCode()).as(deposit.err()).isZero();
+                }
+                await().until(() -> pool.health().ready());
+            }
+        }
+    }
+
+    @Test
     void warnsAboutMissingSchemeWhileWorkIsUnpaid() throws Exception {
         try (RegtestServer node = RegtestServer.start(RegtestChain.builder().build())) {
-            try (Otedama pool = Otedama.builder()
-                    .node(node.url())
-                    .address(ADDRESS)
-                    .payout("pplns")
-                    .data(data)
-                    .listen("127.0.0.1:0")
-                    .noDashboard()
-                    .start()) {
+            try (Otedama pool = start(node, "pplns")) {
                 String stratum = "127.0.0.1:" + pool.stratumAddress().getPort();
                 assertThat(CommandRun.of("mine", "--pool", stratum, "--user", ADDRESS, "--shares", "1")
                                 .exitCode())

@@ -30,6 +30,7 @@ import io.otedama.stratum.transport.StratumLimitsBuilder;
 import java.io.IOException;
 import java.lang.reflect.Proxy;
 import java.lang.reflect.RecordComponent;
+import java.math.BigDecimal;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.URI;
@@ -376,7 +377,7 @@ class SettingsObjectsTest {
                 "prop:donation=0.5%,donation-to=" + ADDRESS,
                 PayoutTerms.prop().withDonation(50, ADDRESS),
                 "pplns:window=0.1,underfull=scale",
-                PayoutTerms.pplns().withWindow(0.1).withUnderfullScaled(true),
+                PayoutTerms.pplns().withWindow(new BigDecimal("0.1")).withUnderfullScaled(true),
                 "pplns:fee=1%,underfull=keep",
                 PayoutTerms.pplns().withFee(100).withUnderfullScaled(false),
                 "tides:window=1000,direct=yes",
@@ -406,7 +407,7 @@ class SettingsObjectsTest {
     void invalidTypedParameterIsReportedUnderItsKey() {
         Map.of(
                         "payout.prop.window", PayoutTerms.prop().withWindow(2),
-                        "payout.pplns.window", PayoutTerms.pplns().withWindow(Double.NaN),
+                        "payout.pplns.window", PayoutTerms.pplns().withWindow(0),
                         "payout.pps.reserve", PayoutTerms.pps().withReserve(-1),
                         "payout.solo.reserve", PayoutTerms.solo().withReserve(1),
                         "payout.tides.fee",
