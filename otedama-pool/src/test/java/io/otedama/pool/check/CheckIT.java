@@ -101,6 +101,7 @@ class CheckIT {
                     LITECOIN,
                     "--wallet",
                     other.url() + "/wallet/w",
+                    "--data=" + directory,
                     "--payout",
                     "pplns");
             assertThat(check.err()).contains("wallet: its node " + other.name() + " is too old for litecoin");

@@ -44,7 +44,7 @@ class PoolCheckTest {
     private Path directory;
 
     /** Runs {@code check} with a wallet on the same daemon. The given options override the defaults. */
-    private static CommandRun check(RegtestServer node, String... overrides) {
+    private CommandRun check(RegtestServer node, String... overrides) {
         Map<String, String> options = new TreeMap<>(Map.of(
                 "--node",
                 node.url(),
@@ -52,6 +52,8 @@ class PoolCheckTest {
                 ADDRESS,
                 "--payout",
                 "pplns",
+                "--data",
+                directory.resolve("data").toString(),
                 "--listen",
                 "127.0.0.1:0",
                 "--wallet",
