@@ -47,7 +47,7 @@ class PromisedRunTest {
     private static final Pattern ADDED_LABEL = Pattern.compile(",code=\"\\w*\"");
 
     private static final Pattern SOCKET = Pattern.compile("127\\.0\\.0\\.1:\\d+");
-    private static final Pattern SCRIPT_LINE = Pattern.compile("[a-z-]+: (equal )?\\w+=.*");
+    private static final Pattern SCRIPT_LINE = Pattern.compile("([a-z-]+|opening balances): (equal )?\\w+=.*");
     private static final Pattern REGION_METRIC =
             Pattern.compile("^otedama_region|^otedama_component_\\w+\\{component=\"(regions|region eu1|main pool)\"");
 
@@ -153,7 +153,7 @@ class PromisedRunTest {
         recordJsonOf(ReleasedDirectories.unpack(ReleasedDirectories.TRIALS, parent), WHOLE_JOURNAL);
 
         Path funds = ReleasedDirectories.unpack(ReleasedDirectories.FUNDS, parent);
-        recordJsonOf(funds, WHOLE_JOURNAL);
+        recordJsonOf(funds, WHOLE_JOURNAL, "journal inspect");
         recordLinesAndJsonOf(
                 funds,
                 "ledger rewards",
@@ -162,6 +162,19 @@ class PromisedRunTest {
                 "ledger confirm-new",
                 "payout release",
                 "payout hold");
+
+        Path sheet = ReleasedDirectories.unpack(ReleasedDirectories.SHEET, parent);
+        recordJsonOf(sheet, WHOLE_JOURNAL);
+        recordLinesAndJsonOf(
+                sheet, "account import ./customers.csv --dry-run", "ledger report --from 2027-01-01 --to 2027-01-01");
+
+        try (ReleasedPools signer = new ReleasedPools(ReleasedDirectories.SIGNER, parent)) {
+            signer.writeSignerSettings();
+            for (String command : List.of("status", "allow " + ADDRESS + "=1 --reference test")) {
+                recordLine(signer.run("signer " + command + " --config signer.yaml")
+                        .get(0));
+            }
+        }
 
         Path continuous = ReleasedDirectories.unpack(ReleasedDirectories.CONTINUOUS, parent);
         recordJsonOf(continuous, WHOLE_JOURNAL);

@@ -51,6 +51,8 @@ abstract class ReleasedDirectories {
     static final String FUNDS = "funds";
     static final String CONTINUOUS = "continuous";
     static final String TRIALS = "trials";
+    static final String SHEET = "sheet";
+    static final String SIGNER = "signer";
 
     static final String ALICE = "bcrt1qdavt4j2sd7dlhqsavtnfxvzppw6k7qy97tmnu9";
     static final String BOB = "bcrt1qw508d6qejxtdg4y5r3zarvary0c5xw7kygt080";

@@ -6,6 +6,7 @@ import io.otedama.account.AccountPolicy;
 import io.otedama.account.Logins;
 import io.otedama.chain.Difficulty;
 import io.otedama.chain.Target;
+import io.otedama.gateway.notify.NotifyTarget;
 import io.otedama.node.regtest.RegtestChain;
 import io.otedama.node.regtest.RegtestServer;
 import io.otedama.payment.PaymentPolicy;
@@ -15,6 +16,7 @@ import io.otedama.pool.testkit.StepMiner;
 import io.otedama.spi.InMemoryRegionTransport;
 import io.otedama.test.TestMiner;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -27,7 +29,7 @@ final class ReleasedPools implements AutoCloseable {
     private static final String MAIN = "pool";
     private static final AccountPolicy NAMES_AND_ADDRESSES =
             AccountPolicy.defaults().withLogins(Logins.BOTH);
-    private static final PaymentPolicy ON_REQUEST = PaymentPolicy.defaults()
+    static final PaymentPolicy ON_REQUEST = PaymentPolicy.defaults()
             .withSchedule(PaymentPolicy.ON_REQUEST, Duration.ofMillis(200))
             .withConfirmations(1);
     private static final byte[] OP_TRUE = {0x51};
@@ -70,6 +72,33 @@ final class ReleasedPools implements AutoCloseable {
                 .payments(ON_REQUEST.withThresholds(Map.of(ReleasedDirectories.BOB, 100_000_000_000L)));
     }
 
+    /** Returns a {@link #pplnsPool} with named accounts, which it alerts through this stand-in for Telegram. */
+    OtedamaBuilder hostingPool(String telegramUrl) {
+        return pplnsPool(MAIN)
+                .accounts(NAMES_AND_ADDRESSES.withSelfService(true))
+                .notifications(new NotifyTarget(
+                        NotifyTarget.Form.TELEGRAM,
+                        "1",
+                        "1:token",
+                        telegramUrl,
+                        "",
+                        List.of("alarms"),
+                        Duration.ZERO,
+                        "",
+                        true));
+    }
+
+    /** Writes {@code signer.yaml} under the root, and returns its path. */
+    Path writeSignerSettings() throws IOException {
+        return Files.write(
+                root.resolve("signer.yaml"),
+                List.of(
+                        "wallet: " + node.url(),
+                        "listen: 127.0.0.1:0",
+                        "data: " + root.resolve("signer"),
+                        "dailyLimit: 70000"));
+    }
+
     OtedamaBuilder mainPool() {
         return pool(MAIN)
                 .address(released.value("address"))
@@ -107,6 +136,11 @@ final class ReleasedPools implements AutoCloseable {
         try (TestMiner miner = new TestMiner(chain, pool.stratumAddress(), account + ".rig", "x")) {
             miner.mineShares(1);
         }
+    }
+
+    void payAndConfirm(Otedama pool) {
+        await().until(() -> pool.payouts().runNow().join(), status -> status.openPayments() > 0);
+        confirmPayments(pool);
     }
 
     /** Adds somebody else's block, which credits the open shares and confirms the open payments. */

@@ -33,10 +33,14 @@ record ReleasedTranscript(Map<String, List<String>> sections) {
         return new ReleasedTranscript(sections);
     }
 
-    /** Runs a command that must succeed, and returns its output. Its last word is a directory under the root. */
+    /** Runs a command that must succeed, and returns its output. Its last word, and any {@code ./NAME}, is a path under the root. */
     static List<String> run(Path root, String command) {
         String[] words = command.split(" ", -1);
-        words[words.length - 1] = root.resolve(words[words.length - 1]).toString();
+        for (int i = 0; i < words.length; i++) {
+            if (i == words.length - 1 || words[i].startsWith("./")) {
+                words[i] = root.resolve(words[i]).normalize().toString();
+            }
+        }
         CommandRun run = CommandRun.of(words);
         assertThat(run.exitCode())
                 .as("%s: %s %s", command, run.out(), run.err())

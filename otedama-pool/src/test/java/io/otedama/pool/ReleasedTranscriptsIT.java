@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** Commands and the ledger feed report the same about a data directory as the release that wrote it. */
 class ReleasedTranscriptsIT extends ReleasedDirectories {
     static List<String> names() {
-        return List.of(ACCOUNTS, REGIONS, RESTORED, TIDES, UPGRADED, FUNDS, CONTINUOUS, TRIALS);
+        return List.of(ACCOUNTS, REGIONS, RESTORED, TIDES, UPGRADED, FUNDS, CONTINUOUS, TRIALS, SHEET, SIGNER);
     }
 
     @ParameterizedTest
