@@ -37,7 +37,7 @@ final class CorrectionRules {
      * Returns the effect that the correction would have now.
      *
      * @throws ConfigurationException if the correction is never allowed
-     * @throws PoolException if the current balances do not permit it
+     * @throws io.otedama.error.PoolException if the current balances do not permit it
      */
     CorrectionReport check(Correction correction) {
         if (correction.additional()) {

@@ -44,7 +44,7 @@ final class ReservedUtxos {
      * Unlocks the UTXOs that an unresponsive wallet or journal left reserved. Ledger queries are ordered after earlier
      * writes, so the outcome of those writes is known by now.
      *
-     * @throws PoolException if the ledger or the wallet does not respond; the UTXOs stay reserved
+     * @throws io.otedama.error.PoolException if the ledger or the wallet does not respond; the UTXOs stay reserved
      */
     void unlockLeftovers() {
         if (!reserved.isEmpty()) {
