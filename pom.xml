@@ -137,6 +137,8 @@
     <test.leaks>-Dio.netty.leakDetection.level=paranoid -Dio.netty.leakDetection.targetRecords=0</test.leaks>
     <!-- further warnings that a module disables, each preceded by a comma -->
     <lint.more />
+    <!-- the Javadoc tool never sees hidden types, so javac checks the references in all comments of the main sources -->
+    <lint.comments>-Xdoclint:none</lint.comments>
     <!-- warnings fail the build only on the JDK that the project is checked with, because later JDKs add new ones -->
     <warnings.fail>false</warnings.fail>
     <!-- checks for libraries, annotations and comments that the sources never use; they take a quarter of Error Prone's time -->
@@ -621,6 +623,7 @@
             <configuration>
               <compilerArgs combine.children="append">
                 <arg>${lint.main}</arg>
+                <arg>${lint.comments}</arg>
               </compilerArgs>
             </configuration>
           </execution>
@@ -725,6 +728,7 @@
       </activation>
       <properties>
         <warnings.fail>true</warnings.fail>
+        <lint.comments>-Xdoclint:reference</lint.comments>
       </properties>
     </profile>
     <!-- The runnable pool: part of every build except -Dpool-only=libraries. -->
@@ -852,6 +856,7 @@
       <properties>
         <lint.main>-Xlint:none</lint.main>
         <lint.tests>-Xlint:none</lint.tests>
+        <lint.comments>-Xdoclint:none</lint.comments>
         <warnings.fail>false</warnings.fail>
         <enforcer.skip>true</enforcer.skip>
         <spotless.check.skip>true</spotless.check.skip>

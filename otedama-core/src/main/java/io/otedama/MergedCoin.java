@@ -10,7 +10,7 @@ import io.otedama.spi.Wallet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The configuration of a merge-mined coin, for {@link PoolBuilder#merge}. Immutable.
+ * The configuration of a merge-mined coin, for {@code EngineOptions.merge} or {@link PoolBuilder#merge}. Immutable.
  *
  * @param chain the chain that its daemon must be on
  * @param node its daemon, which the pool closes

@@ -88,7 +88,7 @@ final class BroadcastCheck {
     /**
      * Runs the check for a transaction whose UTXOs are locked.
      *
-     * @throws PaymentsHeldException if the operator must decide something first
+     * @throws io.otedama.payment.context.ObstacleException.PaymentsHeldException if the operator must decide something first
      * @throws PaymentsWaitException if the wallet is behind its chain
      */
     Permit acquirePermit() {

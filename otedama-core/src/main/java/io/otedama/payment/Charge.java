@@ -36,7 +36,7 @@ public record Charge(
 
     private static final Map<String, String> ACCOUNT_BY_GROUP = Map.of(OTHERS, POOL, LISTED, PAY_TO, MINING, PAY_TO);
 
-    /** @throws ConfigurationException listing every error that can be detected without the ledger */
+    /** @throws io.otedama.error.ConfigurationException listing every error that can be detected without the ledger */
     public Charge {
         ConfigChecks checks = new ConfigChecks("");
         checks.require(

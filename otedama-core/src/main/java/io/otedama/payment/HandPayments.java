@@ -61,7 +61,7 @@ public final class HandPayments {
      *     {@code NAME:ADDRESS} also says where a named account's money went
      * @throws PoolException if {@code paid} is empty, an account is owed less, or the transaction was already recorded
      *     for it. In that case nothing is recorded
-     * @throws JournalException if the journal cannot store it
+     * @throws io.otedama.error.JournalException if the journal cannot store it
      */
     public void book(Hash256 txid, Map<String, Long> paid) {
         book(txid, paid, 0);

@@ -61,7 +61,7 @@ final class WalletReadiness {
     /**
      * Compares wallet and journal, unless the pool is idle and the last comparison passed.
      *
-     * @throws PaymentsHeldException if the operator must decide something first
+     * @throws io.otedama.payment.context.ObstacleException.PaymentsHeldException if the operator must decide something first
      */
     void requireAgreement(boolean isRunDue) {
         if (isRunDue && !isAwaitingApproval) {

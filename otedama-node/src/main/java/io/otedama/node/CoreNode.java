@@ -19,7 +19,7 @@ import java.util.concurrent.atomic.AtomicReference;
  * chain, with failover. Create one with {@link #builder}.
  *
  * <pre>{@code
- * Pool.builder().node(CoreNode.builder()
+ * Otedama.builder().node(CoreNode.builder()
  *         .endpoint("http://user:password@127.0.0.1:8332")
  *         .endpoint(NodeEndpoint.cookie("http://10.0.0.2:8332", Path.of("/data/.cookie"))) // takes over
  *         .build());

@@ -23,8 +23,8 @@ import org.jspecify.annotations.Nullable;
  * thread-safe.
  *
  * <pre>{@code
- * Pool.builder().frontEnd(new StratumServer(StratumConfig.builder()
- *         .listen(new InetSocketAddress(3333))
+ * Otedama.builder().frontEnd(new StratumServer(StratumConfig.builder()
+ *         .listen(new InetSocketAddress(3334)) // beside the built-in server
  *         .build()));
  * }</pre>
  */

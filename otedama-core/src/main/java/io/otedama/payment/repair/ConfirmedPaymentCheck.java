@@ -62,7 +62,7 @@ public final class ConfirmedPaymentCheck {
      * Verifies the confirmed payments against the wallet.
      *
      * @return the manual payments that the wallet contradicts, oldest first
-     * @throws PaymentsWaitException if the wallet is behind its chain and a payment is not in a block
+     * @throws io.otedama.payment.context.ObstacleException.PaymentsWaitException if the wallet is behind its chain and a payment is not in a block
      */
     public List<Discrepancy> verify() {
         for (Payment payment : ledger.open()) {

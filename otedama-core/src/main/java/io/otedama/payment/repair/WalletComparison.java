@@ -78,7 +78,7 @@ public final class WalletComparison {
      * Runs the comparison. Makes no wallet call for a new ledger without miners.
      *
      * @throws PaymentsHeldException if the operator must decide something first
-     * @throws PaymentsWaitException if the wallet is behind its chain
+     * @throws io.otedama.payment.context.ObstacleException.PaymentsWaitException if the wallet is behind its chain
      */
     public void check() {
         check(true);

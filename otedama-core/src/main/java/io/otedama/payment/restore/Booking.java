@@ -123,7 +123,7 @@ final class Booking {
      *
      * @param mayBeLost whether a restore may have removed the transaction from the journal
      * @param hasEarned whether the account of an address has mined or been credited, apart from transfers
-     * @throws PoolException if a charge is missing or wrong
+     * @throws io.otedama.error.PoolException if a charge is missing or wrong
      */
     List<Output> debit(Charges charges, boolean mayBeLost, IntPredicate hasEarned) {
         Map<List<Integer>, Long> paid = miners.paid(send.outputs());

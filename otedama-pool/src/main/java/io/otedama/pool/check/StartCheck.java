@@ -63,7 +63,7 @@ public final class StartCheck {
     /**
      * Runs the checks of {@code check} before a running pool is replaced.
      *
-     * @return what is wrong with services that the pool can start without
+     * @return what is wrong with services that the pool can start without, and the unpaid work that it may discard
      * @throws ConfigurationException listing every other problem
      */
     public static List<ConfigProblem> requireForReload(PoolSettings written, UnaryOperator<String> keyNames) {

@@ -49,7 +49,7 @@ public record SignerSettings(
      * Reads the file, and loads its chain definitions.
      *
      * @param variables the values for <code>${NAME}</code>
-     * @throws ConfigurationException listing every error
+     * @throws io.otedama.error.ConfigurationException listing every error
      */
     public static SignerSettings read(Path file, Map<String, String> variables) {
         Map<String, Object> document = YamlFile.document(file);
@@ -114,7 +114,7 @@ public record SignerSettings(
     /**
      * Returns the income addresses.
      *
-     * @throws ConfigurationException listing those that are not valid on the chain
+     * @throws io.otedama.error.ConfigurationException listing those that are not valid on the chain
      */
     public List<Address> incomeOn(Network chain) {
         Problems problems = new Problems(key -> key);

@@ -26,10 +26,10 @@ import org.jspecify.annotations.Nullable;
  * format.
  *
  * <pre>{@code
- * Pool.builder() // the pool closes all three
- *         .journal(FileJournal.open(Path.of("data/journal"), JournalConfig.defaults()))
- *         .ledgerStore(FileLedgerStore.open(Path.of("data/snapshots")))
- *         .store(SqliteStore.at(Path.of("data/store.db")));
+ * Otedama.builder() // instead of those in the data directory; the pool closes all three
+ *         .journal(FileJournal.open(Path.of("ledger/journal"), JournalConfig.defaults()))
+ *         .ledgerStore(FileLedgerStore.open(Path.of("ledger/snapshots")))
+ *         .store(SqliteStore.at(Path.of("ledger/store.db")));
  * }</pre>
  *
  * <p>A failed write or fsync closes the segment file and is never retried on that file. The batch is rolled back, and
