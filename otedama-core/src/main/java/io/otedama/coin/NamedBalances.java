@@ -5,6 +5,7 @@ import io.otedama.chain.Address;
 import io.otedama.chain.CoinUnit;
 import io.otedama.ledger.AccountTable;
 import io.otedama.ledger.Bucket;
+import io.otedama.payment.context.Remedies;
 import io.otedama.payout.PayoutBook.DirectPayment;
 import io.otedama.spi.ComponentHealth;
 import java.util.ArrayList;
@@ -69,9 +70,7 @@ record NamedBalances(List<Balance> due, boolean isPaidByCoinbase) {
                         .because(
                                 "NAMED_BALANCES_UNPAID",
                                 "named accounts have balances that no coinbase has paid",
-                                "Move each balance to its owner's address with POST admin/ledger/correct or"
-                                        + " Pool.corrections(); the pool then pays it. If the application settles named"
-                                        + " accounts itself, set manualPayments to true.")
+                                Remedies.REGISTER_OWNER)
                 : ComponentHealth.up(COMPONENT, detail);
         return health.with("unpayable", named.size());
     }

@@ -1,6 +1,7 @@
 package io.otedama.outcome;
 
 import io.otedama.coin.SuspendedTransfers;
+import io.otedama.payment.context.Remedies;
 import io.otedama.spi.AccountIssue.Kind;
 import io.otedama.spi.ComponentHealth;
 
@@ -91,8 +92,7 @@ enum Problem {
             Kind.UNPAYABLE,
             "UNPAYABLE_NO_ADDRESS",
             "some earnings belong to accounts that have no address to pay",
-            "Once a balance is mature, move it to its owner's address with ledger correct. If an application settles"
-                    + " named accounts itself, set manualPayments to true."),
+            Remedies.REGISTER_OWNER),
     SCHEME_REMOVED(
             Kind.UNPAYABLE,
             "UNPAYABLE_SCHEME_REMOVED",

@@ -48,7 +48,7 @@ record SkippedAccounts(long rejected, long unaddressed, boolean isUnaddressedDue
         return unaddressed == 0
                 ? ""
                 : unaddressed + " account(s) cannot be paid because their names are not addresses; see `payout plan`,"
-                        + " and move the balances with `ledger correct`";
+                        + " and register each with `account create NAME --adopt --pay-to ADDRESS`";
     }
 
     /** Describes the accounts that wait for the operator after a restore; empty if there are none. */

@@ -107,7 +107,7 @@ class PartialPayoutTest {
         for (int run = 0; run < 2; run++) {
             assertThat(rig.dueRound().state()).isEqualTo(State.IDLE);
             assertThat(rig.run.health().detail()).contains("1 account(s) cannot be paid");
-            assertDegraded("ledger correct");
+            assertDegraded("--adopt");
             rig.wallet.mine(3);
         }
         assertThat(rig.received(1)).isEqualTo(50_000);

@@ -151,7 +151,7 @@ public enum Obstacle {
     NO_ADDRESS(
             "PAYEE_WITHOUT_ADDRESS",
             "some balances belong to accounts whose names are not addresses",
-            "Run payout plan to list them, and move each balance to its owner's address with ledger correct."),
+            "Run payout plan to list them. " + Remedies.REGISTER_OWNER),
     FEE_LIMIT(
             "PAYMENT_FEE_TOO_HIGH",
             "the transaction fee is above the configured limit",
