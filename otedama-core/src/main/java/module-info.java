@@ -82,6 +82,7 @@ module io.otedama.core {
             io.otedama.pool,
             io.otedama.s3,
             io.otedama.signer,
+            io.otedama.spring,
             io.otedama.storage,
             io.otedama.stratum;
 

@@ -15,17 +15,13 @@ import java.util.function.Consumer;
  */
 @FunctionalInterface
 public interface PoolListener {
-    /** Receives the next event. It may block, but other listeners wait meanwhile. */
+    /** Receives the next event. It may block, but your other listeners wait, and health reports it after 30 s. */
     void onEvent(PoolEvent event);
 
     /** Returns a listener that passes events of this type and its subtypes to the handler, and ignores all others. */
     static <E extends PoolEvent> PoolListener of(Class<E> type, Consumer<? super E> handler) {
         Objects.requireNonNull(type, "type");
         Objects.requireNonNull(handler, "handler");
-        return event -> {
-            if (type.isInstance(event)) {
-                handler.accept(type.cast(event));
-            }
-        };
+        return new TypedListener<>(type, handler);
     }
 }

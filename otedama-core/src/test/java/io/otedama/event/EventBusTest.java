@@ -46,6 +46,27 @@ class EventBusTest {
         }
     }
 
+    @Test
+    void aBusyListenerIsNamedUntilItReturnsAndDelaysNoBuiltInOne() {
+        CompletableFuture<Boolean> unblocked = new CompletableFuture<>();
+        List<PoolEvent> logged = new CopyOnWriteArrayList<>();
+        try (EventBus bus = new EventBus(this::record)) {
+            bus.add(PoolListener.of(PoolEvent.MinerLoggedIn.class, login -> unblocked.join()));
+            bus.add((BuiltInListener) logged::add);
+            bus.publish(LOGIN);
+            bus.publish(STOPPED);
+
+            await().until(() -> logged.size() == 2);
+            await().untilAsserted(
+                            () -> assertThat(bus.listenerBusyFor(Duration.ZERO).orElse(""))
+                                    .contains("EventBusTest (a lambda)", "MinerLoggedIn", "1 event(s)"));
+            assertThat(bus.listenerBusyFor(Duration.ofDays(1))).isEmpty();
+
+            unblocked.complete(true);
+            await().until(() -> bus.listenerBusyFor(Duration.ZERO).isEmpty());
+        }
+    }
+
     /** The listener needs 2.4 seconds in total, but never long for a single event. */
     @Test
     void closingWaitsForAListenerThatMakesProgress() {

@@ -4,6 +4,7 @@ import io.otedama.error.ErrorHandler;
 import io.otedama.error.PoolException;
 import io.otedama.event.PoolEvent;
 import io.otedama.event.PoolListener;
+import io.otedama.internal.NamedCallback;
 import io.otedama.pool.embed.OtedamaBuilder;
 import io.otedama.spi.Admission;
 import io.otedama.spi.MinerAuthenticator;
@@ -39,7 +40,7 @@ final class CallbackBeans {
     }
 
     void addTo(OtedamaBuilder builder) {
-        builder.listener(this::dispatch);
+        builder.listener(new DeferredListeners());
         if (hasAuthenticator) {
             builder.authenticator(new DeferredAuthenticator());
         }
@@ -50,9 +51,8 @@ final class CallbackBeans {
 
     /** Looks up the beans. Call it once all singletons exist, before the pool starts. */
     void resolve() {
-        PoolListener applicationEvents = context::publishEvent;
         listeners = Stream.concat(
-                        context.getBeanProvider(PoolListener.class).orderedStream(), Stream.of(applicationEvents))
+                        context.getBeanProvider(PoolListener.class).orderedStream(), Stream.of(new ApplicationEvents()))
                 .toList();
         errorHandler = context.getBeanProvider(ErrorHandler.class).getIfUnique();
         authenticator = context.getBeanProvider(MinerAuthenticator.class).getIfAvailable();
@@ -60,16 +60,6 @@ final class CallbackBeans {
             throw new PoolException(authenticator.getClass().getName()
                     + " would not authenticate miners, because its bean is declared with another type."
                     + " Declare it as MinerAuthenticator");
-        }
-    }
-
-    private void dispatch(PoolEvent event) {
-        for (PoolListener listener : listeners) {
-            try {
-                listener.onEvent(event);
-            } catch (RuntimeException | Error e) {
-                report("listener", e, false);
-            }
         }
     }
 
@@ -82,7 +72,43 @@ final class CallbackBeans {
         }
     }
 
-    private final class DeferredAuthenticator implements MinerAuthenticator {
+    private final class DeferredListeners implements PoolListener, NamedCallback {
+        private volatile @Nullable PoolListener current;
+
+        @Override
+        public void onEvent(PoolEvent event) {
+            ErrorHandler errors = CallbackBeans.this::report;
+            for (PoolListener listener : listeners) {
+                current = listener;
+                errors.guard("listener", () -> listener.onEvent(event));
+            }
+        }
+
+        @Override
+        public String callbackName() {
+            PoolListener listener = current;
+            return listener == null ? "bean" : NamedCallback.nameOf(listener);
+        }
+    }
+
+    private final class ApplicationEvents implements PoolListener, NamedCallback {
+        @Override
+        public void onEvent(PoolEvent event) {
+            context.publishEvent(event);
+        }
+
+        @Override
+        public String callbackName() {
+            return "method with @EventListener";
+        }
+    }
+
+    private final class DeferredAuthenticator implements MinerAuthenticator, NamedCallback {
+        @Override
+        public String callbackName() {
+            return NamedCallback.nameOf(Objects.requireNonNull(authenticator));
+        }
+
         @Override
         public Admission admit(String user, String password) {
             return Objects.requireNonNull(authenticator).admit(user, password);

@@ -4,8 +4,8 @@ import io.otedama.account.Contacts;
 import io.otedama.account.RegisteredAccount;
 import io.otedama.chain.Network;
 import io.otedama.error.PoolException;
+import io.otedama.event.BuiltInListener;
 import io.otedama.event.PoolEvent;
-import io.otedama.event.PoolListener;
 import io.otedama.internal.Log;
 import io.otedama.internal.Threads;
 import io.otedama.spi.AccountRecord;
@@ -33,7 +33,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Turns what happens to an account into alerts for its contacts, and runs their delivery. Thread-safe. */
-public final class CustomerAlerts implements PoolListener, AutoCloseable {
+public final class CustomerAlerts implements BuiltInListener, AutoCloseable {
     static final String CONTACTS_FILE = "contacts.json";
     static final String QUEUE_FILE = "alerts.json";
 

@@ -2,8 +2,8 @@ package io.otedama.gateway.notify;
 
 import io.otedama.Pool;
 import io.otedama.PoolHealth;
+import io.otedama.event.BuiltInListener;
 import io.otedama.event.PoolEvent;
-import io.otedama.event.PoolListener;
 import io.otedama.gateway.notify.Notification.Kind;
 import io.otedama.metrics.Fleet;
 import java.util.ArrayList;
@@ -14,7 +14,7 @@ import java.util.Map;
  * Produces the notifications that do not come from the journal: alarms, blocks for upstream pools, lasting health issues and offline workers. Events
  * arrive on the pool's thread; everything else must be called from one thread.
  */
-final class PoolNotifications implements PoolListener, AutoCloseable {
+final class PoolNotifications implements BuiltInListener, AutoCloseable {
     /** The name of the fact that holds how long a worker has been offline. */
     static final String SECONDS = "seconds";
 

@@ -4,8 +4,8 @@ import io.otedama.BlockForecast;
 import io.otedama.CoinOutlook;
 import io.otedama.PoolSnapshot;
 import io.otedama.error.PoolException;
+import io.otedama.event.BuiltInListener;
 import io.otedama.event.PoolEvent;
-import io.otedama.event.PoolListener;
 import io.otedama.gateway.view.EventRing;
 import io.otedama.gateway.view.EventView;
 import io.otedama.gateway.view.PoolSource;
@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Runs its own thread from {@link #start} to {@link #close}.
  */
-public final class PoolReporter implements PoolListener, AutoCloseable {
+public final class PoolReporter implements BuiltInListener, AutoCloseable {
     static final String STATE_REPORT = "now";
     static final String LISTS_REPORT = "lists";
     static final String ACCOUNT_EVENTS_REPORT = "account-events";

@@ -1,7 +1,7 @@
 package io.otedama.gateway.view;
 
+import io.otedama.event.BuiltInListener;
 import io.otedama.event.PoolEvent;
-import io.otedama.event.PoolListener;
 import io.otedama.spi.PoolControl;
 import java.util.ArrayDeque;
 import java.util.Comparator;
@@ -15,7 +15,7 @@ import java.util.stream.Stream;
  * A ring buffer of the latest events. IDs are consecutive and start from a value derived from the start time, so they also
  * increase across restarts. Thread-safe; the listener is called in ID order on the publishing thread and must be quick.
  */
-public final class EventRing implements PoolListener {
+public final class EventRing implements BuiltInListener {
     /**
      * The maximum number of events kept. When the ring is full, the oldest job event is evicted, or the oldest event if
      * there is no job event. As many events about accounts are kept separately, so that an outage at a large farm evicts

@@ -1,8 +1,8 @@
 package io.otedama.gateway.view;
 
 import io.otedama.chain.Hash256;
+import io.otedama.event.BuiltInListener;
 import io.otedama.event.PoolEvent;
-import io.otedama.event.PoolListener;
 import io.otedama.internal.RecentMap;
 import io.otedama.spi.BlockRecord;
 import java.util.Collections;
@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * Remembers when the latest job was issued and when recent blocks were found, from the events seen since the gateway started.
  * Thread-safe.
  */
-public final class EventTimes implements PoolListener {
+public final class EventTimes implements BuiltInListener {
     /** The number of most recent blocks whose time is remembered. */
     public static final int MAX_BLOCKS = 1_024;
 

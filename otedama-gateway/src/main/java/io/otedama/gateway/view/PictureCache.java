@@ -1,8 +1,8 @@
 package io.otedama.gateway.view;
 
 import io.otedama.error.PoolException;
+import io.otedama.event.BuiltInListener;
 import io.otedama.event.PoolEvent;
-import io.otedama.event.PoolListener;
 import io.otedama.spi.PoolClock;
 import java.time.Duration;
 
@@ -10,7 +10,7 @@ import java.time.Duration;
  * Caches the latest {@link PoolPicture} for one second, so that any number of visitors cause at most one snapshot per second.
  * While the pool does not respond, callers get the previous one. Thread-safe.
  */
-public final class PictureCache implements PoolListener {
+public final class PictureCache implements BuiltInListener {
     /** How long a snapshot is cached. */
     public static final long MAX_AGE_NS = 1_000_000_000L;
 

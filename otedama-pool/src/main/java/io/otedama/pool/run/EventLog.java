@@ -1,15 +1,15 @@
 package io.otedama.pool.run;
 
 import io.otedama.chain.CoinUnit;
+import io.otedama.event.BuiltInListener;
 import io.otedama.event.PoolEvent;
-import io.otedama.event.PoolListener;
 import io.otedama.internal.Log;
 import io.otedama.security.RepeatLog;
 import java.time.Instant;
 import java.util.function.Supplier;
 
 /** Logs blocks, bans, alarms and changes of payout addresses. Runs on the pool's event thread. */
-public final class EventLog implements PoolListener {
+public final class EventLog implements BuiltInListener {
     private static final Log LOG = Log.of(EventLog.class);
 
     private final RepeatLog repeatLog = new RepeatLog(LOG);

@@ -9,6 +9,7 @@ import io.otedama.event.PoolListener;
 import io.otedama.host.HostMetrics;
 import io.otedama.host.LoggedErrors;
 import io.otedama.internal.Log;
+import io.otedama.internal.NamedCallback;
 import io.otedama.internal.Providers;
 import io.otedama.internal.SafeClose;
 import io.otedama.internal.Threads;
@@ -22,7 +23,9 @@ import io.otedama.spi.ComponentHealth;
 import io.otedama.spi.MetricsSink;
 import io.otedama.spi.MinerAuthenticator;
 import io.otedama.spi.PoolComponent;
+import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 import java.net.BindException;
 import java.time.Duration;
@@ -212,15 +215,24 @@ public final class OpenPlugins implements AutoCloseable {
      */
     private static <T> T withNamedErrors(PluginChoice<?> choice, Class<T> type, T instance) {
         return type.cast(Proxy.newProxyInstance(
-                OpenPlugins.class.getClassLoader(), new Class<?>[] {type}, (proxy, method, arguments) -> {
-                    try {
-                        return method.getName().equals("toString")
-                                ? choice.key() + " (" + choice.origin() + ")"
-                                : method.invoke(instance, arguments);
-                    } catch (InvocationTargetException e) {
-                        throw wrapException(choice, e.getTargetException());
-                    }
-                }));
+                OpenPlugins.class.getClassLoader(), new Class<?>[] {type}, new NamedPlugin(choice, instance)));
+    }
+
+    private record NamedPlugin(PluginChoice<?> choice, Object instance) implements InvocationHandler, NamedCallback {
+        @Override
+        public @Nullable Object invoke(Object proxy, Method method, Object @Nullable [] arguments)
+                throws IllegalAccessException {
+            try {
+                return method.getName().equals("toString") ? callbackName() : method.invoke(instance, arguments);
+            } catch (InvocationTargetException e) {
+                throw wrapException(choice, e.getTargetException());
+            }
+        }
+
+        @Override
+        public String callbackName() {
+            return choice.key() + " (" + choice.origin() + ")";
+        }
     }
 
     private static PoolException wrapException(PluginChoice<?> choice, Throwable e) {

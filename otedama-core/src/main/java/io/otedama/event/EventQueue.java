@@ -1,0 +1,203 @@
+package io.otedama.event;
+
+import io.otedama.error.ErrorHandler;
+import io.otedama.internal.NamedCallback;
+import io.otedama.internal.Threads;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.LockSupport;
+import org.jspecify.annotations.Nullable;
+
+/** The bounded queue and the thread of one group of the event bus's listeners. Thread-safe. */
+final class EventQueue {
+    static final int MAX_WAITING = 4096;
+    static final int MAX_WAITING_OF_MINERS = 65_536;
+
+    /** The separate capacity for the events of accounts, of which an outage or a bulk change causes thousands. */
+    private static final int MAX_WAITING_OF_ACCOUNTS = 65_536;
+
+    /** The part of that capacity that {@link #hasRoomForWorkerEvents} leaves to address changes. */
+    private static final int RESERVED_FOR_ADDRESS_CHANGES = MAX_WAITING_OF_ACCOUNTS - MAX_WAITING;
+
+    /** How many times {@link #close} checks for progress within its timeout. */
+    private static final int CLOSE_STEPS = 30;
+
+    private static final long LINGER_NS = 10_000_000;
+
+    private final List<PoolListener> listeners = new CopyOnWriteArrayList<>();
+    private final ErrorHandler errors;
+    private final ThreadPoolExecutor executor;
+    private final Semaphore permits = new Semaphore(MAX_WAITING);
+    private final Semaphore minerEventPermits = new Semaphore(MAX_WAITING_OF_MINERS);
+    private final Semaphore accountEventPermits = new Semaphore(MAX_WAITING_OF_ACCOUNTS);
+    private final AtomicBoolean minerDropReported = new AtomicBoolean();
+    private final Duration closeTimeout;
+    private final AtomicLong deliveries = new AtomicLong();
+    private volatile @Nullable Thread deliveryThread;
+    private volatile @Nullable Call current;
+
+    private record Call(PoolListener listener, PoolEvent event, long sinceNs) {}
+
+    EventQueue(String threadName, ErrorHandler errors, Duration closeTimeout) {
+        this.executor = Threads.pool(threadName, 1, MAX_WAITING + MAX_WAITING_OF_MINERS + MAX_WAITING_OF_ACCOUNTS);
+        this.errors = errors;
+        this.closeTimeout = closeTimeout;
+    }
+
+    void add(PoolListener listener) {
+        listeners.add(listener);
+    }
+
+    void remove(PoolListener listener) {
+        listeners.remove(listener);
+    }
+
+    void publish(PoolEvent event) {
+        if (listeners.isEmpty()) {
+            return;
+        }
+        Semaphore capacity = capacityFor(event);
+        if (!capacity.tryAcquire()) {
+            reportDropped(event);
+            return;
+        }
+        try {
+            executor.execute(new Delivery(event, capacity));
+        } catch (RejectedExecutionException closed) {
+            capacity.release();
+        }
+    }
+
+    private Semaphore capacityFor(PoolEvent event) {
+        if (event instanceof PoolEvent.MinerEvent) {
+            return minerEventPermits;
+        }
+        return event instanceof PoolEvent.AccountEvent ? accountEventPermits : permits;
+    }
+
+    boolean hasRoomForWorkerEvents() {
+        return accountEventPermits.availablePermits() > RESERVED_FOR_ADDRESS_CHANGES;
+    }
+
+    /**
+     * Pauses briefly after a login or disconnect, so that those that follow are delivered in a batch. Logins come in
+     * waves, and waking this thread for each would cost the event loops a system call and a context switch per login.
+     */
+    private void lingerAfter(PoolEvent event) {
+        if (event instanceof PoolEvent.MinerEvent && executor.getQueue().isEmpty()) {
+            LockSupport.parkNanos(LINGER_NS);
+        }
+    }
+
+    /**
+     * Reports a dropped event. Logins come by the thousand, so their loss is reported only once until the listeners
+     * have caught up.
+     */
+    private void reportDropped(PoolEvent event) {
+        boolean isMinerEvent = event instanceof PoolEvent.MinerEvent;
+        if (!isMinerEvent || minerDropReported.compareAndSet(false, true)) {
+            int capacity = event instanceof PoolEvent.AccountEvent ? MAX_WAITING_OF_ACCOUNTS : MAX_WAITING;
+            errors.onError(
+                    "events: listeners are " + (isMinerEvent ? MAX_WAITING_OF_MINERS : capacity)
+                            + " events behind, dropped " + (isMinerEvent ? "logins and disconnects" : event),
+                    new RejectedExecutionException("the event queue is full; make the listeners faster"),
+                    false);
+        }
+    }
+
+    private void deliver(PoolEvent event) {
+        if (minerEventPermits.availablePermits() == MAX_WAITING_OF_MINERS) {
+            minerDropReported.set(false);
+        }
+        for (PoolListener listener : listeners) {
+            current = new Call(listener, event, System.nanoTime());
+            errors.guard("listener " + NamedCallback.nameOf(listener), () -> listener.onEvent(event));
+        }
+        current = null;
+    }
+
+    Optional<String> listenerBusyFor(Duration limit) {
+        return Optional.ofNullable(current)
+                .filter(call -> System.nanoTime() - call.sinceNs >= limit.toNanos())
+                .map(call -> "listener " + NamedCallback.nameOf(call.listener) + " has not returned from "
+                        + call.event.getClass().getSimpleName() + " for more than " + limit.toSeconds() + " s; "
+                        + executor.getQueue().size() + " event(s) are waiting");
+    }
+
+    void close() {
+        executor.shutdown();
+        if (Thread.currentThread().equals(deliveryThread)) {
+            return; // The remaining events are delivered once this listener returns.
+        }
+        List<Runnable> dropped = new ArrayList<>();
+        long stepMs = closeTimeout.toMillis() / CLOSE_STEPS;
+        int idleSteps = 0;
+        boolean finished = false;
+        for (int step = 0; step < CLOSE_STEPS && idleSteps < CLOSE_STEPS / 3 && !finished; step++) {
+            if (step == CLOSE_STEPS * 2 / 3) {
+                removeMinerEvents(dropped);
+            }
+            long before = deliveries.get();
+            finished = Threads.shutdownAndWait(executor, stepMs);
+            idleSteps = deliveries.get() == before ? idleSteps + 1 : 0;
+        }
+        dropped.addAll(executor.shutdownNow());
+        if (!finished || !dropped.isEmpty()) {
+            reportUndelivered(dropped, !finished);
+        }
+    }
+
+    /**
+     * Removes the queued logins and disconnects, which leaves the remaining time for blocks, payments and the pool's
+     * final state.
+     */
+    private void removeMinerEvents(List<Runnable> removed) {
+        for (Runnable task : executor.getQueue()) {
+            if (((Delivery) task).event instanceof PoolEvent.MinerEvent && executor.remove(task)) {
+                removed.add(task);
+            }
+        }
+    }
+
+    private void reportUndelivered(List<Runnable> dropped, boolean interrupted) {
+        Map<String, Integer> counts = new TreeMap<>();
+        dropped.forEach(task -> counts.merge(((Delivery) task).event.getClass().getSimpleName(), 1, Integer::sum));
+        errors.onError(
+                "events: the pool closed before the listeners caught up"
+                        + (interrupted ? "; interrupted a listener" : "")
+                        + (counts.isEmpty() ? "" : "; dropped " + counts),
+                new TimeoutException("make the listeners faster, and read missed blocks and payments from query()"),
+                false);
+    }
+
+    /** One queued event, which holds a permit of its queue capacity until it is delivered. */
+    private final class Delivery implements Runnable {
+        private final PoolEvent event;
+        private final Semaphore capacity;
+
+        Delivery(PoolEvent event, Semaphore capacity) {
+            this.event = event;
+            this.capacity = capacity;
+        }
+
+        @Override
+        public void run() {
+            deliveryThread = Thread.currentThread();
+            capacity.release();
+            deliver(event);
+            deliveries.incrementAndGet();
+            lingerAfter(event);
+        }
+    }
+}
