@@ -8,26 +8,12 @@ import io.otedama.plugin.LoginPlugin;
 import io.otedama.spi.Admission;
 import io.otedama.spi.MinerAuthenticator;
 import io.otedama.spi.Owner;
-import java.nio.file.Path;
 import java.util.List;
-import jdk.jfr.Recording;
-import jdk.jfr.consumer.RecordingFile;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Contract tests for a {@link LoginPlugin} and the authenticator that it opens. */
 public abstract class LoginPluginContract extends PluginContract<LoginPlugin.Opener, MinerAuthenticator> {
-    /** The Flight Recorder event types that indicate blocking. */
-    private static final List<String> BLOCKING_EVENTS = List.of(
-            "jdk.SocketRead",
-            "jdk.SocketWrite",
-            "jdk.FileRead",
-            "jdk.FileWrite",
-            "jdk.ThreadSleep",
-            "jdk.ThreadPark",
-            "jdk.JavaMonitorWait");
-
     /** Creates the test; JUnit does so for each test method. */
     protected LoginPluginContract() {
         super(LoginPlugin.class);
@@ -69,44 +55,6 @@ public abstract class LoginPluginContract extends PluginContract<LoginPlugin.Ope
                         .isEqualTo(Owner.of(address.canonical(), address.script()));
             }
         }
-    }
-
-    /**
-     * Thousands of miners share the calling thread. This test detects socket I/O, file I/O and waiting threads, but not
-     * blocking in native code.
-     */
-    @Test
-    void loginNeverBlocks(@TempDir Path directory) throws Exception {
-        MinerAuthenticator login = part();
-        String knownUser = anotherAccount();
-        String password = password(knownUser);
-        // Warm up first, because class loading reads files.
-        tryValidAndInvalidLogins(login, knownUser, password, "first");
-        Path file = directory.resolve("waits.jfr");
-        try (Recording recording = new Recording()) {
-            BLOCKING_EVENTS.forEach(
-                    kind -> recording.enable(kind).withoutThreshold().withoutStackTrace());
-            recording.start();
-            Thread loginThread =
-                    new Thread(() -> tryValidAndInvalidLogins(login, knownUser, password, "second"), "asks for logins");
-            loginThread.start();
-            loginThread.join();
-            recording.stop();
-            recording.dump(file);
-            assertThat(RecordingFile.readAllEvents(file).stream()
-                            .filter(event -> event.getThread() != null
-                                    && event.getThread().getJavaThreadId() == loginThread.getId())
-                            .map(event -> event.getEventType().getLabel()))
-                    .as("what admit() has waited for; answer from memory, and fill that on a thread of your own")
-                    .isEmpty();
-        }
-    }
-
-    private static void tryValidAndInvalidLogins(
-            MinerAuthenticator login, String knownUser, String password, String unknownUser) {
-        login.admit(knownUser, password);
-        login.admit(knownUser, unknownUser);
-        login.admit(unknownUser, unknownUser);
     }
 
     @Nested

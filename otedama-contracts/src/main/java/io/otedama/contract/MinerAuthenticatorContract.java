@@ -8,13 +8,28 @@ import io.otedama.spi.Admission.Admitted;
 import io.otedama.spi.Admission.Refused;
 import io.otedama.spi.MinerAuthenticator;
 import io.otedama.spi.Owner;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Random;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CyclicBarrier;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Future;
+import java.util.concurrent.SynchronousQueue;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
 /** Contract tests for every {@link MinerAuthenticator}. */
 public abstract class MinerAuthenticatorContract {
     private static final int NAMES = 2_000;
+
+    /** Ends the random names early, because an authenticator may hash a password for each. */
+    private static final Duration TIME_FOR_NAMES = Duration.ofSeconds(5);
+
+    private static final int THREADS = 16;
     private static final String ANY_PASSWORD = "x";
 
     /** Creates the test; JUnit does so for each test method. */
@@ -75,10 +90,39 @@ public abstract class MinerAuthenticatorContract {
                 .isNotEqualTo(owner(spellingsOfOneAccount().get(0)));
     }
 
+    /** The pool calls it on several threads, which must not share a statement or a message digest. */
+    @Test
+    void simultaneousLoginsGetTheirOwnOwners() throws Exception {
+        MinerAuthenticator shared = authenticator();
+        CyclicBarrier start = new CyclicBarrier(THREADS);
+        List<Callable<Object>> logins = new ArrayList<>();
+        for (String user : List.of(spellingsOfOneAccount().get(0), anotherAccount())) {
+            String password = password(user);
+            Owner expected = owner(user);
+            logins.addAll(Collections.nCopies(THREADS / 2, () -> {
+                start.await();
+                return assertThat(shared.admit(user, password))
+                        .as("%s, during other logins", user)
+                        .isInstanceOfSatisfying(
+                                Admitted.class,
+                                admitted -> assertThat(admitted.owner()).isEqualTo(expected));
+            }));
+        }
+        ExecutorService threads = new ThreadPoolExecutor(0, THREADS, 0, TimeUnit.SECONDS, new SynchronousQueue<>());
+        try {
+            for (Future<Object> login : threads.invokeAll(logins)) {
+                login.get();
+            }
+        } finally {
+            threads.shutdownNow();
+        }
+    }
+
     @Test
     void anyNameAndPasswordYieldsRepeatableResult() {
         Random random = new Random(Seeds.of(getClass()));
-        for (int i = 0; i < NAMES; i++) {
+        long endNs = System.nanoTime() + TIME_FOR_NAMES.toNanos();
+        for (int i = 0; i < NAMES && System.nanoTime() - endNs < 0; i++) {
             StringBuilder name = new StringBuilder();
             for (int left = 1 + random.nextInt(Owner.MAX_ACCOUNT_CHARS); left > 0; left--) {
                 name.append((char) (' ' + random.nextInt('~' - ' ' + 1)));

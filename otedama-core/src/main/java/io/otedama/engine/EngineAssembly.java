@@ -15,8 +15,11 @@ import io.otedama.engine.ShutdownSequence.Phase;
 import io.otedama.error.ErrorHandler;
 import io.otedama.event.EventBus;
 import io.otedama.family.CoinFamilies;
+import io.otedama.host.HostAuthenticator;
+import io.otedama.host.HungListeners;
 import io.otedama.host.PoolMeters;
 import io.otedama.internal.Log;
+import io.otedama.internal.NamedCallback;
 import io.otedama.job.CustomJobs;
 import io.otedama.job.ExtranonceAllocator;
 import io.otedama.job.JobFactory;
@@ -32,6 +35,7 @@ import io.otedama.pow.ProofOfWork;
 import io.otedama.security.Guard;
 import io.otedama.security.GuardKeeper;
 import io.otedama.session.ClientCensus;
+import io.otedama.session.LoginQueue;
 import io.otedama.session.SessionEvents;
 import io.otedama.session.SessionKeeper;
 import io.otedama.session.SessionTerms;
@@ -39,6 +43,7 @@ import io.otedama.session.WorkerTable;
 import io.otedama.spi.CoinNode;
 import io.otedama.spi.ComponentHealth;
 import io.otedama.spi.JournalBackup;
+import io.otedama.spi.MinerAuthenticator;
 import io.otedama.spi.UpstreamPool;
 import io.otedama.upstream.SourceContext;
 import io.otedama.upstream.SourceStatus;
@@ -115,6 +120,7 @@ final class EngineAssembly {
         this.ports = new PortWatch(settings.config.workTimeout(), health::hasWork, role::allowsMining, errors);
         this.relay = new PoolRelay(settings, health, attacks);
 
+        health.add(() -> HungListeners.health(events));
         if (settings.relay != null) {
             shutdown.add(Phase.STOP_ACCEPTING_SHARES, settings.relay::onDraining);
             shutdown.add(Phase.STOP_RELAY, settings.relay);
@@ -357,12 +363,27 @@ final class EngineAssembly {
                 settings.config.versionMask() & rollable,
                 settings.extranonce.extranonce1Size(),
                 settings.extranonce.extranonce2Size(),
-                coinbases.decorate(settings.authenticator(mining.chain(), workers.accounts(), errors, health::add)),
+                createAuthenticator(mining.chain(), coinbases),
                 coinbases.splits().perOwner(),
                 workers,
                 settings.clock,
                 follower::requestRedifficulty);
         return terms.rolling(rollable).on(pow.name(), settings.firmware);
+    }
+
+    private MinerAuthenticator createAuthenticator(Network chain, Coinbases coinbases) {
+        MinerAuthenticator checks =
+                coinbases.decorate(settings.authenticator(chain, workers.accounts(), errors, health::add));
+        MinerAuthenticator custom = settings.authenticator;
+        if (custom == null || HostAuthenticator.isBuiltIn(custom)) {
+            return checks;
+        }
+
+        LoginQueue logins = new LoginQueue(checks, NamedCallback.nameOf(custom), System::nanoTime);
+        shutdown.add(Phase.STOP_ACCEPTING_SHARES, logins::stopAccepting);
+        shutdown.add(Phase.STOP_BACKGROUND_IO, logins);
+        health.add(logins::health);
+        return logins;
     }
 
     private PipelineIngress createIngress(Mining mining, SessionTerms terms) {

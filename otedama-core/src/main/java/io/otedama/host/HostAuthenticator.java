@@ -1,6 +1,8 @@
 package io.otedama.host;
 
 import io.otedama.error.ErrorHandler;
+import io.otedama.security.AddressAuthenticator;
+import io.otedama.session.LoginQueue;
 import io.otedama.spi.Admission;
 import io.otedama.spi.MinerAuthenticator;
 import java.util.Objects;
@@ -18,13 +20,19 @@ public final class HostAuthenticator implements MinerAuthenticator {
         this.errors = errors;
     }
 
+    /** Returns whether an application has passed one of the pool's own authenticators, which never block. */
+    public static boolean isBuiltIn(MinerAuthenticator authenticator) {
+        return authenticator instanceof AddressAuthenticator
+                || MinerAuthenticator.everybody().getClass().isInstance(authenticator);
+    }
+
     @Override
     public Admission admit(String user, String password) {
         try {
             return Objects.requireNonNull(delegate.admit(user, password), "the authenticator returned null");
-        } catch (RuntimeException | Error e) {
+        } catch (Exception | Error e) { // Kotlin throws checked exceptions undeclared.
             errors.onError("authenticator", e, false);
-            return Admission.unavailable("the pool cannot check logins right now; try again later");
+            return LoginQueue.TRY_AGAIN;
         }
     }
 

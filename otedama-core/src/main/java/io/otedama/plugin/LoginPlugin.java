@@ -4,9 +4,8 @@ import io.otedama.chain.Network;
 import io.otedama.spi.MinerAuthenticator;
 
 /**
- * A plug-in that decides who may mine, selected with {@code login: NAME:key=value} in the settings. Logins are checked
- * on an event loop, so load your user database when the plug-in opens, refresh it on your own thread, and respond from
- * memory.
+ * A plug-in that decides who may mine, selected with {@code login: NAME:key=value} in the settings. Its
+ * {@link MinerAuthenticator} may block, so it can query your user database at each login.
  *
  * <pre>{@code
  * public final class CustomersPlugin implements LoginPlugin {
@@ -22,7 +21,7 @@ import io.otedama.spi.MinerAuthenticator;
  * }</pre>
  *
  * <p>Rewards are credited to the account of the {@link io.otedama.spi.Owner} that it returns. A wallet pays only
- * accounts that are addresses, and a coinbase only owners with a script. Other accounts accumulate an unpaid balance.
+ * addresses and registered accounts, and a coinbase only owners with a script. Other accounts accumulate an unpaid balance.
  * For an account that is an address, return {@code Owner.of(address.canonical(), address.script())}.
  */
 public interface LoginPlugin extends Plugin<LoginPlugin.Opener> {

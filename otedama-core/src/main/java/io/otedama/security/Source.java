@@ -1,5 +1,6 @@
 package io.otedama.security;
 
+import io.otedama.annotation.Internal;
 import io.otedama.internal.ByteArrays;
 import org.jspecify.annotations.Nullable;
 
@@ -9,7 +10,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param bits all 32 bits of an IPv4 address, or the first 64 bits of an IPv6 address
  */
-record Source(boolean v6, long bits) {
+@Internal
+public record Source(boolean v6, long bits) {
     private static final int IPV4_BYTES = 4;
     private static final int IPV6_BYTES = 16;
     private static final int PREFIX_BYTES = 8;
@@ -22,7 +24,7 @@ record Source(boolean v6, long bits) {
      * @param address 4 or 16 bytes, most significant first
      * @throws IllegalArgumentException if the address has another length
      */
-    static Source of(byte[] address) {
+    public static Source of(byte[] address) {
         if (address.length == IPV4_BYTES) {
             return new Source(false, ByteArrays.bigEndian(address, 0, IPV4_BYTES));
         }

@@ -6,16 +6,25 @@ import java.util.function.Consumer;
 
 /**
  * A miner's connection and its access to the engine, as a {@link LineDialog} sees them. One worker mines on each
- * connection. Use it only within the dialog's own methods and verdict callbacks.
+ * connection. Use it only within the dialog's own methods and callbacks.
  */
 public interface MinerLink {
     /**
-     * Authenticates the connection's worker. On success, work follows through {@link LineDialog#onWork} after the
-     * current line has been handled.
+     * Authenticates the connection's worker, and never blocks. The miner's further lines wait for the result. On
+     * success, work follows through {@link LineDialog#onWork}.
      *
      * @param user {@code ACCOUNT} or {@code ACCOUNT.WORKER}
      * @param password may contain the options that Stratum V1 passwords have, such as {@code d=5000}
-     * @return the reason for a rejection, as a message for the miner; empty on success
+     * @param onResult called once on the event loop, immediately or later, unless the connection closes first. It
+     *     receives the reason for a rejection, as a message for the miner; empty on success
+     */
+    default void login(String user, String password, String userAgent, Consumer<Optional<String>> onResult) {
+        onResult.accept(login(user, password, userAgent));
+    }
+
+    /**
+     * Like {@link #login(String, String, String, Consumer)}, but returns the result. Prefer that method: this one makes
+     * every miner on the event loop wait for an application's authenticator.
      */
     Optional<String> login(String user, String password, String userAgent);
 

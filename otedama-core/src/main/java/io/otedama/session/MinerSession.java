@@ -23,6 +23,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -34,6 +35,8 @@ import org.jspecify.annotations.Nullable;
 public final class MinerSession {
     /** The maximum number of workers that one connection may authorize. */
     public static final int MAX_WORKERS = 64;
+
+    private static final String TOO_MANY_WORKERS = "more than " + MAX_WORKERS + " workers on one connection";
 
     /** How long a former version mask is still accepted after a new one was sent. */
     private static final long MASK_GRACE_NS = 5_000_000_000L;
@@ -208,14 +211,57 @@ public final class MinerSession {
     // ---- workers
 
     /**
-     * Logs a worker in; repeating the call is harmless. Applies the difficulty options in the password and, for
-     * Stratum V2, in the user name.
+     * Starts the check of a login, and never blocks. Pass the result to {@link #authorize(String, String, Admission)}
+     * on this session's event loop, or cancel it if the connection closes first.
+     *
+     * @return already complete, unless the pool has an application's authenticator; it then completes on another thread,
+     *     with {@link Admission#unavailable} after an error, an overload or a timeout
+     */
+    public CompletableFuture<Admission> checkLogin(String user, String password) {
+        // The name ends up in logs and database tables.
+        String name = WorkerNames.withAsciiWorker(user);
+        Admission known = resultWithoutAuthenticator(user, name);
+        if (known != null) {
+            return CompletableFuture.completedFuture(known);
+        }
+        return terms.authenticator() instanceof LoginQueue queue
+                ? queue.submit(connection.remoteAddress(), name, password)
+                : CompletableFuture.completedFuture(terms.authenticator().admit(name, password));
+    }
+
+    private @Nullable Admission resultWithoutAuthenticator(String user, String name) {
+        Worker existing = workers.get(user);
+        if (existing != null) {
+            return Admission.admitted(Owner.of(existing.account()));
+        }
+        int maxLength = terms.authenticator().maxNameChars();
+        boolean printable = name.chars().allMatch(c -> c >= ' ' && c <= '~');
+        if (name.isEmpty() || name.length() > maxLength || !printable) {
+            return Admission.refused("user name must be 1 to " + maxLength + " printable ASCII characters");
+        }
+        return workers.size() >= MAX_WORKERS ? Admission.unavailable(TOO_MANY_WORKERS) : null;
+    }
+
+    /**
+     * Checks a login and logs the worker in. It waits for an application's authenticator, so a front end whose thread
+     * serves several connections should use {@link #checkLogin} instead.
      *
      * @return the worker, or null if it is rejected; {@link #refusal()} has the reason
      */
     public @Nullable Worker authorize(String user, String password) {
+        return authorize(user, password, checkLogin(user, password).join());
+    }
+
+    /**
+     * Logs a worker in; repeating the call is harmless. Applies the difficulty options in the password and, for
+     * Stratum V2, in the user name.
+     *
+     * @param checked the result of {@link #checkLogin} for this user and password
+     * @return the worker, or null if it is rejected; {@link #refusal()} has the reason
+     */
+    public @Nullable Worker authorize(String user, String password, Admission checked) {
         boolean isRepeated = workers.containsKey(user);
-        Worker worker = authenticate(user, password);
+        Worker worker = authenticate(user, checked);
         String remoteAddress = connection.remoteAddress();
         if (worker == null) {
             terms.workers().events().rejected(user, remoteAddress, refusal);
@@ -246,7 +292,7 @@ public final class MinerSession {
         worker.statistics().loggedIn(userAgent, terms.clock().epochMillis());
     }
 
-    private @Nullable Worker authenticate(String user, String password) {
+    private @Nullable Worker authenticate(String user, Admission admission) {
         refusal = "";
         remark = "";
         loginFailed = false;
@@ -254,25 +300,18 @@ public final class MinerSession {
         if (existing != null) {
             return existing;
         }
-        int maxLength = terms.authenticator().maxNameChars();
-        // The name ends up in logs and database tables.
-        String name = WorkerNames.withAsciiWorker(user);
-        boolean printable = name.chars().allMatch(c -> c >= ' ' && c <= '~');
-        if (name.isEmpty() || name.length() > maxLength || !printable) {
-            loginFailed = true;
-            return reject("user name must be 1 to " + maxLength + " printable ASCII characters");
-        }
-        if (workers.size() >= MAX_WORKERS) {
-            return reject("more than " + MAX_WORKERS + " workers on one connection");
-        }
-        Admission admission = terms.authenticator().admit(name, password);
         if (admission instanceof Admission.Refused rejection) {
             loginFailed = rejection.loginFailed();
             return reject(rejection.reason());
         }
+        if (closed || workers.size() >= MAX_WORKERS) { // Either may have happened during the check.
+            return reject(closed ? "the connection has closed" : TOO_MANY_WORKERS);
+        }
+        checkedRevision = 0; // So may the closing of the account.
         Admission.Admitted admitted = (Admission.Admitted) admission;
         remark = admitted.remark();
-        return admit(user, admitted.worker() == null ? name : admitted.worker(), admitted.owner());
+        String name = admitted.worker() == null ? WorkerNames.withAsciiWorker(user) : admitted.worker();
+        return admit(user, name, admitted.owner());
     }
 
     private @Nullable Worker admit(String user, String name, Owner requestedOwner) {

@@ -1,19 +1,22 @@
 package io.otedama.spi;
 
 /**
- * Decides who may mine, and which account is credited. It is called on event loops, so it must be thread-safe, respond
- * from memory without blocking, and never throw. If it cannot check a login right now, it returns {@link
- * Admission#unavailable}.
+ * Decides who may mine, and which account is credited. It may block, for example to query a database or hash a password,
+ * and must be thread-safe: the pool calls it on up to 16 threads of its own, and interrupts a call after 10 seconds. If
+ * it cannot check a login right now, it returns {@link Admission#unavailable}. After that, an exception or a timeout,
+ * the miner is told to try again.
  *
  * <pre>{@code
- * Set<String> customers = Set.of("alice", "bob");
+ * Map<String, String> addresses = Map.of("alice", "bc1qw508d6qejxtdg4y5r3zarvary0c5xw7kv8f3t4");
  * Otedama.builder().authenticator((user, password) -> {
- *     String account = MinerAuthenticator.accountOf(user); // alice of alice.rig7
- *     return customers.contains(account)
- *             ? Admission.admitted(Owner.of(account))
- *             : Admission.refused("sign up at pool.example");
+ *     String address = addresses.get(MinerAuthenticator.accountOf(user)); // alice of alice.rig7
+ *     return address == null
+ *             ? Admission.refused("sign up at pool.example")
+ *             : Admission.admitted(Owner.of(address));
  * });
  * }</pre>
+ *
+ * <p>The wallet pays an owner that is an address, or the name of a {@linkplain io.otedama.Accounts registered account}.
  */
 @FunctionalInterface
 public interface MinerAuthenticator {
@@ -26,7 +29,7 @@ public interface MinerAuthenticator {
      */
     Admission admit(String user, String password);
 
-    /** Returns the maximum length of a user name; longer ones are rejected. */
+    /** Returns the maximum length of a user name; longer ones are rejected. The pool reads it when it starts. */
     default int maxNameChars() {
         return SessionStore.MAX_NAME_CHARS;
     }

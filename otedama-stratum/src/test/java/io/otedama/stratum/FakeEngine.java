@@ -5,6 +5,7 @@ import io.otedama.job.CustomJobs;
 import io.otedama.metrics.InMemoryMetrics;
 import io.otedama.security.Guard;
 import io.otedama.session.IngressLane;
+import io.otedama.session.LineProtocol;
 import io.otedama.session.MinerConnection;
 import io.otedama.session.MinerIngress;
 import io.otedama.session.MinerSession;
@@ -49,6 +50,7 @@ public final class FakeEngine implements MinerIngress {
     public volatile @Nullable MiningJob job;
     public volatile MinerAuthenticator authenticator = FakeEngine::admitUnlessBanned;
     public volatile @Nullable Guard guard;
+    public volatile @Nullable LineProtocol lineProtocol;
     public volatile boolean perOwner;
     public volatile boolean parking;
     public volatile boolean full;
@@ -159,6 +161,11 @@ public final class FakeEngine implements MinerIngress {
     @Override
     public @Nullable MiningJob currentJob() {
         return job;
+    }
+
+    @Override
+    public @Nullable LineProtocol lineProtocol() {
+        return lineProtocol;
     }
 
     @Override

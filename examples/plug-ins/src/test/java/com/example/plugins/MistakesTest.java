@@ -43,13 +43,13 @@ class MistakesTest {
     }
 
     @Test
-    void detectsLoginThatBlocksAcceptsEmptyPasswordAndOmitsScript() {
+    void detectsLoginThatAcceptsEmptyPasswordAndOmitsScriptButLetsItBlock() {
         assertThat(failures(CarelessLogin.class))
-                .contains(
-                        "loginNeverBlocks",
-                        "rejectsWrongPasswordIfPasswordsAreChecked",
-                        "addressAccountHasCanonicalSpellingAndScript")
-                .doesNotContain("everySpellingOfAnAccountHasTheSameOwner", "canBeReopenedAndLeaksNoThreads");
+                .contains("rejectsWrongPasswordIfPasswordsAreChecked", "addressAccountHasCanonicalSpellingAndScript")
+                .doesNotContain(
+                        "simultaneousLoginsGetTheirOwnOwners",
+                        "everySpellingOfAnAccountHasTheSameOwner",
+                        "canBeReopenedAndLeaksNoThreads");
     }
 
     @Test

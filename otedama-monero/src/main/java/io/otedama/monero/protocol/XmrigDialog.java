@@ -94,7 +94,10 @@ public final class XmrigDialog implements LineDialog {
             rejectLogin(id, user, String.valueOf(unsupported.getMessage()));
             return;
         }
-        Optional<String> rejection = link.login(login.user(), login.password(), text(params, "agent"));
+        link.login(login.user(), login.password(), text(params, "agent"), rejection -> onLogin(id, rejection));
+    }
+
+    private void onLogin(JsonNode id, Optional<String> rejection) {
         if (rejection.isPresent()) {
             reject(id, rejection.get());
         } else {

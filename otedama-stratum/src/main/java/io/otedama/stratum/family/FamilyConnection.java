@@ -80,14 +80,22 @@ final class FamilyConnection extends LoopConnection<LoopJob> implements LineSink
     @Override
     public void onLine(byte[] line, int length) {
         countMessage();
-        dialog.onLine(new String(line, 0, length, StandardCharsets.UTF_8));
+        String text = new String(line, 0, length, StandardCharsets.UTF_8);
+        inTurn(length, () -> {
+            dialog.onLine(text);
+            sendFirstJob();
+        });
+    }
+
+    private void sendFirstJob() {
         LoopJob job = loop.currentJob();
         if (worker != null && lastJobNumber < 0 && job != null) {
             send(job);
         }
     }
 
-    private Optional<String> login(String user, String password, String userAgent) {
+    /** Opens the session for a login. Returns the reason if there can be no login. */
+    private Optional<String> prepareLogin(String userAgent) {
         if (worker != null) {
             guard().strike();
             return Optional.of("this connection is already logged in");
@@ -106,7 +114,15 @@ final class FamilyConnection extends LoopConnection<LoopJob> implements LineSink
             return Optional.of("the pool accepts no more connections");
         }
         activeSession.identify(userAgent);
-        PeerGuard.Login login = guard().login(activeSession, user, password);
+        return Optional.empty();
+    }
+
+    private PeerGuard.Attempt beginLogin(String user, String password) {
+        return guard().beginLogin(Objects.requireNonNull(session), user, password);
+    }
+
+    private Optional<String> finishLogin(PeerGuard.Attempt attempt) {
+        PeerGuard.Login login = attempt.finish();
         if (login instanceof PeerGuard.Rejected rejected) {
             return Optional.of(rejected.reason());
         }
@@ -249,7 +265,21 @@ final class FamilyConnection extends LoopConnection<LoopJob> implements LineSink
     private final class Link implements MinerLink {
         @Override
         public Optional<String> login(String user, String password, String userAgent) {
-            return FamilyConnection.this.login(user, password, userAgent);
+            return prepareLogin(userAgent).or(() -> finishLogin(beginLogin(user, password)));
+        }
+
+        @Override
+        public void login(String user, String password, String userAgent, Consumer<Optional<String>> onResult) {
+            Optional<String> rejection = prepareLogin(userAgent);
+            if (rejection.isPresent()) {
+                onResult.accept(rejection);
+                return;
+            }
+            PeerGuard.Attempt attempt = beginLogin(user, password);
+            continueAfter(attempt, () -> {
+                onResult.accept(finishLogin(attempt));
+                sendFirstJob();
+            });
         }
 
         @Override

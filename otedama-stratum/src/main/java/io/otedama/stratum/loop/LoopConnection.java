@@ -12,6 +12,7 @@ import io.otedama.stratum.transport.ConnectionTimeouts;
 import io.otedama.stratum.transport.StratumLimits;
 import java.io.IOException;
 import java.net.InetAddress;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -27,7 +28,11 @@ import org.jspecify.annotations.Nullable;
  *       after each batch of share verdicts.
  *   <li>If too many shares await a verdict, reading resumes after the next verdict.
  *   <li>If the miner is not reading its responses, reading resumes when the socket is writable again.
+ *   <li>If the backlog is full, reading resumes when the first login in it has been checked.
  * </ul>
+ *
+ * <p>While an application's authenticator checks a login, that request and the following ones wait in a backlog.
+ * Reading continues, so that a proxy's logins are checked in parallel and the shares of its other workers do not wait.
  *
  * <p>Jobs for a miner that is not reading are held back, and only the newest is sent once the socket is writable. After
  * a minute without a job, the protocol sends a keep-alive.
@@ -35,6 +40,8 @@ import org.jspecify.annotations.Nullable;
 public abstract class LoopConnection<J extends LoopJob> extends ProtocolHandler<J> {
     /** The keep-alive interval. Miners reconnect after 90 seconds without a message. */
     private static final long KEEP_ALIVE_NS = TimeUnit.MINUTES.toNanos(1);
+
+    private static final CompletableFuture<?> NO_CHECK = CompletableFuture.completedFuture(true);
 
     /** This connection's index in the loop's list. Maintained by the loop. */
     int index;
@@ -61,6 +68,8 @@ public abstract class LoopConnection<J extends LoopJob> extends ProtocolHandler<
      */
     private @Nullable MinerSession parkedSession;
 
+    private @Nullable Backlog backlog; // Created lazily, because the built-in authenticators need none.
+    private boolean toldToTryAgain;
     private long blockedSinceNs;
     private long lastJobSentNs;
     private boolean jobDeferred;
@@ -111,6 +120,7 @@ public abstract class LoopConnection<J extends LoopJob> extends ProtocolHandler<
         closing = true;
         loop.remove(this);
         loop.context().gate().leave(address);
+        abandonBacklog();
         release();
         guarded.close(loop.nowNs());
         out.release();
@@ -197,10 +207,13 @@ public abstract class LoopConnection<J extends LoopJob> extends ProtocolHandler<
             closeSlow();
             return;
         }
+        if (hasBacklog()) {
+            timeouts.excuse(nowNs);
+        }
         switch (timeouts.check(nowNs, isStarted(), mayBeIdle(), !suspended && hasPartialMessage())) {
             case SILENT ->
                 closeOnTimeout(
-                        isMiner() ? null : Misbehaviour.SLOW_HANDSHAKE,
+                        isMiner() || toldToTryAgain ? null : Misbehaviour.SLOW_HANDSHAKE,
                         isStarted() ? "timed out while idle" : "timed out before login");
             case SLOW_MESSAGE -> closeOnTimeout(Misbehaviour.SLOW_MESSAGE, "timed out in the middle of a message");
             case NO -> {
@@ -257,6 +270,10 @@ public abstract class LoopConnection<J extends LoopJob> extends ProtocolHandler<
 
     /** Returns whether the next message may be decoded. */
     public final boolean isReady() {
+        return canHandleRequest() && (backlog == null || backlog.bytes() < limits.maxPendingInboundBytes());
+    }
+
+    private boolean canHandleRequest() {
         return !closing
                 && inFlightSubmits < limits.maxInFlightSubmits()
                 && hasRoom()
@@ -273,6 +290,91 @@ public abstract class LoopConnection<J extends LoopJob> extends ProtocolHandler<
     protected final void countMessage() {
         timeouts.onMessage();
         rateLimiter.onRequest(loop.nowNs());
+    }
+
+    // ---- logins
+
+    /** Returns whether requests are waiting for a login check. */
+    public final boolean hasBacklog() {
+        return backlog != null && !backlog.isEmpty();
+    }
+
+    /** Returns whether a request has to wait, for earlier requests or for its own login if it has one. */
+    protected final boolean mustWait(PeerGuard.@Nullable Attempt login) {
+        return hasBacklog() || (login != null && !login.check().isDone());
+    }
+
+    /** Handles a request after all earlier ones, which may be immediately. */
+    public final void inTurn(int bytes, Runnable handle) {
+        inTurn(bytes, null, handle, () -> {});
+    }
+
+    /**
+     * Handles a request after all earlier ones, once its login has been checked.
+     *
+     * @param bytes the size of what the request holds meanwhile
+     * @param abandon runs instead of {@code handle} if the connection closes first
+     */
+    public final void inTurn(int bytes, PeerGuard.@Nullable Attempt login, Runnable handle, Runnable abandon) {
+        if (mustWait(login)) {
+            backlog().addLast(bytes, login == null ? NO_CHECK : resumeAfter(login), handle, abandon);
+        } else {
+            handle.run();
+        }
+    }
+
+    /** Continues the request that is being handled once its login has been checked, ahead of all later requests. */
+    protected final void continueAfter(PeerGuard.Attempt login, Runnable rest) {
+        if (login.check().isDone()) {
+            rest.run();
+        } else {
+            backlog().addFirst(resumeAfter(login), rest);
+        }
+    }
+
+    private Backlog backlog() {
+        if (backlog == null) {
+            backlog = new Backlog();
+        }
+        return backlog;
+    }
+
+    private CompletableFuture<?> resumeAfter(PeerGuard.Attempt login) {
+        var unused = login.check().thenRun(() -> loop.execute(this::onLoginChecked));
+        return login.check();
+    }
+
+    private void onLoginChecked() {
+        if (closing) {
+            return;
+        }
+        try {
+            loop.beginTurn();
+            decodeAndThrottle(null);
+            flushAndResume();
+        } catch (RuntimeException | Error e) {
+            fail(e);
+        }
+    }
+
+    /** The miner has done its part, so it gets time for another attempt, and no penalty if it makes none. */
+    final void onLoginUnavailable() {
+        toldToTryAgain = true;
+        timeouts.restartHandshake(loop.nowNs());
+    }
+
+    private boolean isBacklogDue() {
+        return backlog != null && backlog.isNextReady() && canHandleRequest();
+    }
+
+    private void abandonBacklog() {
+        try {
+            if (backlog != null) {
+                backlog.abandonAll();
+            }
+        } catch (RuntimeException | Error e) { // The sessions must still be released.
+            fail(e);
+        }
     }
 
     // ---- shares
@@ -321,6 +423,10 @@ public abstract class LoopConnection<J extends LoopJob> extends ProtocolHandler<
 
     private void decodeAndThrottle(@Nullable ByteBuf bytes) {
         decode(bytes);
+        while (isBacklogDue()) {
+            backlog().handleNext();
+            decode(null); // The backlog may have been full.
+        }
         boolean ready = isReady();
         if (!ready && !suspended) {
             suspended = true;
@@ -338,7 +444,7 @@ public abstract class LoopConnection<J extends LoopJob> extends ProtocolHandler<
      */
     protected final void flushAndResume() {
         flush();
-        while (suspended && isReady()) {
+        while (suspended && (isReady() || isBacklogDue())) {
             decodeAndThrottle(null);
             flush();
         }

@@ -11,10 +11,12 @@ import io.otedama.security.StrikeVerdict;
 import io.otedama.session.MinerSession;
 import io.otedama.session.Worker;
 import io.otedama.share.ShareVerdict;
+import io.otedama.spi.Admission;
 import io.otedama.stratum.transport.Rejections;
 import io.otedama.stratum.transport.StratumLimits;
 import java.util.Locale;
 import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -46,9 +48,45 @@ public final class PeerGuard {
      * The login is rejected.
      *
      * @param reason a message for the miner, which is also logged
-     * @param banned true if the guard rejected it, false if the pool does not accept the name
      */
-    public record Rejected(String reason, boolean banned) implements Login {}
+    public record Rejected(String reason, Cause cause) implements Login {}
+
+    /** Why a login is rejected. */
+    public enum Cause {
+        /** The pool does not accept the name or password. */
+        INVALID,
+        BANNED,
+        /** The login could not be checked, so the miner should try again. */
+        UNAVAILABLE
+    }
+
+    /** A login whose check has begun. */
+    public final class Attempt {
+        private final MinerSession session;
+        private final String user;
+        private final String password;
+        private final @Nullable String ban;
+        private final CompletableFuture<Admission> check;
+
+        private Attempt(MinerSession session, String user, String password) {
+            this.session = session;
+            this.user = user;
+            this.password = password;
+            this.ban = guarded.refusal(user);
+            this.check = ban == null
+                    ? session.checkLogin(user, password)
+                    : CompletableFuture.completedFuture(Admission.refused(ban));
+        }
+
+        CompletableFuture<Admission> check() {
+            return check;
+        }
+
+        /** Logs the worker in. Blocks until the check is complete, which {@link LoopConnection#inTurn} avoids. */
+        public Login finish() {
+            return ban == null ? login(session, user, password, check.join()) : rejectLogin(user, ban, Cause.BANNED);
+        }
+    }
 
     private final GuardedConnection guarded;
     private final LoopConnection<?> connection;
@@ -63,40 +101,42 @@ public final class PeerGuard {
     }
 
     /**
-     * Checks a login against the guard's bans, then authorizes it with the pool. A banned worker is therefore notified
+     * Checks a login against the guard's bans, then starts the pool's check. A banned worker is therefore notified
      * of its ban even if its login is also invalid.
      */
-    public Login login(MinerSession session, String user, String password) {
-        String ban = guarded.refusal(user);
-        if (ban != null) {
-            return rejectLogin(user, ban, true);
-        }
-        Worker worker = session.authorize(user, password);
+    public Attempt beginLogin(MinerSession session, String user, String password) {
+        return new Attempt(session, user, password);
+    }
+
+    private Login login(MinerSession session, String user, String password, Admission checked) {
+        Worker worker = session.authorize(user, password, checked);
         if (worker == null) {
             if (session.isLoginFailed()) {
                 applyStep(guarded.onFailedLogin(), null, Misbehaviour.FAILED_LOGIN);
+            } else if (checked instanceof Admission.Refused) {
+                connection.onLoginUnavailable();
+                return rejectLogin(user, session.refusal(), Cause.UNAVAILABLE);
             }
-            return rejectLogin(user, session.refusal(), false);
+            return rejectLogin(user, session.refusal(), Cause.INVALID);
         }
         String name = worker.displayName();
         // The canonical spellings may be banned too; a stored ban may include merged-mining addresses.
-        if (!name.equals(user)) {
-            ban = guarded.refusal(name);
-        }
+        String ban = name.equals(user) ? null : guarded.refusal(name);
         if (ban == null && !worker.name().equals(name) && !worker.name().equals(user)) {
             ban = guarded.refusal(worker.name());
         }
         GuardedWorker admitted = ban == null ? guarded.worker(name) : null;
         if (admitted == null) {
-            return rejectLogin(user, Objects.requireNonNullElse(ban, "worker is banned from this address"), true);
+            return rejectLogin(
+                    user, Objects.requireNonNullElse(ban, "worker is banned from this address"), Cause.BANNED);
         }
         loop.context().log().unclearWish(MinerPassword.hideIn(user), connection.remoteAddress(), session.remark());
         return new Admitted(worker, admitted);
     }
 
-    private Rejected rejectLogin(String user, String reason, boolean banned) {
+    private Rejected rejectLogin(String user, String reason, Cause cause) {
         logRejectedLogin(user, reason);
-        return new Rejected(reason, banned);
+        return new Rejected(reason, cause);
     }
 
     /** Logs a rejected login, because many miners do not display why they cannot mine. */

@@ -17,7 +17,8 @@ public final class ConnectionTimeouts {
     }
 
     private final StratumLimits limits;
-    private final long connectedNs;
+    private long handshakeSinceNs;
+    private long checkedNs;
     private long lastReadNs;
     private long messages;
     private long messagesBefore;
@@ -25,7 +26,8 @@ public final class ConnectionTimeouts {
 
     public ConnectionTimeouts(StratumLimits limits, long nowNs) {
         this.limits = limits;
-        this.connectedNs = nowNs;
+        this.handshakeSinceNs = nowNs;
+        this.checkedNs = nowNs;
         this.lastReadNs = nowNs;
         this.messageSinceNs = nowNs;
     }
@@ -40,6 +42,18 @@ public final class ConnectionTimeouts {
         messages++;
     }
 
+    /** Does not count the time since the last {@link #check}, because the peer is waiting for the pool. */
+    public void excuse(long nowNs) {
+        handshakeSinceNs += nowNs - checkedNs;
+        lastReadNs = nowNs;
+    }
+
+    /** Gives the peer the whole handshake timeout again. */
+    public void restartHandshake(long nowNs) {
+        handshakeSinceNs = nowNs;
+        checkedNs = nowNs;
+    }
+
     /**
      * Returns the timeout that has been exceeded, if any. Call once a second.
      *
@@ -48,8 +62,9 @@ public final class ConnectionTimeouts {
      * @param hasPartialMessage whether a message has been partly received
      */
     public Timeout check(long nowNs, boolean loggedIn, boolean mayBeIdle, boolean hasPartialMessage) {
+        checkedNs = nowNs;
         if ((!mayBeIdle && hasElapsed(lastReadNs, limits.idleMillis(), nowNs))
-                || (!loggedIn && hasElapsed(connectedNs, limits.handshakeMillis(), nowNs))) {
+                || (!loggedIn && hasElapsed(handshakeSinceNs, limits.handshakeMillis(), nowNs))) {
             return Timeout.SILENT;
         }
         return isStuck(hasPartialMessage, nowNs) ? Timeout.SLOW_MESSAGE : Timeout.NO;

@@ -88,6 +88,10 @@ final class SubmitFields {
         return null;
     }
 
+    boolean isFromOneOf(AuthorizedWorkers workers) {
+        return workers.find(bytes, from[WORKER], to[WORKER]) != null;
+    }
+
     private long jobNumber() {
         int digits = length(JOB);
         if (digits < 1 || digits > MAX_JOB_DIGITS || (bytes[from[JOB]] == '0' && digits > 1)) {

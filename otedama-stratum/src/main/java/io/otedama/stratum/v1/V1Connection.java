@@ -19,6 +19,7 @@ import io.otedama.stratum.transport.LineDecoder;
 import io.otedama.stratum.transport.LineSink;
 import io.otedama.stratum.transport.StratumLimits;
 import java.net.InetAddress;
+import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -35,6 +36,7 @@ import org.jspecify.annotations.Nullable;
  * miner is sent a message and disconnected.
  */
 final class V1Connection extends LoopConnection<EncodedJob> implements LineSink, MinerConnection {
+    private static final String AUTHORIZE = "mining.authorize";
     private static final String SUGGEST_PREFIX = "mining.suggest_difficulty(";
 
     private final V1Loop loop;
@@ -80,29 +82,51 @@ final class V1Connection extends LoopConnection<EncodedJob> implements LineSink,
     @Override
     public void onLine(byte[] line, int length) {
         countMessage();
-        if (loop.scanner.scan(line, length, loop.id, loop.fields)) {
-            submit(out.ids().token(loop.id, line));
+        V1Request request = read(line, length);
+        PeerGuard.Attempt login = request == null ? null : beginLogin(request);
+        // The share of a worker that is logged in depends on no waiting request, and may be a block.
+        if (!mustWait(login) || (request == null && started && loop.fields.isFromOneOf(workers))) {
+            onRequest(request, login, line);
         } else {
-            V1Request request = loop.parser.parse(line, length, loop.id);
-            onRequest(request, out.ids().token(loop.id, line));
+            hold(Arrays.copyOf(line, length), login);
         }
     }
 
-    private void onRequest(V1Request request, long token) {
-        String problem = request.problem();
-        if (problem == null && request.method().equals("mining.submit")) {
-            problem = V1RequestParser.submitFields(request.params(), loop.fields);
-            if (problem == null) {
-                submit(token); // The id stays reserved until the verdict arrives.
-                return;
+    /** Keeps the line rather than the parsed request, which can be far larger. */
+    private void hold(byte[] line, PeerGuard.@Nullable Attempt login) {
+        inTurn(line.length, login, () -> onRequest(read(line, line.length), login, line), () -> {
+            if (started && session != null && read(line, line.length) == null) {
+                shares.tryAsBlock(session);
             }
+        });
+    }
+
+    /** Parses a line, and leaves its id in the loop. Returns null for a share, whose fields are in the loop too. */
+    private @Nullable V1Request read(byte[] line, int length) {
+        if (loop.scanner.scan(line, length, loop.id, loop.fields)) {
+            return null;
         }
+        V1Request request = loop.parser.parse(line, length, loop.id);
+        if (request.problem() != null || !request.method().equals("mining.submit")) {
+            return request;
+        }
+        String problem = V1RequestParser.submitFields(request.params(), loop.fields);
+        return problem == null ? null : V1Request.malformed(problem);
+    }
+
+    private void onRequest(@Nullable V1Request request, PeerGuard.@Nullable Attempt login, byte[] line) {
+        long token = out.ids().token(loop.id, line);
+        if (request == null) {
+            submit(token); // The id stays reserved until the verdict arrives.
+            return;
+        }
+        String problem = request.problem();
         if (problem != null) {
             rejectMalformed(token, problem);
         } else {
             sawValidRequest = true;
             if (!request.isResponse()) {
-                handle(request, token);
+                handle(request, login, token);
             }
         }
         out.ids().release(token);
@@ -178,13 +202,13 @@ final class V1Connection extends LoopConnection<EncodedJob> implements LineSink,
 
     // ---- methods
 
-    private void handle(V1Request request, long token) {
+    private void handle(V1Request request, PeerGuard.@Nullable Attempt login, long token) {
         String method = request.method();
         switch (method) {
             case "mining.configure" ->
                 withSession(token, activeSession -> configure(activeSession, request.params(), token));
             case "mining.subscribe" -> withSession(token, activeSession -> subscribe(activeSession, request, token));
-            case "mining.authorize" -> withSession(token, activeSession -> authorize(activeSession, request, token));
+            case AUTHORIZE -> authorize(request.text(0), login, token);
             case "mining.suggest_difficulty" ->
                 withSession(
                         token,
@@ -217,17 +241,26 @@ final class V1Connection extends LoopConnection<EncodedJob> implements LineSink,
      * accepts no more sessions.
      */
     private void withSession(long token, Consumer<MinerSession> handler) {
+        MinerSession activeSession = openSession();
+        if (activeSession == null) {
+            rejectAsFull(token);
+        } else {
+            handler.accept(activeSession);
+        }
+    }
+
+    private @Nullable MinerSession openSession() {
         if (session == null) {
             session = loop.lane().connect(this, port);
         }
-        if (session == null) {
-            guard().logRejection("the pool is stopping or has no free extranonce1");
-            out.reply(token, V1Replies.POOL_FULL);
-            loop.context().metrics().rejected.increment();
-            drop();
-        } else {
-            handler.accept(session);
-        }
+        return session;
+    }
+
+    private void rejectAsFull(long token) {
+        guard().logRejection("the pool is stopping or has no free extranonce1");
+        out.reply(token, V1Replies.POOL_FULL);
+        loop.context().metrics().rejected.increment();
+        drop();
     }
 
     private void configure(MinerSession activeSession, JsonNode params, long token) {
@@ -254,8 +287,24 @@ final class V1Connection extends LoopConnection<EncodedJob> implements LineSink,
         startIfReady();
     }
 
-    private void authorize(MinerSession activeSession, V1Request request, long token) {
-        String rejection = login(activeSession, request.text(0), request.text(1));
+    /** Returns null if the request is not a login, or if there is no room for its session or its worker. */
+    private PeerGuard.@Nullable Attempt beginLogin(V1Request request) {
+        MinerSession activeSession = request.method().equals(AUTHORIZE) ? openSession() : null;
+        return activeSession != null && hasRoomFor(request.text(0))
+                ? guard().beginLogin(activeSession, request.text(0), request.text(1))
+                : null;
+    }
+
+    private boolean hasRoomFor(String user) {
+        return workers.count() < loop.context().limits().maxWorkers() || workers.contains(user);
+    }
+
+    private void authorize(String user, PeerGuard.@Nullable Attempt attempt, long token) {
+        if (session == null) {
+            rejectAsFull(token);
+            return;
+        }
+        String rejection = login(session, user, attempt);
         out.reply(token, rejection == null ? V1Replies.TRUE : V1Replies.loginRejected(rejection));
         if (rejection == null) {
             startIfReady();
@@ -263,16 +312,20 @@ final class V1Connection extends LoopConnection<EncodedJob> implements LineSink,
     }
 
     /** Logs a worker in. Returns the reason for rejecting it, or null on success. */
-    private @Nullable String login(MinerSession activeSession, String user, String password) {
+    private @Nullable String login(MinerSession activeSession, String user, PeerGuard.@Nullable Attempt attempt) {
         PeerGuard guard = guard();
         int maxWorkers = loop.context().limits().maxWorkers();
-        if (workers.count() >= maxWorkers && !workers.contains(user)) {
+        if (attempt == null || !hasRoomFor(user)) {
             return logRejectedLogin(user, "more than " + maxWorkers + " workers on one connection");
         }
-        PeerGuard.Login login = guard.login(activeSession, user, password);
-        if (!(login instanceof PeerGuard.Admitted admitted)) {
-            return ((PeerGuard.Rejected) login).reason();
+        PeerGuard.Login login = attempt.finish();
+        if (login instanceof PeerGuard.Rejected rejected) {
+            if (rejected.cause() == PeerGuard.Cause.UNAVAILABLE) {
+                shares.excuseUnknownWorkers();
+            }
+            return rejected.reason();
         }
+        PeerGuard.Admitted admitted = (PeerGuard.Admitted) login;
         EncodedJob job = loop.currentJob();
         String tooLarge = subscribed && job != null ? activeSession.refusalOf(job.job()) : null;
         if (tooLarge != null || workers.contains(user)) {

@@ -30,6 +30,9 @@ final class V1Shares {
     private final PeerGuard guard;
     private final V1Connection connection;
 
+    /** Whether a login could not be checked. A proxy may send that worker's shares regardless, through no fault of its own. */
+    private boolean excusesUnknownWorkers;
+
     V1Shares(V1Loop loop, V1Outbound out, AuthorizedWorkers workers, V1Connection connection) {
         this.connection = connection;
         this.guard = connection.guard();
@@ -60,11 +63,27 @@ final class V1Shares {
         }
     }
 
-    private void submit(MinerSession session, ShareSubmission submission, long token) {
+    void excuseUnknownWorkers() {
+        excusesUnknownWorkers = true;
+    }
+
+    /** Submits the share in the loop's fields only if it solves a block, and does not respond. */
+    void tryAsBlock(MinerSession session) {
+        if (loop.fields.read(workers, loop.submission) == null) {
+            padExtranonce(session, loop.submission);
+            loop.lane().tryAsBlock(session, loop.submission);
+        }
+    }
+
+    private static void padExtranonce(MinerSession session, ShareSubmission submission) {
         if (submission.extranonce2Size == session.firmware().extranonce2Bytes(session.extranonce2Size())) {
             // Include the zero bytes that were sent to the miner as part of extranonce1.
             submission.extranonce2Size = session.extranonce2Size();
         }
+    }
+
+    private void submit(MinerSession session, ShareSubmission submission, long token) {
+        padExtranonce(session, submission);
         int workerIndex = submission.worker == null ? NO_WORKER : workers.lastFoundIndex();
         GuardedWorker worker = workerIndex == NO_WORKER ? null : workers.guarded(workerIndex);
         if (worker != null && worker.isBanned()) {
@@ -88,10 +107,10 @@ final class V1Shares {
     }
 
     private void reportToGuard(int workerIndex, ShareVerdict verdict) {
-        if (workerIndex == NO_WORKER) {
-            guard.reportMisbehaviour(Misbehaviour.FAILED_LOGIN);
-        } else {
+        if (workerIndex != NO_WORKER) {
             guard.onVerdict(workers.guarded(workerIndex), verdict);
+        } else if (!excusesUnknownWorkers) {
+            guard.reportMisbehaviour(Misbehaviour.FAILED_LOGIN);
         }
     }
 

@@ -19,6 +19,15 @@ interface Dialog {
      */
     boolean onMessage(MessageReader message) throws FrameException;
 
+    /**
+     * Returns whether a message may be handled while earlier ones wait for a login check.
+     *
+     * @param message may be read from
+     */
+    default boolean mayOvertake(MessageReader message) throws FrameException {
+        return false;
+    }
+
     /** Lets shares name their workers from now on. Returns false if this subprotocol has no shares. */
     default boolean enableWorkerNames() {
         return false;

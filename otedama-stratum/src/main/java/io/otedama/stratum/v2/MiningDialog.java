@@ -37,6 +37,8 @@ final class MiningDialog implements Dialog {
     private static final String POOL_FULL = "pool-takes-no-more-channels";
     private static final String ADDRESS_FULL = "too-many-channels-from-this-address";
     private static final String WORKER_BANNED = "worker-banned";
+    private static final String TRY_AGAIN = "login-unavailable-try-again";
+    private static final String TOO_MANY_CHANNELS = "too-many-channels";
     private static final String COINBASE_TOO_LARGE = "coinbase-too-large-for-firmware";
 
     private final V2Loop loop;
@@ -97,6 +99,17 @@ final class MiningDialog implements Dialog {
         return true;
     }
 
+    /** An open channel depends on no login. A request for a new one only starts its check, and gets its response in turn. */
+    @Override
+    public boolean mayOvertake(MessageReader message) throws FrameException {
+        return switch (message.type()) {
+            case OPEN_STANDARD_MINING_CHANNEL, OPEN_EXTENDED_MINING_CHANNEL -> true;
+            case SUBMIT_SHARES_STANDARD, SUBMIT_SHARES_EXTENDED, UPDATE_CHANNEL, CLOSE_CHANNEL, SET_CUSTOM_MINING_JOB ->
+                channels.find(message.u32("channel_id")) != null;
+            default -> false;
+        };
+    }
+
     @Override
     public boolean enableWorkerNames() {
         workerNames = new WorkerNameDecoder();
@@ -129,7 +142,7 @@ final class MiningDialog implements Dialog {
 
     private void open(OpenStandardMiningChannel request) {
         if (selectsWork) {
-            reject(request.requestId(), ErrorCodes.STANDARD_CHANNELS_NOT_SUPPORTED_FOR_CUSTOM_WORK);
+            rejectInTurn(request.requestId(), ErrorCodes.STANDARD_CHANNELS_NOT_SUPPORTED_FOR_CUSTOM_WORK);
         } else {
             open(request.requestId(), false, request.userIdentity(), request.nominalHashRate(), request.maxTarget(), 0);
         }
@@ -137,7 +150,7 @@ final class MiningDialog implements Dialog {
 
     private void open(OpenExtendedMiningChannel request) {
         if (jobs.standardJobsOnly) {
-            reject(request.requestId(), ErrorCodes.EXTENDED_CHANNELS_NOT_SUPPORTED_FOR_STANDARD_JOBS);
+            rejectInTurn(request.requestId(), ErrorCodes.EXTENDED_CHANNELS_NOT_SUPPORTED_FOR_STANDARD_JOBS);
         } else {
             int minExtranonceSize = request.minExtranonceSize();
             open(
@@ -154,16 +167,24 @@ final class MiningDialog implements Dialog {
     private void open(
             long requestId, boolean extended, String user, float hashrate, Target maxTarget, int minExtranonceSize) {
         if (!isValidHashrate(hashrate)) {
-            reject(requestId, ErrorCodes.INVALID_NOMINAL_HASHRATE);
+            rejectInTurn(requestId, ErrorCodes.INVALID_NOMINAL_HASHRATE);
         } else if (channels.isFull()) {
-            reject(requestId, "too-many-channels");
+            rejectInTurn(requestId, TOO_MANY_CHANNELS);
         } else {
             MiningChannel channel = new MiningChannel(channels.nextId(), extended, selectsWork, connection);
             channel.maxTarget = maxTarget;
-            if (admit(requestId, channel, user)) {
-                prepare(channel, hashrate, maxTarget);
-                completeOpen(requestId, channel, minExtranonceSize);
+            MinerSession session = connect(requestId, channel);
+            if (session == null) {
+                return;
             }
+            PeerGuard.Attempt login = connection.guard().beginLogin(session, user, "");
+            Runnable finish = () -> {
+                if (admit(requestId, channel, session, login)) {
+                    prepare(channel, hashrate, maxTarget);
+                    completeOpen(requestId, channel, minExtranonceSize);
+                }
+            };
+            connection.inTurn(user.length(), login, finish, () -> disconnect(session));
         }
     }
 
@@ -183,30 +204,39 @@ final class MiningDialog implements Dialog {
         return minExtranonceSize <= channel.extranonceSize();
     }
 
-    /** Gives the channel a slot, a session and a worker. On failure, responds to the request and returns false. */
-    private boolean admit(long requestId, MiningChannel channel, String user) {
+    /** Gives the channel a slot and a session. On failure, responds to the request and returns null. */
+    private @Nullable MinerSession connect(long requestId, MiningChannel channel) {
         AddressVerdict verdict = loop.shared.gate().enter(connection.address());
         if (verdict != AddressVerdict.ADMITTED) {
-            reject(requestId, verdict == AddressVerdict.ADDRESS_FULL ? ADDRESS_FULL : POOL_FULL);
-            return false;
+            rejectInTurn(requestId, verdict == AddressVerdict.ADDRESS_FULL ? ADDRESS_FULL : POOL_FULL);
+            return null;
         }
         boolean withinRateLimit = loop.context().guard().admitChannel(connection.address());
         MinerSession session = withinRateLimit ? loop.lane().connect(channel, connection.port) : null;
         if (session == null) {
             loop.shared.gate().leave(connection.address());
-            reject(requestId, withinRateLimit ? POOL_FULL : "channels-opened-too-fast");
+            rejectInTurn(requestId, withinRateLimit ? POOL_FULL : "channels-opened-too-fast");
+        }
+        return session;
+    }
+
+    /** Gives the channel its worker. On failure, ends the session, responds to the request and returns false. */
+    private boolean admit(long requestId, MiningChannel channel, MinerSession session, PeerGuard.Attempt attempt) {
+        if (channels.isFull()) { // Other channels have opened during the check.
+            disconnect(session);
+            reject(requestId, TOO_MANY_CHANNELS);
             return false;
         }
-        PeerGuard.Login login = connection.guard().login(session, user, "");
+        PeerGuard.Login login = attempt.finish();
         if (login instanceof PeerGuard.Admitted admitted) {
             channel.open(session, admitted);
             return true;
         }
         disconnect(session);
-        if (((PeerGuard.Rejected) login).banned()) {
-            rejectBanned(requestId, channel);
-        } else {
-            reject(requestId, ErrorCodes.UNKNOWN_USER);
+        switch (((PeerGuard.Rejected) login).cause()) {
+            case BANNED -> rejectOneMiner(requestId, channel, WORKER_BANNED);
+            case UNAVAILABLE -> rejectOneMiner(requestId, channel, TRY_AGAIN);
+            case INVALID -> reject(requestId, ErrorCodes.UNKNOWN_USER);
         }
         return false;
     }
@@ -259,21 +289,21 @@ final class MiningDialog implements Dialog {
     }
 
     /**
-     * Rejects a banned worker's channel. If the connection has other channels, the channel is opened and closed at
+     * Rejects a channel for the time being. If the connection has other channels, the channel is opened and closed at
      * once, without a session: translators leave a pool that rejects a channel and take all their miners with them, but
      * disconnect only the affected miner when a channel is closed.
      */
-    private void rejectBanned(long requestId, MiningChannel banned) {
+    private void rejectOneMiner(long requestId, MiningChannel channel, String code) {
         if (channels.isEmpty()) {
-            reject(requestId, WORKER_BANNED);
+            reject(requestId, code);
             return;
         }
 
         int extranonce1Size = channels.first().session().extranonce1Size();
         int extranonce2Size = WideCoinbase.EXTRANONCE2_BYTES;
-        byte[] prefix = new byte[banned.extended ? extranonce1Size : extranonce1Size + extranonce2Size];
-        sendOpenSuccess(requestId, banned, banned.maxTarget, extranonce2Size, prefix, ChannelTable.WIDE_GROUP);
-        out.send(new CloseChannel(banned.id, WORKER_BANNED));
+        byte[] prefix = new byte[channel.extended ? extranonce1Size : extranonce1Size + extranonce2Size];
+        sendOpenSuccess(requestId, channel, channel.maxTarget, extranonce2Size, prefix, ChannelTable.WIDE_GROUP);
+        out.send(new CloseChannel(channel.id, code));
     }
 
     /** Sends the success response for an opened channel. */
@@ -316,6 +346,10 @@ final class MiningDialog implements Dialog {
             jobs.send(channel, job.job()); // The target was already sent in the success response.
             connection.resetKeepAlive();
         }
+    }
+
+    private void rejectInTurn(long requestId, String code) {
+        connection.inTurn(0, () -> reject(requestId, code));
     }
 
     private void reject(long requestId, String code) {

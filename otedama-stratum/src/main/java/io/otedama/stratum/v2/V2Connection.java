@@ -34,6 +34,7 @@ import io.otedama.stratum.v2.message.Protocol;
 import io.otedama.stratum.v2.message.SetupFlags;
 import io.otedama.stratum.v2.message.WorkerNameDecoder;
 import java.net.InetAddress;
+import java.util.Arrays;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -111,6 +112,24 @@ final class V2Connection extends LoopConnection<LoopJob> implements FrameSink {
     public void onFrame(int extensionType, int messageType, byte[] payload, int offset, int length) {
         countMessage();
         awaitingFirstMessage = false;
+        if (hasBacklog() && !mayOvertake(extensionType, messageType, payload, offset, length)) {
+            byte[] copy = Arrays.copyOfRange(payload, offset, offset + length);
+            inTurn(length, () -> handle(extensionType, messageType, copy, 0, length));
+        } else {
+            handle(extensionType, messageType, payload, offset, length);
+        }
+    }
+
+    private boolean mayOvertake(int extensionType, int messageType, byte[] payload, int offset, int length) {
+        try {
+            return dialog.mayOvertake(
+                    reader.wrap(MessageType.require(extensionType, messageType), payload, offset, length));
+        } catch (FrameException reportedInTurn) {
+            return false;
+        }
+    }
+
+    private void handle(int extensionType, int messageType, byte[] payload, int offset, int length) {
         int extension = FrameHeader.extensionId(extensionType);
         if (extension != FrameHeader.CORE && extension != ExtensionMessages.ID) {
             return; // The specification says to discard messages of an extension that was not negotiated.

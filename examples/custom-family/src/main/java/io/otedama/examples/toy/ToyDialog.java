@@ -23,7 +23,7 @@ final class ToyDialog implements LineDialog {
     public void onLine(String line) {
         String[] words = line.split(" ", -1);
         if (words.length == 2 && words[0].equals("login")) {
-            link.login(words[1], "", "").ifPresent(reason -> link.send("rejected " + reason));
+            link.login(words[1], "", "", rejection -> rejection.ifPresent(reason -> link.send("rejected " + reason)));
         } else if (words.length == 3 && words[0].equals("share") && words[1].matches("[0-9]{1,18}")) {
             byte[] nonce = words[2].getBytes(StandardCharsets.US_ASCII);
             link.submit(Long.parseLong(words[1]), nonce, verdict -> link.send(verdict.message()));
