@@ -131,6 +131,8 @@
     <test.unit.forks>1</test.unit.forks>
     <!-- test output goes to target/…-reports/CLASS-output.txt, so that failures stand out in the build log -->
     <test.output.file>true</test.output.file>
+    <!-- replaces ~/.cache, where JNA unpacks its native library -->
+    <test.cache>${project.build.directory}/cache</test.cache>
     <!-- shared test logging and timeouts; not packaged in any jar -->
     <test.settings>${maven.multiModuleProjectDirectory}/otedama-core/src/test/resources</test.settings>
     <!-- Netty watches every buffer, but records no access traces: that takes longer than the tests themselves -->
@@ -671,6 +673,9 @@
           <useModulePath>false</useModulePath>
           <argLine>${test.jvm.quick} ${test.day} ${test.jvm.args}</argLine>
           <forkCount>${test.unit.forks}</forkCount>
+          <environmentVariables>
+            <XDG_CACHE_HOME>${test.cache}</XDG_CACHE_HOME>
+          </environmentVariables>
           <includes>
             <include>**/*Test.java</include>
             <include>**/*Measurement.java</include>
@@ -693,6 +698,9 @@
           <useModulePath>false</useModulePath>
           <argLine>${test.jvm.quick} ${test.day} ${test.jvm.args}</argLine>
           <forkCount>${test.forks}</forkCount>
+          <environmentVariables>
+            <XDG_CACHE_HOME>${test.cache}</XDG_CACHE_HOME>
+          </environmentVariables>
           <includes>
             <include>**/*IT.java</include>
             <include>**/*Check.java</include>
