@@ -5,6 +5,7 @@ import io.otedama.chain.Hash256;
 import io.otedama.error.ErrorHandler;
 import io.otedama.internal.Log;
 import io.otedama.internal.Threads;
+import io.otedama.internal.Timeouts;
 import io.otedama.spi.BlockSubmitter;
 import io.otedama.spi.ComponentHealth;
 import io.otedama.spi.SubmitResult;
@@ -14,11 +15,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executor;
 import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -42,6 +45,9 @@ public final class BlockSender implements AutoCloseable {
     /** How long closing waits for submissions in progress. */
     private static final long CLOSE_WAIT_MS = 3_000;
 
+    /** The pause between single attempts, once a block's rapid retries have all failed. */
+    private static final long RETRY_INTERVAL_MS = 15_000;
+
     private static final Log LOG = Log.of(BlockSender.class);
 
     private final List<NodeSubmitter> nodes;
@@ -49,6 +55,8 @@ public final class BlockSender implements AutoCloseable {
     private final ErrorHandler errors;
     private final Log responseLog;
     private final BiConsumer<byte[], Runnable> onUndecided;
+    private final UnsubmittedBlocks unsubmitted = new UnsubmittedBlocks(System::nanoTime);
+    private final Executor retryTimer;
     private final ThreadPoolExecutor followUpExecutor =
             Threads.prestarted("otedama-block-follow-up", NodeSubmitter.MAX_WAITING);
     private final ThreadPoolExecutor listenerExecutor =
@@ -93,16 +101,21 @@ public final class BlockSender implements AutoCloseable {
             BlockArchive archive,
             ErrorHandler errors,
             BiConsumer<byte[], Runnable> onUndecided) {
-        this(nodes, archive, errors, onUndecided, LOG);
+        this(nodes, archive, errors, onUndecided, LOG, Timeouts.after(RETRY_INTERVAL_MS));
     }
 
-    /** @param responseLog receives each node's response to a block */
+    /**
+     * @param responseLog receives each node's response to a block
+     * @param retryTimer runs each task after the pause between two single attempts
+     */
     BlockSender(
             List<NodeSubmitter> nodes,
             BlockArchive archive,
             ErrorHandler errors,
             BiConsumer<byte[], Runnable> onUndecided,
-            Log responseLog) {
+            Log responseLog,
+            Executor retryTimer) {
+        this.retryTimer = retryTimer;
         this.responseLog = responseLog;
         this.nodes = nodes;
         this.archive = archive;
@@ -256,24 +269,17 @@ public final class BlockSender implements AutoCloseable {
             Runnable awaitPersisted,
             Consumer<SubmitResult> onResponse,
             Consumer<SubmissionReport> done) {
-        ResponseCollector responses = new ResponseCollector(hash, nodes.size(), onResponse, report -> {
-            if (!report.isSettled()) {
-                onUndecided.accept(bytes.get(), () -> submitToAll(hash, bytes, awaitPersisted, onResponse, done));
-            }
-            done.accept(report);
-        });
-        for (NodeSubmitter node : nodes) {
-            try {
-                node.submit(
-                        hash,
-                        submitter -> submitter.submit(bytes.get(), hash, awaitPersisted),
-                        response -> responses.add(node.name(), response),
-                        cause -> responses.onNodeFinished());
-            } catch (RejectedExecutionException e) {
-                errors.onError("block " + hash + ": the submission queue is full for " + node.name(), e, false);
-                responses.onNodeFinished();
-            }
-        }
+        new Delivery(hash, bytes, awaitPersisted, onResponse, done).start();
+    }
+
+    /** Reports a found block that cannot be passed to {@link #send} as a health problem. */
+    public void onUnsendable(Hash256 block, String cause) {
+        unsubmitted.add(block, cause, false);
+    }
+
+    /** Ends the problem of a block that is in the chain, although no node's response said so. */
+    void onInChain(Hash256 block) {
+        unsubmitted.remove(block);
     }
 
     private static void await(Future<?> persisted, long deadlineNs) {
@@ -286,13 +292,14 @@ public final class BlockSender implements AutoCloseable {
         }
     }
 
-    /** Returns the archive's problem, or null if there is none. */
+    /** Returns the problem of a submission or of the archive, or null if there is none. */
     public @Nullable ComponentHealth health() {
         ComponentHealth problem = archive.health();
         if (problem != null && archiveExecutor.getQueue().isEmpty() && !archiveExecutor.isShutdown()) {
             onArchiveThread(archive::recheck);
         }
-        return problem;
+        ComponentHealth submission = unsubmitted.health();
+        return submission == null ? problem : submission;
     }
 
     boolean isSubmittingTo(BlockSubmitter submitter) {
@@ -340,6 +347,93 @@ public final class BlockSender implements AutoCloseable {
         private void await() {
             BlockSender.await(queued, System.nanoTime() + NodeSubmitter.GIVE_UP_NS);
             BlockSender.await(persisted, deadlineNs);
+        }
+    }
+
+    /** One block on its way to the nodes, until one of them has it or all have rejected it. */
+    private final class Delivery {
+        private final Hash256 hash;
+        private final Supplier<byte[]> bytes;
+        private final Runnable awaitPersisted;
+        private final Consumer<SubmitResult> onResponse;
+        private final Consumer<SubmissionReport> done;
+        private final AtomicBoolean settled = new AtomicBoolean();
+        private volatile String lastFailure = "";
+
+        private Delivery(
+                Hash256 hash,
+                Supplier<byte[]> bytes,
+                Runnable awaitPersisted,
+                Consumer<SubmitResult> onResponse,
+                Consumer<SubmissionReport> done) {
+            this.hash = hash;
+            this.bytes = bytes;
+            this.awaitPersisted = awaitPersisted;
+            this.onResponse = onResponse;
+            this.done = done;
+        }
+
+        private void start() {
+            if (!settled.get()) {
+                submit(true, this::giveUp);
+            }
+        }
+
+        private void giveUp(SubmissionReport report) {
+            if (!isClosed() && !settled.get() && unsubmitted.add(hash, lastFailure, true)) {
+                LOG.error(
+                        "Could not submit block {}; now retrying every {} s: {}",
+                        hash,
+                        RETRY_INTERVAL_MS / 1_000,
+                        lastFailure);
+                retryLater();
+            }
+            errors.guard("block " + hash, () -> onUndecided.accept(bytes.get(), this::start));
+            done.accept(report);
+        }
+
+        /** Single attempts leave the nodes' threads free for the next block. */
+        private void retryLater() {
+            retryTimer.execute(() -> {
+                if (!isClosed() && unsubmitted.contains(hash)) {
+                    submit(false, report -> retryLater());
+                }
+            });
+        }
+
+        private void settle(SubmissionReport report) {
+            unsubmitted.remove(hash);
+            if (settled.compareAndSet(false, true)) {
+                done.accept(report);
+            }
+        }
+
+        private void submit(boolean retry, Consumer<SubmissionReport> onUnsettled) {
+            ResponseCollector responses = new ResponseCollector(hash, nodes.size(), onResponse, report -> {
+                if (report.isSettled()) {
+                    settle(report);
+                } else {
+                    onUnsettled.accept(report);
+                }
+            });
+            for (NodeSubmitter node : nodes) {
+                Consumer<String> onFailure = cause -> {
+                    lastFailure = cause;
+                    responses.onNodeFinished();
+                };
+                try {
+                    node.submit(
+                            hash,
+                            retry,
+                            submitter -> submitter.submit(bytes.get(), hash, awaitPersisted),
+                            response -> responses.add(node.name(), response),
+                            onFailure);
+                } catch (RejectedExecutionException e) {
+                    String cause = "the submission queue is full for " + node.name();
+                    errors.onError("block " + hash + ": " + cause, e, false);
+                    onFailure.accept(cause);
+                }
+            }
         }
     }
 

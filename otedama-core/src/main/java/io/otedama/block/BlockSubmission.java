@@ -131,6 +131,7 @@ public final class BlockSubmission implements SolutionSink, AutoCloseable {
             recent.remove(solution.blockHash());
             errors.onError("block " + solution.blockHash() + " could not be queued for submission", e, false);
         } catch (RuntimeException | Error e) {
+            sender.onUnsendable(solution.blockHash(), e.toString());
             errors.onError("block " + solution.blockHash(), e, false);
             sendNext(solution);
         }
@@ -155,6 +156,7 @@ public final class BlockSubmission implements SolutionSink, AutoCloseable {
     /** Reports that a node now serves templates on top of this block. Thread-safe. */
     public void onTip(Hash256 previousBlock) {
         siblings.onTip(previousBlock);
+        sender.onInChain(previousBlock);
         if (!sender.isClosed()) {
             undecided.take(previousBlock).forEach(Runnable::run);
         }
@@ -185,7 +187,7 @@ public final class BlockSubmission implements SolutionSink, AutoCloseable {
         sender.onArchiveThread(() -> SubmissionWarmUp.run(errors));
     }
 
-    /** Returns the archive's problem, or null if there is none. */
+    /** Returns the problem of a submission or of the archive, or null if there is none. */
     public @Nullable ComponentHealth health() {
         return sender.health();
     }

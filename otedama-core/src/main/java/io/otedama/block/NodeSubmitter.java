@@ -82,7 +82,17 @@ public final class NodeSubmitter {
      */
     public <T> void submit(
             Hash256 hash, Function<BlockSubmitter, T> attempt, Consumer<T> onResponse, Consumer<String> onGiveUp) {
-        executor.execute(new Attempts<>(hash, attempt, onResponse, onGiveUp));
+        submit(hash, true, attempt, onResponse, onGiveUp);
+    }
+
+    /** @param retry false to give up after one attempt */
+    <T> void submit(
+            Hash256 hash,
+            boolean retry,
+            Function<BlockSubmitter, T> attempt,
+            Consumer<T> onResponse,
+            Consumer<String> onGiveUp) {
+        executor.execute(new Attempts<>(hash, retry ? giveUpNs : 0, attempt, onResponse, onGiveUp));
     }
 
     /** The submission attempts for one block. */
@@ -91,13 +101,18 @@ public final class NodeSubmitter {
         private final Function<BlockSubmitter, T> attempt;
         private final Consumer<T> onResponse;
         private final Consumer<String> onGiveUp;
-        private final long deadlineNs = System.nanoTime() + giveUpNs;
+        private final long deadlineNs;
         private long backoffMs = INITIAL_BACKOFF_MS;
         private String lastError = "the pool is shutting down";
 
         private Attempts(
-                Hash256 hash, Function<BlockSubmitter, T> attempt, Consumer<T> onResponse, Consumer<String> onGiveUp) {
+                Hash256 hash,
+                long retryNs,
+                Function<BlockSubmitter, T> attempt,
+                Consumer<T> onResponse,
+                Consumer<String> onGiveUp) {
             this.hash = hash;
+            this.deadlineNs = System.nanoTime() + retryNs;
             this.attempt = attempt;
             this.onResponse = onResponse;
             this.onGiveUp = onGiveUp;
@@ -109,7 +124,7 @@ public final class NodeSubmitter {
                 if (tryDeliver()) {
                     return;
                 }
-                if (System.nanoTime() - deadlineNs > 0 || !Threads.sleep(backoffMs)) {
+                if (System.nanoTime() - deadlineNs >= 0 || !Threads.sleep(backoffMs)) {
                     break;
                 }
                 backoffMs = Math.min(backoffMs * 2, MAX_BACKOFF_MS);
@@ -127,7 +142,7 @@ public final class NodeSubmitter {
             }
             try {
                 onResponse.accept(response);
-            } catch (RuntimeException | Error e) { // The node has the block regardless.
+            } catch (Throwable e) { // The node has the block regardless.
                 LOG.error("Failed to process the response of {} to block {}", node.name(), hash, e);
             }
             return true;
@@ -145,7 +160,7 @@ public final class NodeSubmitter {
                 LOG.atLevel(lastError.equals(lastLoggedError) ? Level.DEBUG : Level.WARN)
                         .log("Could not submit block {} to {}; retrying: {}", hash, node.name(), lastError);
                 lastLoggedError = lastError;
-            } catch (RuntimeException | Error e) {
+            } catch (Throwable e) {
                 lastError = String.valueOf(e.getMessage());
                 LOG.error("Unexpected error while submitting block {} to {}", hash, node.name(), e);
             }

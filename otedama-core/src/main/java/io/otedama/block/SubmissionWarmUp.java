@@ -20,7 +20,7 @@ final class SubmissionWarmUp implements BlockSubmitter, BlockSender.Found {
         SubmissionWarmUp dummy = new SubmissionWarmUp();
         BlockArchive noArchive = new BlockArchive(null, BlockArchive.Content.BLOCKS, errors);
         try (BlockSender sender = new BlockSender(
-                List.of(new NodeSubmitter(dummy)), noArchive, errors, (block, resubmit) -> {}, Log.NONE)) {
+                List.of(new NodeSubmitter(dummy)), noArchive, errors, (block, resubmit) -> {}, Log.NONE, retry -> {})) {
             sender.send(dummy);
         }
     }

@@ -86,8 +86,13 @@ final class ChildBlocks {
     void submit(MergedWork work, byte[] proof, long jobNumber, int workerId) {
         lastBlockStatus = work.height() + " being submitted";
         unacceptedBlocks.incrementAndGet();
-        BlockClaim claim = listener.claim(chainIndex, work, jobNumber, workerId);
-        sender.send(new Solved(work.hash(), work.height(), proof, claim, work, this));
+        try {
+            BlockClaim claim = listener.claim(chainIndex, work, jobNumber, workerId);
+            sender.send(new Solved(work.hash(), work.height(), proof, claim, work, this));
+        } catch (RuntimeException | Error e) {
+            sender.onUnsendable(work.hash(), e.toString());
+            throw e;
+        }
     }
 
     /** A solved merge-mined block that is being submitted. */
@@ -108,7 +113,9 @@ final class ChildBlocks {
     /** Records a block as rejected without submitting it, because its proof failed the pool's own check. */
     void rejectInvalidProof(MergedWork work, String fault) {
         unacceptedBlocks.incrementAndGet();
-        onSubmitResult(work, new SubmitResult(Outcome.REJECTED, "its AuxPoW is invalid: '" + fault + "'"));
+        String reason = "its AuxPoW is invalid: '" + fault + "'";
+        sender.onUnsendable(work.hash(), reason);
+        onSubmitResult(work, new SubmitResult(Outcome.REJECTED, reason));
     }
 
     /** Resubmits and journals the blocks that a previous run left unfinished. */
@@ -166,7 +173,7 @@ final class ChildBlocks {
 
     ComponentHealth addToHealth(ComponentHealth health) {
         int unaccepted = unacceptedBlocks.get();
-        ComponentHealth archive = sender.health();
+        ComponentHealth sending = sender.health();
         ComponentHealth combined = health;
         if (health.status() == Status.UP && unaccepted >= MAX_UNACCEPTED) {
             combined = health.saying(
@@ -177,8 +184,8 @@ final class ChildBlocks {
                             "a merge-mined chain is not accepting the pool's blocks",
                             "Check that no other program requests merged-mining work from that daemon, and that it "
                                     + "allows submitauxblock.");
-        } else if (health.status() == Status.UP && archive != null) {
-            combined = health.saying(archive.status(), archive.detail()).becauseOf(archive);
+        } else if (health.status() == Status.UP && sending != null) {
+            combined = health.saying(sending.status(), sending.detail()).becauseOf(sending);
         }
         return combined.with("lastBlock", lastBlockStatus.strip()).with("untakenBlocks", unaccepted);
     }

@@ -71,6 +71,51 @@ class UnansweredBlockTest {
     }
 
     @Test
+    void givenUpBlockIsAHealthIssueUntilANodeHasIt() {
+        failures.set(1);
+        try (BlockSubmission submission = open()) {
+            submission.onSolution(solution);
+            await().until(() -> recorder.submitted.size() == 1);
+            assertThat(submission.health())
+                    .asString()
+                    .contains("BLOCK_UNSUBMITTED", solution.blockHash().toString(), "away");
+
+            submission.onTip(parent);
+            await().until(() -> recorder.submitted.size() == 2);
+            assertThat(submission.health()).isNull();
+        }
+    }
+
+    @Test
+    void issueEndsIfOnlyTheResponseWasLost() {
+        failures.set(1);
+        try (BlockSubmission submission = open()) {
+            submission.onSolution(solution);
+            await().until(() -> recorder.submitted.size() == 1);
+            assertThat(submission.health()).isNotNull();
+
+            submission.onTip(solution.blockHash());
+            assertThat(submission.health()).isNull();
+        }
+    }
+
+    @Test
+    void blockThatCannotBeSerialisedIsAHealthIssue() {
+        BlockAssembler broken = new BlockAssembler(
+                block -> {
+                    throw new NoClassDefFoundError("serialiser");
+                },
+                errors);
+        BlockMeters meters = new BlockMeters(metrics, PoolClock.system());
+        try (BlockSubmission submission =
+                new BlockSubmission(List.of(node), null, recorder, errors, meters, 0, broken)) {
+            submission.onSolution(solution);
+            await().until(() -> recorder.submitted.size() == 1);
+            assertThat(submission.health()).asString().contains("BLOCK_UNSUBMITTED", "serialiser");
+        }
+    }
+
+    @Test
     void blockRejectedByOneNodeIsResubmittedToRecoveredNode() {
         BlockSubmitter strict = new BlockSubmitter() {
             @Override
