@@ -8,6 +8,7 @@ import io.otedama.error.ErrorHandler;
 import io.otedama.error.MemoryShortage;
 import io.otedama.event.EventBus;
 import io.otedama.event.PoolEvent;
+import io.otedama.internal.GuardedErrors;
 import io.otedama.internal.Log;
 import io.otedama.internal.ThreadLabel;
 import io.otedama.internal.ThreadWatch;
@@ -86,13 +87,10 @@ public final class PoolLifecycle {
 
     /** Wraps the application's error handler so that a fatal error or a lasting heap shortage also stops the pool. */
     private ErrorHandler failFast() {
+        ErrorHandler handler = new GuardedErrors(settings.errorHandler);
         return (where, error, isFatal) -> {
             boolean fatal = isFatal || memory.isLasting(error, settings.clock.nanoTime());
-            try {
-                settings.errorHandler.onError(where, error, fatal);
-            } catch (RuntimeException | Error e) {
-                LOG.error("The error handler threw an exception while handling an error in {}", where, e);
-            }
+            handler.onError(where, error, fatal);
             if (fatal) {
                 Threads.expendable("otedama-failing", () -> fail(where)).start();
             }

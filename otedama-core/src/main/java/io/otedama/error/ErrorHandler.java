@@ -2,7 +2,8 @@ package io.otedama.error;
 
 /**
  * Receives failures that cannot be reported to a caller, such as an exception in a pipeline stage, a listener or a
- * background task. It may be called from any pool thread, and must not block or throw.
+ * background task. It may be called from any pool thread, and must not block. If it throws, the pool logs
+ * that and continues.
  */
 @FunctionalInterface
 public interface ErrorHandler {
@@ -23,10 +24,10 @@ public interface ErrorHandler {
     default void guard(String where, Runnable step) {
         try {
             step.run();
-        } catch (RuntimeException | Error e) {
+        } catch (Throwable e) {
             try {
                 onError(where, e, false);
-            } catch (RuntimeException | Error reportingFailure) {
+            } catch (Throwable reportingFailure) {
                 // Reporting failed too (out of memory, or a handler that throws). Keeping the thread alive matters
                 // more.
             }

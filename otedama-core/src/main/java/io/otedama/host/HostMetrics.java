@@ -28,7 +28,7 @@ public final class HostMetrics implements MetricsSink {
         return amount -> {
             try {
                 counter.add(amount);
-            } catch (RuntimeException | Error e) {
+            } catch (Throwable e) {
                 reportOnce(name, e);
             }
         };
@@ -40,7 +40,7 @@ public final class HostMetrics implements MetricsSink {
         return nanos -> {
             try {
                 recorder.record(nanos);
-            } catch (RuntimeException | Error e) {
+            } catch (Throwable e) {
                 reportOnce(name, e);
             }
         };
@@ -56,7 +56,7 @@ public final class HostMetrics implements MetricsSink {
     public Gauge series(Series series, DoubleSupplier value) {
         try {
             return guarded(series.name(), delegate.series(series, value));
-        } catch (RuntimeException | Error e) {
+        } catch (Throwable e) {
             reportOnce(series.name(), e);
             return () -> {};
         }
@@ -66,7 +66,7 @@ public final class HostMetrics implements MetricsSink {
         return () -> {
             try {
                 gauge.close();
-            } catch (RuntimeException | Error e) {
+            } catch (Throwable e) {
                 reportOnce(name, e);
             }
         };

@@ -9,6 +9,7 @@ import io.otedama.error.ErrorHandler;
 import io.otedama.error.MemoryShortage;
 import io.otedama.error.PoolException;
 import io.otedama.gateway.notify.Notifier;
+import io.otedama.internal.GuardedErrors;
 import io.otedama.internal.Log;
 import io.otedama.internal.Threads;
 import io.otedama.internal.VertxLibraries;
@@ -226,7 +227,7 @@ public record PoolAssembly(
         return settings.coin().openNode(settings.engine(), settings.upstreams(), (where, error, fatal) -> {
             errors.onError(where, error, fatal);
             if (handler != null) {
-                handler.onError(where, error, fatal);
+                new GuardedErrors(handler).onError(where, error, fatal);
             }
         });
     }

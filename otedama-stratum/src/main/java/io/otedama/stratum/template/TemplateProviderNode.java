@@ -4,6 +4,7 @@ import io.otedama.annotation.Internal;
 import io.otedama.chain.Network;
 import io.otedama.error.ConfigurationException;
 import io.otedama.error.ErrorHandler;
+import io.otedama.internal.GuardedErrors;
 import io.otedama.internal.Libraries;
 import io.otedama.internal.Log;
 import io.otedama.spi.BlockSubmitter;
@@ -65,11 +66,11 @@ public final class TemplateProviderNode implements CoinNode {
         this.relay = new TemplateRelay(
                 config,
                 clock,
-                errors,
+                new GuardedErrors(errors),
                 this::refresh,
                 RedundantTemplates.of(node.templates()),
                 () -> node.health().status() == Status.DOWN);
-        this.client = new TemplateProviderClient(config, clock, errors, relay);
+        this.client = new TemplateProviderClient(config, clock, new GuardedErrors(errors), relay);
         this.submitters = Stream.concat(Stream.of(client.submitter()), node.submitters().stream())
                 .toList();
         node.templates().subscribe(this::onNodeTemplate);
