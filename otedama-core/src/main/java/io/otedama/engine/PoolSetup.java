@@ -24,6 +24,7 @@ import io.otedama.host.NameAuthenticator;
 import io.otedama.host.OwnAccounts;
 import io.otedama.host.RegisteredOwners;
 import io.otedama.internal.ConfigChecks;
+import io.otedama.internal.MinimumVersion;
 import io.otedama.internal.SafeClose;
 import io.otedama.job.ExtranonceLayout;
 import io.otedama.job.FollowerConfig;
@@ -197,6 +198,7 @@ public final class PoolSetup implements Cloneable {
      */
     private void validate(@Nullable Network chain) {
         ConfigChecks checks = new ConfigChecks("");
+        checks.addAll(MinimumVersion.problems(PoolSetup.class, MinimumVersion.ENGINE));
         if (upstreams.usesOwnNodes()) {
             checks.require(node != null, "node", "is missing", "Pass a CoinNode to node(...)");
         } else {

@@ -1,9 +1,11 @@
 package io.otedama.internal;
 
+import io.otedama.error.ConfigProblem;
 import io.otedama.error.PoolException;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -70,22 +72,35 @@ public final class Libraries {
     }
 
     private static void checkNetty(Class<?> caller) {
-        if (caller.getModule().isNamed()) {
-            requireResolved(caller, "Netty", missing(caller, NETTY_JARS, NETTY_BASE));
-        }
-        Map<String, String> versions = nettyVersions(caller);
-        if (NETTY_BASE.stream().anyMatch(jar -> versions.getOrDefault(jar, "").matches("4\\.[01]\\..*"))
-                || !NETTY_CLASSES.stream().allMatch(name -> hasClass(caller, name))) {
-            throw new PoolException(
-                    "Otedama needs Netty 4.2, and the class path has " + describeNetty(caller) + ". " + NETTY_REMEDY);
-        }
-        if (Set.copyOf(versions.values()).size() > 1) {
+        nettyProblem(caller).ifPresent(Libraries::fail);
+        if (Set.copyOf(nettyVersions(caller).values()).size() > 1) {
             Log.of(caller)
                     .warn(
                             "Netty's jars should all have one version, but found {}. {}",
                             describeNetty(caller),
                             NETTY_REMEDY);
         }
+    }
+
+    /** Returns the problem of a Netty that is too old for any use. */
+    public static Optional<ConfigProblem> nettyProblem(Class<?> caller) {
+        if (caller.getModule().isNamed()) {
+            requireResolved(caller, "Netty", missing(caller, NETTY_JARS, NETTY_BASE));
+        }
+        Map<String, String> versions = nettyVersions(caller);
+        if (NETTY_BASE.stream().noneMatch(jar -> MinimumVersion.NETTY.isAbove(versions.getOrDefault(jar, "")))
+                && NETTY_CLASSES.stream().allMatch(name -> hasClass(caller, name))) {
+            return Optional.empty();
+        }
+        return Optional.of(new ConfigProblem(
+                "Netty",
+                "Otedama needs Netty " + MinimumVersion.NETTY.version() + " or later, and the class path has "
+                        + describeNetty(caller),
+                NETTY_REMEDY));
+    }
+
+    static void fail(ConfigProblem problem) {
+        throw new PoolException(problem.problem() + ". " + problem.remedy());
     }
 
     private static Map<String, String> nettyVersions(Class<?> caller) {
@@ -107,7 +122,11 @@ public final class Libraries {
         String found = nettyVersions(caller).entrySet().stream()
                 .map(jar -> jar.getKey() + " " + jar.getValue())
                 .collect(Collectors.joining(", "));
-        return found.isEmpty() ? "an older one or none" : found;
+        if (found.isEmpty()) { // a shaded jar
+            String version = FoundVersion.inMetadata(caller.getClassLoader(), MinimumVersion.NETTY.artifact());
+            return version.isEmpty() ? "an older one or none" : "netty-transport " + version;
+        }
+        return found;
     }
 
     /**

@@ -2,11 +2,8 @@ package io.otedama.internal;
 
 import io.otedama.error.ConfigProblem;
 import io.otedama.error.ConfigurationException;
-import java.io.IOException;
-import java.io.InputStream;
 import java.util.List;
 import java.util.Optional;
-import java.util.Properties;
 import java.util.stream.Collectors;
 
 /**
@@ -119,17 +116,8 @@ public enum OptionalLibrary {
 
     /** Reads Maven's descriptor, because the manifest of a fat jar has the application's version. */
     private static String ownVersion() {
-        String unknown = "VERSION";
-        Properties pom = new Properties();
-        try (InputStream in =
-                OptionalLibrary.class.getResourceAsStream("/META-INF/maven/io.otedama/otedama-core/pom.properties")) {
-            if (in != null) {
-                pom.load(in);
-            }
-            return pom.getProperty("version", unknown);
-        } catch (IOException e) {
-            return unknown;
-        }
+        String version = FoundVersion.inMetadata(OptionalLibrary.class.getClassLoader(), OTEDAMA + "otedama-core");
+        return version.isEmpty() ? "VERSION" : version;
     }
 
     public boolean isPresent(Class<?> caller) {
@@ -144,8 +132,43 @@ public enum OptionalLibrary {
                 .collect(Collectors.joining(", "));
     }
 
-    /** Returns the problem of a setting that needs this library; empty if the library is there. */
+    /** Returns a problem for each of this feature's libraries that is there, but too old. */
+    public List<ConfigProblem> outdated(Class<?> caller) {
+        List<MinimumVersion> libraries = switch (this) {
+            case HTTP_SERVER ->
+                List.of(
+                        MinimumVersion.MICROMETER,
+                        MinimumVersion.PROMETHEUS,
+                        MinimumVersion.NIMBUS,
+                        MinimumVersion.FASTCSV);
+            case STRATUM_V2 -> List.of(MinimumVersion.BOUNCY_CASTLE, MinimumVersion.KOTLIN);
+            case FEDERATION, SIGNER_TLS -> List.of(MinimumVersion.BOUNCY_CASTLE);
+            case MONERO -> List.of(MinimumVersion.BOUNCY_CASTLE, MinimumVersion.JNA);
+            case S3 -> List.of(MinimumVersion.S3_CLIENT, MinimumVersion.HTTP_CLIENT, MinimumVersion.HTTP_CORE);
+            case KAFKA -> List.of(MinimumVersion.KAFKA);
+            case SQLITE -> List.of(MinimumVersion.SQLITE, MinimumVersion.CAFFEINE);
+            case POSTGRESQL -> List.of(MinimumVersion.POSTGRESQL, MinimumVersion.HIKARI, MinimumVersion.CAFFEINE);
+            case ZMQ -> List.of(MinimumVersion.JEROMQ);
+            case YAML -> List.of(MinimumVersion.SNAKEYAML);
+            case MAIL -> List.of(MinimumVersion.MAIL);
+            case RAFT -> List.of(MinimumVersion.RATIS, MinimumVersion.BOUNCY_CASTLE);
+            case CHRONICLE -> List.of(); // The application declares these itself, in the versions above.
+        };
+        return MinimumVersion.problems(caller, libraries);
+    }
+
+    /** Returns the problem of a setting that needs this library; empty if it is there and recent enough. */
     public Optional<ConfigProblem> problem(Class<?> caller, String key) {
+        return problems(caller, key).stream().findFirst();
+    }
+
+    /** Like {@link #problem}, with every outdated library. Their old versions can look like missing ones. */
+    public List<ConfigProblem> problems(Class<?> caller, String key) {
+        List<ConfigProblem> outdated = outdated(caller);
+        return outdated.isEmpty() ? absence(caller, key).stream().toList() : outdated;
+    }
+
+    private Optional<ConfigProblem> absence(Class<?> caller, String key) {
         String missing = missing(caller);
         if (missing.isEmpty()) {
             return Optional.empty();

@@ -1,15 +1,15 @@
 package io.otedama.internal;
 
+import io.otedama.error.ConfigProblem;
 import io.otedama.error.PoolException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
-import java.util.Properties;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Checks that the application's class path has a Vert.x that can serve the dashboard, and a Netty that this Vert.x can
@@ -31,22 +31,33 @@ public final class VertxLibraries {
         if (!Libraries.hasClass(caller, "io.vertx.core.VertxException")) {
             OptionalLibrary.HTTP_SERVER.require(caller, "http");
         }
+        problem(caller).ifPresent(Libraries::fail);
+    }
+
+    /** Returns the problem of an old Vert.x, or of a Netty that is too old for this one. */
+    public static Optional<ConfigProblem> problem(Class<?> caller) {
         Map<String, String> versions = versions(caller.getClassLoader());
-        if (versions.values().stream().anyMatch(version -> version.matches("[0-4]\\..*"))) {
-            throw new PoolException("The dashboard needs Vert.x 5, and the class path has "
-                    + versions.entrySet().stream()
-                            .map(jar -> jar.getKey() + " " + jar.getValue())
-                            .collect(Collectors.joining(", "))
-                    + ". Import the BOM of Vert.x 5, io.vertx:vertx-dependencies, before any other if the application does not"
-                    + " need Vert.x 4. If it does, as Quarkus 3 does, set http to off");
+        if (versions.values().stream().anyMatch(MinimumVersion.VERTX::isAbove)) {
+            return Optional.of(new ConfigProblem(
+                    "Vert.x",
+                    "The dashboard needs Vert.x " + MinimumVersion.VERTX.version()
+                            + " or later, and the class path has "
+                            + versions.entrySet().stream()
+                                    .map(jar -> jar.getKey() + " " + jar.getValue())
+                                    .collect(Collectors.joining(", ")),
+                    "Import the BOM of Vert.x 5, io.vertx:vertx-dependencies, before any other if the application does not"
+                            + " need Vert.x 4. If it does, as Quarkus 3 does, set http to off"));
         }
         // Since 5.2, Vert.x refers to this constant, which Netty added in 4.2.16.
         if (hasQueryMethod(caller, "io.vertx.core.http.HttpMethod")
                 && !hasQueryMethod(caller, "io.netty.handler.codec.http.HttpMethod")) {
-            throw new PoolException("The dashboard needs Netty " + Libraries.NETTY_FOR_HTTP
-                    + " or later, and the class path has " + Libraries.describeNetty(caller) + ". "
-                    + Libraries.NETTY_REMEDY + ". Without the dashboard, with http set to off, any Netty 4.2 works");
+            return Optional.of(new ConfigProblem(
+                    "Netty",
+                    "The dashboard needs Netty " + Libraries.NETTY_FOR_HTTP + " or later, and the class path has "
+                            + Libraries.describeNetty(caller),
+                    Libraries.NETTY_REMEDY + ". Without the dashboard, with http set to off, any Netty 4.2 works"));
         }
+        return Optional.empty();
     }
 
     private static boolean hasQueryMethod(Class<?> caller, String className) {
@@ -68,8 +79,8 @@ public final class VertxLibraries {
                 }
             }
             for (String jar : WEB_JARS) {
-                String version = mavenVersion(loader, jar);
-                if (version != null) {
+                String version = FoundVersion.inMetadata(loader, "io.vertx:" + jar);
+                if (!version.isEmpty()) {
                     versions.put(jar, version);
                 }
             }
@@ -77,15 +88,5 @@ public final class VertxLibraries {
             throw new PoolException("The Vert.x jars on the class path cannot be read: " + e, e);
         }
         return versions;
-    }
-
-    private static @Nullable String mavenVersion(ClassLoader loader, String jar) throws IOException {
-        Properties pom = new Properties();
-        try (InputStream in = loader.getResourceAsStream("META-INF/maven/io.vertx/" + jar + "/pom.properties")) {
-            if (in != null) {
-                pom.load(in);
-            }
-        }
-        return pom.getProperty("version");
     }
 }

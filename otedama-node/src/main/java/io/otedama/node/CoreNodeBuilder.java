@@ -10,8 +10,10 @@ import io.otedama.error.PoolException;
 import io.otedama.internal.Backoff;
 import io.otedama.internal.BoundedFile;
 import io.otedama.internal.ConfigChecks;
+import io.otedama.internal.GuardedErrors;
 import io.otedama.internal.HostPorts;
 import io.otedama.internal.Log;
+import io.otedama.internal.MinimumVersion;
 import io.otedama.internal.OptionalLibrary;
 import io.otedama.node.rpc.NodeEndpoint;
 import io.otedama.security.RepeatLog;
@@ -163,7 +165,7 @@ public final class CoreNodeBuilder {
      * logs the error.
      */
     public CoreNodeBuilder errorHandler(ErrorHandler handler) {
-        errors = Objects.requireNonNull(handler, "handler");
+        errors = new GuardedErrors(Objects.requireNonNull(handler, "handler"));
         return this;
     }
 
@@ -220,6 +222,8 @@ public final class CoreNodeBuilder {
 
     private void validate() {
         ConfigChecks checks = new ConfigChecks("");
+        checks.addAll(MinimumVersion.problems(CoreNodeBuilder.class, MinimumVersion.JSON));
+        checks.addAll(MinimumVersion.problems(CoreNodeBuilder.class, MinimumVersion.RPC));
         boolean isValidCount = !endpoints.isEmpty() && endpoints.size() <= MAX_NODES;
         checks.require(
                 isValidCount, "node", endpoints.size() + " nodes are configured", "Name 1 to " + MAX_NODES + " nodes");

@@ -95,7 +95,8 @@ class ClassPathIT {
                 uses);
 
         assertThat(uses)
-                .allSatisfy(use -> assertThat(line(output, use)).contains(POOL_EXCEPTION, needed, jar + " " + found));
+                .allSatisfy(
+                        use -> assertThat(line(output, use)).contains("io.otedama.error.", needed, jar + " " + found));
     }
 
     @Test

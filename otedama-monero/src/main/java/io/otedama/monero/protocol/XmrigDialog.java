@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.NullNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.otedama.chain.Hash256;
+import io.otedama.internal.Streams;
 import io.otedama.monero.node.MoneroPuzzle;
 import io.otedama.session.LineDialog;
 import io.otedama.session.MinerLink;
@@ -108,7 +109,7 @@ public final class XmrigDialog implements LineDialog {
     private static boolean supportsRandomX(JsonNode offered) {
         return !offered.isArray()
                 || offered.isEmpty()
-                || offered.valueStream().anyMatch(name -> name.asText().equals(ALGORITHM));
+                || Streams.of(offered).anyMatch(name -> name.asText().equals(ALGORITHM));
     }
 
     private static String text(JsonNode params, String field) {

@@ -220,7 +220,13 @@ public final class PoolOptions extends SharedOptions {
 
     private PoolSettings load(EnvironmentText references, boolean requireLibraries, Consumer<Path> inputFiles) {
         Problems problems = new Problems(this::written);
-        Path unreadFile = requireLibraries && !OptionalLibrary.YAML.isPresent(PoolOptions.class) ? config : null;
+        Path unreadFile = requireLibraries
+                        && config != null
+                        && OptionalLibrary.YAML
+                                .problem(PoolOptions.class, "config")
+                                .isPresent()
+                ? config
+                : null;
         Map<String, Object> document = hosted != null
                 ? FlatSettings.document(hosted, problems)
                 : config == null || unreadFile != null ? new LinkedHashMap<>() : YamlFile.document(config);

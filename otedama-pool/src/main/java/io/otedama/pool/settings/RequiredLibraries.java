@@ -18,8 +18,11 @@ import io.otedama.error.ConfigProblem;
 import io.otedama.error.ConfigurationException;
 import io.otedama.gateway.notify.NotifyTarget;
 import io.otedama.internal.ChronicleRequirements;
+import io.otedama.internal.Libraries;
 import io.otedama.internal.Log;
+import io.otedama.internal.MinimumVersion;
 import io.otedama.internal.OptionalLibrary;
+import io.otedama.internal.VertxLibraries;
 import io.otedama.pool.input.Section;
 import io.otedama.storage.chronicle.ChronicleSessionStore;
 import io.otedama.stratum.upstream.StratumUpstream;
@@ -64,13 +67,14 @@ public final class RequiredLibraries {
     }
 
     /**
-     * Checks that the class path has every library that the settings need.
+     * Checks that the class path has every library that the settings need, in a version that works.
      *
      * @param unreadFile a settings file that could not be read without a YAML parser
      * @param keyNames maps a key to the form in which the user wrote it
      * @throws ConfigurationException listing each of those settings with the coordinates to add
      */
     void require(@Nullable Path unreadFile, UnaryOperator<String> keyNames) {
+        checkVersions();
         if (unreadFile != null) {
             need(YAML, unreadFile.toString());
         }
@@ -103,10 +107,32 @@ public final class RequiredLibraries {
 
         if (!missing.isEmpty()) {
             throw new ConfigurationException(missing.stream()
+                    .distinct()
                     .map(p -> new ConfigProblem(keyNames.apply(p.key()), p.problem(), p.remedy()))
                     .toList());
         }
         logDefaults();
+    }
+
+    /** Checks the libraries that a pool uses without a setting that asks for them. */
+    private void checkVersions() {
+        missing.addAll(MinimumVersion.problems(CALLER, MinimumVersion.ENGINE));
+        missing.addAll(MinimumVersion.problems(CALLER, MinimumVersion.JSON));
+        if (root.has("nodes") || root.has("wallet") || root.has("merged")) {
+            missing.addAll(MinimumVersion.problems(CALLER, MinimumVersion.RPC));
+        }
+        if (usesSqlite() && hasSqlite()) {
+            missing.addAll(SQLITE.outdated(CALLER));
+        }
+        Optional<ConfigProblem> netty = Libraries.nettyProblem(CALLER);
+        netty.ifPresent(missing::add);
+        boolean isHttpOff = root.isOff("http") || text(root, "http").equalsIgnoreCase("off");
+        if (!isHttpOff && (HttpPort.firstKeySet(root).isPresent() || hasDashboard())) {
+            missing.addAll(HTTP_SERVER.outdated(CALLER));
+            VertxLibraries.problem(CALLER)
+                    .filter(problem -> netty.isEmpty() || !netty.get().key().equals(problem.key()))
+                    .ifPresent(missing::add);
+        }
     }
 
     private boolean isMonero() {
@@ -182,6 +208,11 @@ public final class RequiredLibraries {
             LOG.info("Running without a query store. To use query(), add {}", SQLITE.missing(CALLER));
         }
         if (!root.has("http") && !hasDashboard()) {
+            List<ConfigProblem> outdated = HTTP_SERVER.outdated(CALLER);
+            if (!outdated.isEmpty() && Libraries.hasClass(CALLER, "io.vertx.ext.web.Route")) {
+                outdated.forEach(problem -> LOG.warn("Running without the dashboard because of {}", problem));
+                return;
+            }
             LOG.info(
                     "Running without the dashboard. To serve it, add {}",
                     forDashboard()
@@ -202,6 +233,6 @@ public final class RequiredLibraries {
     }
 
     private void need(OptionalLibrary library, String key) {
-        library.problem(CALLER, key).ifPresent(missing::add);
+        missing.addAll(library.problems(CALLER, key));
     }
 }

@@ -5,12 +5,12 @@ import io.otedama.annotation.Internal;
 import io.otedama.error.StoreException;
 import java.nio.file.Path;
 import java.sql.Connection;
-import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.Properties;
 import org.jspecify.annotations.Nullable;
+import org.sqlite.JDBC;
 import org.sqlite.SQLiteJDBCLoader;
 
 /**
@@ -93,7 +93,8 @@ public final class SqliteStore extends JdbcStore {
         requireLibrary();
         Properties readOnly = new Properties();
         readOnly.setProperty("open_mode", "1");
-        try (Connection database = DriverManager.getConnection("jdbc:sqlite:" + file, readOnly)) {
+        // Not DriverManager: a shaded jar may have only another driver's service file.
+        try (Connection database = JDBC.createConnection("jdbc:sqlite:" + file, readOnly)) {
             new Sql(database).update("VACUUM INTO ?", copy.toString());
         } catch (SQLException e) {
             throw new StoreException(file + " cannot be copied: " + e.getMessage(), e);
