@@ -6,6 +6,7 @@ import io.otedama.internal.WholeFile;
 import io.otedama.payout.PayoutTerms;
 import io.otedama.spi.FoundBlock;
 import java.io.IOException;
+import java.nio.channels.ClosedByInterruptException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -105,6 +106,8 @@ public final class TrialFiles {
     }
 
     private void report(IOException e) {
-        errors.onError("trial blocks in " + directory, e, false);
+        if (!(e instanceof ClosedByInterruptException)) { // That is the pool closing, and its next run has new trials.
+            errors.onError("trial blocks in " + directory, e, false);
+        }
     }
 }
