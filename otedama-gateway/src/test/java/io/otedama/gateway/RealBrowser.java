@@ -2,6 +2,7 @@ package io.otedama.gateway;
 
 import io.otedama.testkit.RequiredTag;
 import io.otedama.testkit.Tags;
+import io.otedama.testkit.TemporaryHome;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -96,6 +97,7 @@ final class RealBrowser {
         ChromeDriverService service = new ChromeDriverService.Builder()
                 .usingDriverExecutable(driver.toFile())
                 .usingAnyFreePort()
+                .withEnvironment(TemporaryHome.in(directory))
                 .withTimeout(TIMEOUT)
                 .build();
         ChromeDriver started = new ChromeDriver(service, options);

@@ -23,13 +23,13 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 class PackedTest {
     private static final Hash256 HASH = Hash256.ofDisplay("0123456789abcdef".repeat(4));
-    private static final Random CONTENT = new Random(1);
 
     /** Returns block data that is partly random, as real transactions are. */
     private static byte[] block(int bytes, int randomBytesPer64) {
+        Random content = new Random(1);
         byte[] block = new byte[bytes];
         for (int at = 0; at < bytes; at++) {
-            block[at] = (byte) (at % 64 < randomBytesPer64 ? CONTENT.nextInt() : 7);
+            block[at] = (byte) (at % 64 < randomBytesPer64 ? content.nextInt() : 7);
         }
         return block;
     }

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.otedama.testkit.MissingTool;
 import io.otedama.testkit.RequiredTag;
 import io.otedama.testkit.Tags;
+import io.otedama.testkit.TemporaryHome;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
@@ -40,9 +41,9 @@ public final class BrowserTab implements AutoCloseable {
      * Starts the browser. If none is installed, skips the calling test, or fails it if the environment has
      * {@code CI=true}.
      */
-    private static PoolProcess startOrSkip(List<String> command) {
+    private static PoolProcess startOrSkip(Path home, List<String> command) {
         try {
-            return PoolProcess.startProgram(command);
+            return PoolProcess.startProgram(command, TemporaryHome.in(home));
         } catch (UncheckedIOException e) {
             return MissingTool.skipOrFail("no browser: install chromium, or name it with OTEDAMA_CHROMIUM");
         }
@@ -53,17 +54,19 @@ public final class BrowserTab implements AutoCloseable {
      */
     public static BrowserTab open(Path profile, String url) throws IOException, InterruptedException {
         RequiredTag.check(Tags.BROWSER);
-        PoolProcess browser = startOrSkip(List.of(
-                System.getenv().getOrDefault("OTEDAMA_CHROMIUM", "chromium"),
-                "--headless=new",
-                "--no-sandbox",
-                "--disable-gpu",
-                "--disable-dev-shm-usage",
-                "--no-first-run",
-                "--disable-background-networking",
-                "--remote-debugging-port=0",
-                "--user-data-dir=" + profile,
-                url));
+        PoolProcess browser = startOrSkip(
+                profile,
+                List.of(
+                        System.getenv().getOrDefault("OTEDAMA_CHROMIUM", "chromium"),
+                        "--headless=new",
+                        "--no-sandbox",
+                        "--disable-gpu",
+                        "--disable-dev-shm-usage",
+                        "--no-first-run",
+                        "--disable-background-networking",
+                        "--remote-debugging-port=0",
+                        "--user-data-dir=" + profile,
+                        url));
         browser.awaitErr(LISTENING_PREFIX);
         String hostAndPort = browser.err().replaceFirst("(?s).*" + LISTENING_PREFIX + "([^/]+)/.*", "$1");
         HttpClient client = HttpClient.newHttpClient();

@@ -2,6 +2,7 @@ package io.otedama.pool.testkit;
 
 import io.otedama.pool.PoolMain;
 import io.otedama.testkit.QuickJvm;
+import io.otedama.testkit.TemporaryHome;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -52,7 +53,7 @@ public final class PoolProcess extends RunningCommand {
         List<String> command = java();
         command.addAll(List.of("-Duser.home=" + directory, PoolMain.class.getName()));
         command.addAll(Arrays.asList(args));
-        return launch(new ProcessBuilder(command).directory(directory.toFile()), Map.of("HOME", directory.toString()));
+        return launch(new ProcessBuilder(command).directory(directory.toFile()), TemporaryHome.in(directory));
     }
 
     /** Returns the command line up to the main class: a fast-starting JVM with the test class path. */
