@@ -228,7 +228,10 @@ public final class StartReport {
         boolean hasSigner =
                 wallet instanceof PayingWallet paying && paying.endpoint().isSigner();
         return (hasSigner ? "through the signer at " : "from the wallet at ") + wallet.name() + ", minimum payout "
-                + threshold + ", every " + interval.toSeconds() + " s";
+                + threshold
+                + (interval.compareTo(PaymentPolicy.ON_REQUEST) < 0
+                        ? ", every " + interval.toSeconds() + " s"
+                        : ", on request");
     }
 
     /** Describes how miners are paid, or what prevents it. */
