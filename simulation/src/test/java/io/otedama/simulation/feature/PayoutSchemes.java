@@ -73,14 +73,13 @@ public final class PayoutSchemes implements Feature {
     private void installSmpps() {
         world.onClose(io.otedama.payout.PayoutSchemes.register(List.of(SMPPS))::close);
         world.undividedDebts(world.coin()).addAnyAmountForEveryAddress();
+        long amount = DEPOSIT_BLOCKS * world.coin().subsidy();
+        // The wallet needs the coins earlier than the ledger, because the scheme credits immature rewards.
+        world.after(1, () -> world.fundWallet(world.coin(), amount));
         world.after(SMPPS_UNFUNDED_HOURS * World.STEPS_PER_HOUR, () -> {
-            long amount = DEPOSIT_BLOCKS * world.coin().subsidy();
-            world.fundWallet(world.coin(), amount);
-            world.after(2, () -> {
-                world.poolCoin(world.coin()).treasury().deposit(new Deposit("pool:reserve", amount, "debts", "smpps"));
-                world.addOutsideFunds(world.coin(), -amount);
-                world.note("the operator funds the debts of smpps");
-            });
+            world.poolCoin(world.coin()).treasury().deposit(new Deposit("pool:reserve", amount, "debts", "smpps"));
+            world.addOutsideFunds(world.coin(), -amount);
+            world.note("the operator funds the debts of smpps");
         });
     }
 
