@@ -379,7 +379,7 @@
                 <artifactItem>
                   <groupId>org.xerial</groupId>
                   <artifactId>sqlite-jdbc</artifactId>
-                  <version>3.36.0.3</version>
+                  <version>3.39.2.0</version>
                 </artifactItem>
                 <artifactItem>
                   <groupId>org.yaml</groupId>

@@ -58,7 +58,7 @@ public enum MinimumVersion {
             "prometheusmetrics.PrometheusConfig"),
     NIMBUS("com.nimbusds:nimbus-jose-jwt:9.24", "com.nimbusds.jose.", "JOSEException", ""),
     FASTCSV("de.siegmar:fastcsv:4.0.0", "de.siegmar.fastcsv.reader.", "CsvReader", "RecordType"),
-    SQLITE("org.xerial:sqlite-jdbc:3.36.0.3", "org.sqlite.", "JDBC", ""),
+    SQLITE("org.xerial:sqlite-jdbc:3.39.2.0", "org.sqlite.", "JDBC", ""),
     CAFFEINE(
             "com.github.ben-manes.caffeine:caffeine:2.8.0",
             "com.github.benmanes.caffeine.cache.",

@@ -1,6 +1,7 @@
 package io.otedama.release;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.otedama.event.PoolEvent;
 import io.otedama.pool.embed.Otedama;
@@ -10,6 +11,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -52,6 +54,9 @@ public final class FaultyHost {
             test.matureBlocks();
             long owed = test.balance(alice).payable();
             assertThat(test.pay()).containsEntry(alice, owed);
+            // The dashboard would hide a query store that does not work.
+            await().atMost(Duration.ofMinutes(1))
+                    .until(() -> !pool.query().credits(alice, Long.MAX_VALUE, 1).isEmpty());
 
             for (String page : List.of("", "metrics", "api/v1/pool", "api/v1/blocks", "api/v1/openapi.json")) {
                 try (InputStream in = pool.dashboardUrl()
