@@ -1,2 +1,2 @@
-/** Sample storage adapters for {@code Otedama.builder()}: a journal and a backup target, both in SQL. */
+/** A sample application that runs a pool for the users in its database, and a journal and a backup target in SQL. */
 package com.example.storage;
