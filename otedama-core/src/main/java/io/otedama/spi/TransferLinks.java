@@ -3,6 +3,7 @@ package io.otedama.spi;
 import io.otedama.annotation.Internal;
 import java.math.BigInteger;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -81,14 +82,22 @@ public final class TransferLinks {
     public StoredAccount addUnpaidTo(StoredAccount account) {
         long waiting = 0;
         long paying = 0;
-        for (Link link : links()) {
-            if (link.payment == null) {
-                waiting += link.due();
-            } else if (link.payment.status() != StoredPayment.Status.CONFIRMED) {
-                paying += link.due();
+        // A wallet that is short of funds pays part of a balance, so an output covers no more than it debited.
+        Map<StoredPayment, Long> covered = new HashMap<>();
+        List<Link> oldestFirst = new ArrayList<>(links());
+        Collections.reverse(oldestFirst);
+        for (Link link : oldestFirst) {
+            long left = link.due();
+            StoredPayment payment = link.payment;
+            while (payment != null && left > 0) {
+                long amount = Math.min(left, payment.outputs().get(0).debited() - covered.getOrDefault(payment, 0L));
+                covered.merge(payment, amount, Math::addExact);
+                paying += payment.status() == StoredPayment.Status.CONFIRMED ? 0 : amount;
+                left -= amount;
+                payment = paymentAfter(link.part.address(), payment.id());
             }
+            waiting += left;
         }
-
         return new StoredAccount(
                 account.name(),
                 account.miner(),
@@ -189,8 +198,12 @@ public final class TransferLinks {
     }
 
     private @Nullable StoredPayment paymentOf(StoredTransfer transfer) {
-        NavigableMap<Long, StoredPayment> ofAddress = Objects.requireNonNull(payments.get(transfer.address()));
-        Long id = ofAddress.higherKey(transfer.afterPayment());
+        return paymentAfter(transfer.address(), transfer.afterPayment());
+    }
+
+    private @Nullable StoredPayment paymentAfter(String address, long paymentId) {
+        NavigableMap<Long, StoredPayment> ofAddress = Objects.requireNonNull(payments.get(address));
+        Long id = ofAddress.higherKey(paymentId);
         while (id != null && cancellations.containsKey(id)) {
             id = ofAddress.higherKey(cancellations.get(id));
         }
