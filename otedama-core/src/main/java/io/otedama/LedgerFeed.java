@@ -7,6 +7,7 @@ import io.otedama.internal.SafeClose;
 import io.otedama.ledger.LedgerEntry;
 import io.otedama.ledger.LedgerPosition;
 import io.otedama.offline.FeedReader;
+import io.otedama.pipeline.BackupWait;
 import io.otedama.spi.JournalSource;
 import io.otedama.spi.LedgerStore;
 import java.util.Optional;
@@ -25,15 +26,18 @@ import org.jspecify.annotations.Nullable;
  * }</pre>
  *
  * <p>The feed recomputes the ledger from journal records that are durable and, with a continuous backup, backed up. It
- * never waits for the pool and does not hold back
- * journal pruning. It holds its own copy of the ledger, and opening it replays the journal from the last snapshot before
+ * does not hold back journal pruning. It holds its own copy of the ledger, and opening it replays the journal from the last snapshot before
  * the position. Keep it open between polls.
  */
 public final class LedgerFeed implements AutoCloseable {
     private final FeedReader reader;
+    private final JournalSource journal;
+    private final Runnable awaitChanges;
 
-    private LedgerFeed(FeedReader reader) {
+    private LedgerFeed(FeedReader reader, JournalSource journal, Runnable awaitChanges) {
         this.reader = reader;
+        this.journal = journal;
+        this.awaitChanges = awaitChanges;
     }
 
     /**
@@ -44,8 +48,9 @@ public final class LedgerFeed implements AutoCloseable {
      * @throws JournalException if the journal cannot be read
      */
     public static LedgerFeed open(PoolCoin coin, LedgerPosition after) {
+        coin.changes().requireOpen();
         PastLedger history = coin.accounting().history();
-        return open(history.journal(), history.snapshots(), after);
+        return open(history.journal(), history.snapshots(), after, coin.changes()::awaitDurable);
     }
 
     /**
@@ -59,15 +64,21 @@ public final class LedgerFeed implements AutoCloseable {
      * @throws JournalException if the journal cannot be read, or is a replica that has not reached the position yet
      */
     public static LedgerFeed open(JournalSource journal, @Nullable LedgerStore snapshots, LedgerPosition after) {
+        return open(journal, snapshots, after, () -> {});
+    }
+
+    private static LedgerFeed open(
+            JournalSource journal, @Nullable LedgerStore snapshots, LedgerPosition after, Runnable awaitChanges) {
         FeedReader reader = new FeedReader(journal, snapshots, after);
         return SafeClose.onFailure(reader, () -> {
             reader.resume();
-            return new LedgerFeed(reader);
+            return new LedgerFeed(reader, journal, awaitChanges);
         });
     }
 
     /**
-     * Returns the next entry. Reads past any number of shares, but does not wait for new records. After an exception,
+     * Returns the next entry. Reads past any number of shares, and waits only for a change that its
+     * running pool is just writing to the journal. After an exception,
      * close the feed and open a new one.
      *
      * @return empty if there is no new entry yet; poll again later
@@ -75,7 +86,19 @@ public final class LedgerFeed implements AutoCloseable {
      * @throws JournalException if the journal cannot be read
      */
     public Optional<LedgerEntry> poll() {
+        awaitChanges.run();
         return Optional.ofNullable(reader.next(Long.MAX_VALUE));
+    }
+
+    /**
+     * Has a running pool back up its changes now, so that {@link #poll} returns all that its events have announced. Only a
+     * pool with a continuous backup needs this call; its entries otherwise appear with the next regular upload.
+     *
+     * @throws io.otedama.error.BackupPendingException if the upload fails or takes more than ten seconds
+     */
+    public void awaitBackup() {
+        awaitChanges.run();
+        BackupWait.await(journal, "the ledger feed lacks the entries that are not yet backed up");
     }
 
     /**

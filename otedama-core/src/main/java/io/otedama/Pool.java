@@ -10,6 +10,8 @@ import io.otedama.error.ConfigurationException;
 import io.otedama.error.PoolException;
 import io.otedama.event.PoolEvent;
 import io.otedama.event.PoolListener;
+import io.otedama.history.CurrentQuery;
+import io.otedama.internal.Ownership;
 import io.otedama.metrics.Fleet;
 import io.otedama.payment.PayoutRun;
 import io.otedama.security.Guard;
@@ -54,12 +56,14 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Pool implements AutoCloseable {
     private final PoolLifecycle lifecycle;
+    private final Ownership ownership;
 
     /** Keeps the identity of each coin's handle, which applications may use as a key. */
     private final Map<RunningCoin, PoolCoin> handles = new ConcurrentHashMap<>();
 
     Pool(PoolLifecycle lifecycle) {
         this.lifecycle = lifecycle;
+        this.ownership = new Ownership(lifecycle::close);
     }
 
     /** Returns a new builder of the bare engine. For a complete pool, use {@code Otedama.builder()}. */
@@ -91,7 +95,7 @@ public final class Pool implements AutoCloseable {
     /**
      * Returns the pool's current statistics. This visits every worker and block, so do not call it in a tight loop.
      *
-     * @throws IllegalStateException if the pool has not started
+     * @throws IllegalStateException if the pool has not started, or is closed
      */
     public PoolSnapshot snapshot() {
         return snapshot(true);
@@ -137,7 +141,12 @@ public final class Pool implements AutoCloseable {
     /** Opens a feed on this pool's own journal and snapshots, whose store takes one call at a time. */
     @Internal
     public ShareFeed shareFeed(ShareFeed.Position after) {
-        return ShareFeed.open(lifecycle.settings().journal, lifecycle.settings().sharedLedgerStore, after);
+        lifecycle.changes().requireOpen();
+        return new ShareFeed(
+                lifecycle.settings().journal,
+                lifecycle.settings().sharedLedgerStore,
+                after,
+                lifecycle.changes()::awaitDurable);
     }
 
     /** Returns the log of administrative changes. */
@@ -302,6 +311,17 @@ public final class Pool implements AutoCloseable {
      * Returns the query interface of the {@link PoolBuilder#store}, valid until the pool closes; empty without a store.
      */
     public Optional<PoolQuery> query() {
+        return storedQuery().map(store -> CurrentQuery.of(store, this::awaitStore));
+    }
+
+    private void awaitStore() {
+        lifecycle.changes().requireOpen();
+        runningCoins().findFirst().ifPresent(RunningCoin::awaitStore);
+    }
+
+    /** Like {@link #query()}, but its calls never wait for the store to catch up. */
+    @Internal
+    public Optional<PoolQuery> storedQuery() {
         return Optional.ofNullable(lifecycle.settings().store).map(QueryStore::query);
     }
 
@@ -327,9 +347,17 @@ public final class Pool implements AutoCloseable {
      * Stops accepting shares, finishes those in flight and stops every thread. Idempotent. A {@link #start()} that is
      * still waiting for the node on another thread fails with an exception. A pending interrupt does not cut the
      * shutdown short, and is preserved.
+     *
+     * <p>This has no effect on the engine of an {@code Otedama}, which ends when that object is closed.
      */
     @Override
     public void close() {
-        lifecycle.close();
+        ownership.closeIfUnowned();
+    }
+
+    /** Returns the only action that closes this engine from now on. */
+    @Internal
+    public Runnable takeOwnership() {
+        return ownership.take();
     }
 }

@@ -271,8 +271,15 @@ public final class PoolBuilder {
         return this;
     }
 
-    /** Sets an additional destination for metrics. {@link Pool#snapshot()} reports them with or without one. */
+    /** Sets an additional destination for metrics, including health. {@link Pool#snapshot()} works with or without one. */
     public PoolBuilder metrics(MetricsSink sink) {
+        return metrics(sink, true);
+    }
+
+    /** Like {@link #metrics(MetricsSink)}. A sink that reads the pool's health itself needs no status. */
+    @Internal
+    public PoolBuilder metrics(MetricsSink sink, boolean needsStatus) {
+        setup.exportsStatus = needsStatus;
         setup.metrics = Objects.requireNonNull(sink, "metrics");
         return this;
     }

@@ -4,7 +4,9 @@ import io.otedama.annotation.Internal;
 import io.otedama.block.BlockClaim;
 import io.otedama.chain.Network;
 import io.otedama.coin.CoinAccounting;
+import io.otedama.engine.LedgerChanges;
 import io.otedama.engine.RunningCoin;
+import io.otedama.history.CurrentQuery;
 import io.otedama.ledger.Bucket;
 import io.otedama.ledger.HistoryGap;
 import io.otedama.ledger.LedgerPosition;
@@ -75,6 +77,12 @@ public final class PoolCoin {
 
     /** Returns the query interface for this coin's blocks, credits and payments; empty if it has no store. */
     public Optional<PoolQuery> query() {
+        return storedQuery().map(store -> CurrentQuery.of(store, coin::awaitStore));
+    }
+
+    /** Like {@link #query}, but its calls never wait for the store to catch up. */
+    @Internal
+    public Optional<PoolQuery> storedQuery() {
         return coin.query();
     }
 
@@ -130,6 +138,10 @@ public final class PoolCoin {
     @Internal
     public List<HistoryGap> historyGaps() {
         return coin.historyGaps();
+    }
+
+    LedgerChanges changes() {
+        return coin.changes();
     }
 
     CoinAccounting accounting() {

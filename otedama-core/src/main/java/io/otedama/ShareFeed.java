@@ -38,9 +38,11 @@ public final class ShareFeed implements AutoCloseable {
     private final AccountTable accounts;
     private final ShareRecord share = new ShareRecord();
     private final JournalCursor cursor;
+    private final Runnable awaitChanges;
     private Position position;
 
-    private ShareFeed(JournalSource journal, @Nullable LedgerStore snapshots, Position position) {
+    ShareFeed(JournalSource journal, @Nullable LedgerStore snapshots, Position position, Runnable awaitChanges) {
+        this.awaitChanges = awaitChanges;
         this.journal = journal;
         this.position = position;
         try (Accounting accounting = new Accounting(journal)) {
@@ -70,7 +72,7 @@ public final class ShareFeed implements AutoCloseable {
      * @throws JournalException when the journal cannot be read, or does not reach up to the position yet
      */
     public static ShareFeed open(JournalSource journal, @Nullable LedgerStore snapshots, Position position) {
-        return new ShareFeed(journal, snapshots, position);
+        return new ShareFeed(journal, snapshots, position, () -> {});
     }
 
     /** The ledger never drops a worker, so the newest snapshot works for any position. */
@@ -121,13 +123,15 @@ public final class ShareFeed implements AutoCloseable {
     }
 
     /**
-     * Returns the next share that the pool has acknowledged. Does not block.
+     * Returns the next share that the pool has acknowledged. The feed of a running pool waits only for a block or
+     * another change that is just being written to the journal.
      *
      * @return empty if there is no new share yet; poll again later
      * @throws GapException if the pool has pruned records that this feed had not read
      * @throws JournalException when the journal cannot be read
      */
     public Optional<Share> poll() {
+        awaitChanges.run();
         try {
             while (cursor.next()) {
                 RecordView record = cursor.record();

@@ -14,7 +14,6 @@ import io.otedama.account.Schedule;
 import io.otedama.accounting.Accounting;
 import io.otedama.error.ConfigProblem;
 import io.otedama.error.ConfigurationException;
-import io.otedama.error.PoolException;
 import io.otedama.error.StaleVersionException;
 import io.otedama.event.PoolEvent.PayoutAddressChanged;
 import io.otedama.metrics.InMemoryMetrics;
@@ -368,8 +367,8 @@ class AccountsTest {
         rig.close();
 
         assertThatThrownBy(accounts.put(ALICE)::join)
-                .hasCauseInstanceOf(PoolException.class)
-                .hasMessageContaining("the pool has stopped");
+                .hasCauseInstanceOf(IllegalStateException.class)
+                .hasMessageContaining("pool is closed");
     }
 
     private List<AccountRecord> records() {

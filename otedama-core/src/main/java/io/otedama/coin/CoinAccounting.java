@@ -88,6 +88,7 @@ public final class CoinAccounting implements BlockStatusListener, AutoCloseable 
     private final RemoteCoinbases remoteCoinbases;
     private final BlockTracker tracker;
     private final @Nullable PayoutRun payouts;
+    private final Runnable stopPayouts;
     private final @Nullable FundsAudit fundsAudit;
     private final UnpaidBalances unpaidBalances;
     private final PayoutHolds holds;
@@ -148,6 +149,7 @@ public final class CoinAccounting implements BlockStatusListener, AutoCloseable 
         if (payouts != null) {
             payouts.replayFrom(context.history()::stateBefore);
         }
+        this.stopPayouts = payouts == null ? () -> {} : payouts.takeOwnership();
         this.holds = new PayoutHolds(gate, coin.chain(), clock, payouts);
         this.fundsAudit = payouts == null ? null : new FundsAudit(auditedCoin(), payouts);
     }
@@ -544,7 +546,7 @@ public final class CoinAccounting implements BlockStatusListener, AutoCloseable 
     }
 
     public void stopPaying() {
-        SafeClose.close(payouts);
+        SafeClose.close(stopPayouts::run);
     }
 
     /**

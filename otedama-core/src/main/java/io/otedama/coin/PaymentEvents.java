@@ -110,4 +110,9 @@ public final class PaymentEvents implements BooksGate {
     public JournalSource journal() {
         return delegate.journal();
     }
+
+    @Override
+    public boolean isPoolClosed() {
+        return delegate.isPoolClosed();
+    }
 }

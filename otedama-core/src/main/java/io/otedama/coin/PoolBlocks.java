@@ -3,7 +3,6 @@ package io.otedama.coin;
 import io.otedama.block.BlockClaim;
 import io.otedama.block.BlockListener;
 import io.otedama.block.SubmissionReport;
-import io.otedama.event.EventBus;
 import io.otedama.event.PoolEvent;
 import io.otedama.job.Solution;
 import io.otedama.spi.BlockRecord.Status;
@@ -11,6 +10,7 @@ import io.otedama.spi.PoolClock;
 import io.otedama.spi.TemplateSource;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 
 /**
  * Reacts to blocks found on the primary chain: records them in the ledger, requests a new template, and publishes
@@ -19,11 +19,12 @@ import java.util.concurrent.CompletableFuture;
 public final class PoolBlocks implements BlockListener {
 
     private final CoinAccounting accounting;
-    private final EventBus events;
+    private final Consumer<PoolEvent> events;
     private final PoolClock clock;
     private final TemplateSource templates;
 
-    public PoolBlocks(CoinAccounting accounting, EventBus events, PoolClock clock, TemplateSource templates) {
+    public PoolBlocks(
+            CoinAccounting accounting, Consumer<PoolEvent> events, PoolClock clock, TemplateSource templates) {
         this.accounting = accounting;
         this.events = events;
         this.clock = clock;
@@ -59,7 +60,7 @@ public final class PoolBlocks implements BlockListener {
                 .map(e -> e.getKey() + ": " + e.getValue().outcome() + " "
                         + e.getValue().reason())
                 .toList();
-        events.publish(new PoolEvent.BlockSubmitted(
+        events.accept(new PoolEvent.BlockSubmitted(
                 clock.epochMillis(), solution.job().height(), solution.blockHash(), report.isAccepted(), responses));
     }
 

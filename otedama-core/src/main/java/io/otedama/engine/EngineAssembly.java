@@ -45,6 +45,7 @@ import io.otedama.spi.ComponentHealth;
 import io.otedama.spi.JournalBackup;
 import io.otedama.spi.MinerAuthenticator;
 import io.otedama.spi.UpstreamPool;
+import io.otedama.status.StatusMetrics;
 import io.otedama.upstream.SourceContext;
 import io.otedama.upstream.SourceStatus;
 import io.otedama.upstream.SourceSwitch;
@@ -77,6 +78,8 @@ final class EngineAssembly {
     private final ShutdownSequence shutdown = new ShutdownSequence();
     private final PoolSetup settings;
     private final EventBus events;
+    private final LedgerEvents ledgerEvents;
+    private final LedgerChanges changes;
     private final ErrorHandler errors;
     private final CoinNode node;
     private final JobTable jobs;
@@ -101,10 +104,14 @@ final class EngineAssembly {
     EngineAssembly(
             PoolSetup settings,
             EventBus events,
+            LedgerEvents ledgerEvents,
+            LedgerChanges changes,
             ErrorHandler errors,
             List<Supplier<@Nullable ComponentHealth>> externalChecks) {
         this.settings = settings;
         this.events = events;
+        this.ledgerEvents = ledgerEvents;
+        this.changes = changes;
         this.errors = errors;
         this.node = Objects.requireNonNull(settings.node);
         this.jobs = new JobTable(!settings.upstreams.isEmpty());
@@ -218,7 +225,8 @@ final class EngineAssembly {
                         guard,
                         bans,
                         attacks,
-                        settings.activity),
+                        settings.activity,
+                        changes::requireOpen),
                 guard,
                 outcomes,
                 trials,
@@ -236,7 +244,8 @@ final class EngineAssembly {
             PoolTrials trials) {}
 
     private PoolAccounting createAccounting(Network chain, ProofOfWork pow) {
-        PoolAccounting accounting = new PoolAccounting(settings, chain, pow, workers, meters.sink(), events, errors);
+        PoolAccounting accounting =
+                new PoolAccounting(settings, chain, pow, workers, meters.sink(), ledgerEvents, changes, errors);
         SharePipeline pipeline = accounting.pipeline();
         accounting.forEachCoin(coin -> {
             shutdown.add(Phase.STOP_PAYOUTS, coin::stopPaying);
@@ -295,7 +304,7 @@ final class EngineAssembly {
         BlockSubmission submission = new BlockSubmission(
                 node.submitters(),
                 settings.blockDirectory(),
-                new PoolBlocks(primary, events, settings.clock, node.templates()),
+                new PoolBlocks(primary, ledgerEvents::publish, settings.clock, node.templates()),
                 errors,
                 blockMeters);
         shutdown.add(Phase.STOP_BLOCK_SUBMISSION, submission);
@@ -482,6 +491,12 @@ final class EngineAssembly {
                 "ledger.solvency",
                 "Fraction of the miners' payable balances that the wallet covers, at most 1; the lowest of all coins",
                 new SolvencyGauge(withWallet, settings.clock));
+    }
+
+    /** Refreshes these metrics from now until the shutdown. Call before {@link #start}, which may take long. */
+    void export(StatusMetrics status) {
+        shutdown.add(Phase.REMOVE_GAUGES, status);
+        health.keepCurrent(status);
     }
 
     PoolHealth health(PoolState state, boolean started) {

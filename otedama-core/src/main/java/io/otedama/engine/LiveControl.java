@@ -22,6 +22,7 @@ final class LiveControl implements PoolControl {
     private final OperatorBans bans;
     private final AttackWatch attacks;
     private final ActivityLog activity;
+    private final Runnable requireOpen;
 
     LiveControl(
             WorkerPins pins,
@@ -30,7 +31,9 @@ final class LiveControl implements PoolControl {
             Guard guard,
             OperatorBans bans,
             AttackWatch attacks,
-            ActivityLog activity) {
+            ActivityLog activity,
+            Runnable requireOpen) {
+        this.requireOpen = requireOpen;
         this.activity = activity;
         this.pins = pins;
         this.origins = origins;
@@ -47,6 +50,7 @@ final class LiveControl implements PoolControl {
 
     @Override
     public Ban ban(String network, Duration duration, String reason) {
+        requireOpen.run();
         return activity.record(
                 new Change("Ban", network + " for " + duration.toSeconds() + " s: " + reason),
                 () -> bans.ban(network, duration, reason));
@@ -54,6 +58,7 @@ final class LiveControl implements PoolControl {
 
     @Override
     public boolean unban(String network) {
+        requireOpen.run();
         return activity.record(new Change("Lift a ban", network), () -> bans.unban(network));
     }
 
@@ -69,6 +74,7 @@ final class LiveControl implements PoolControl {
 
     @Override
     public boolean fixDifficulty(String name, @Nullable Difficulty difficulty) {
+        requireOpen.run();
         Change change = difficulty == null
                 ? new Change("Return to vardiff", name)
                 : new Change("Pin a difficulty", name + ": " + difficulty);
@@ -87,6 +93,7 @@ final class LiveControl implements PoolControl {
 
     @Override
     public void drain() {
+        requireOpen.run();
         activity.run(new Change("Stop accepting miners", ""), () -> frontEnds.forEach(FrontEnd::drain));
     }
 }

@@ -17,7 +17,6 @@ import io.otedama.coin.MinedCoin;
 import io.otedama.coin.PastLedger;
 import io.otedama.coin.PaymentEvents;
 import io.otedama.error.ErrorHandler;
-import io.otedama.event.EventBus;
 import io.otedama.event.PoolEvent;
 import io.otedama.internal.FutureResults;
 import io.otedama.internal.LittleEndian;
@@ -76,7 +75,8 @@ final class PoolAccounting {
     private final PoolSetup settings;
     private final Network chain;
     private final WorkerTable workers;
-    private final EventBus events;
+    private final LedgerEvents events;
+    private final LedgerChanges changes;
     private final ErrorHandler errors;
     private final Accounting accounting;
     private final DuplicateFilter filter;
@@ -100,12 +100,14 @@ final class PoolAccounting {
             ProofOfWork pow,
             WorkerTable workers,
             MetricsSink metrics,
-            EventBus events,
+            LedgerEvents events,
+            LedgerChanges changes,
             ErrorHandler errors) {
         this.settings = settings;
         this.chain = chain;
         this.workers = workers;
         this.events = events;
+        this.changes = changes;
         this.errors = errors;
         this.accounting = new Accounting(settings.journal);
         workers.useAccounts(settings.mainPool == null ? accounting.customers() : settings.mainPool.accounts());
@@ -150,14 +152,16 @@ final class PoolAccounting {
             @Nullable LedgerStore coinSnapshots,
             CoinAccounting.BlockObserver listener) {
         PastLedger history = new PastLedger(gate.journal(), coinSnapshots, settings.journal::durableSequence);
-        BooksGate observed = new PaymentEvents(gate, coin.chain().name(), settings.clock, events::publish);
+        BooksGate observed =
+                new PaymentEvents(changes.track(gate), coin.chain().name(), settings.clock, events::publish);
         CoinContext context = new CoinContext(coin, observed, history, finders, settings.clock);
         return new RunningCoin(
                 new CoinAccounting(context, ledger, listener, errors),
                 ledger.restores(),
                 settings.clock,
                 this::accountScope,
-                settings.activity);
+                settings.activity,
+                changes);
     }
 
     private AccountScope accountScope() {
@@ -279,7 +283,7 @@ final class PoolAccounting {
         BackupSession backup = BackupSession.start(
                 settings.journal.backup(), accounting, bootRecord(boot, now).tracksFunds(), errors);
         pipeline.start(); // from here on, only the pipeline's threads may access the ledgers
-        pipeline.write(bootRecord(boot, now));
+        changes.onDurable(pipeline.write(bootRecord(boot, now)));
         backup.recordTarget(pipeline, settings.clock);
         writeAll(introductions);
         forEachCoin(CoinAccounting::open);

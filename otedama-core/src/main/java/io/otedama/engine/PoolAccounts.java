@@ -5,6 +5,7 @@ import io.otedama.accounting.Customers;
 import io.otedama.activity.ActivityLog;
 import io.otedama.error.ConfigurationException;
 import io.otedama.error.PoolException;
+import io.otedama.internal.PoolClosedException;
 import io.otedama.internal.Threads;
 import io.otedama.operator.AccountOutcome;
 import io.otedama.operator.OperatorAction;
@@ -93,6 +94,9 @@ public final class PoolAccounts implements AutoCloseable {
 
     @SuppressWarnings("FutureReturnValueIgnored") // The nested future is flattened at once.
     private <R> CompletableFuture<R> submit(Supplier<CompletableFuture<R>> change) {
+        if (coins.get(0).accounting().gate().isPoolClosed()) {
+            return CompletableFuture.failedFuture(new PoolClosedException());
+        }
         try {
             return CompletableFuture.supplyAsync(activity.carry(() -> runUnlessClosed(change)), executor)
                     .thenCompose(this::awayFromBackupThread);

@@ -11,6 +11,7 @@ import io.otedama.session.FrontEnd;
 import io.otedama.spi.CoinNode;
 import io.otedama.spi.ComponentHealth;
 import io.otedama.spi.ComponentHealth.Status;
+import io.otedama.status.StatusMetrics;
 import io.otedama.upstream.SourceSwitch;
 import io.otedama.watch.ProblemTimes;
 import io.otedama.watch.WorkWatch;
@@ -47,6 +48,7 @@ final class PoolHealthCheck implements AutoCloseable {
     private volatile @Nullable SharePipeline pipeline;
     private volatile @Nullable PipelineIngress ingress;
     private volatile @Nullable SourceSwitch sources;
+    private boolean isFailureReported;
 
     /** @param externalChecks health checks of components outside the pool; the list may grow later */
     PoolHealthCheck(PoolSetup settings, WorkWatch work, List<Supplier<@Nullable ComponentHealth>> externalChecks) {
@@ -92,12 +94,18 @@ final class PoolHealthCheck implements AutoCloseable {
                 () -> check(errors), CHECK_INTERVAL_MS, CHECK_INTERVAL_MS, TimeUnit.MILLISECONDS);
     }
 
+    void keepCurrent(StatusMetrics metrics) {
+        metrics.refreshOn(thread);
+    }
+
     private void check(ErrorHandler errors) {
         try {
             components();
         } catch (RuntimeException | Error e) { // An application's check must not stop the pool.
-            errors.onError("health", e, false);
-            thread.shutdown(); // The error is reported only once.
+            if (!isFailureReported) {
+                isFailureReported = true;
+                errors.onError("health", e, false);
+            }
         }
     }
 

@@ -8,12 +8,15 @@ import io.otedama.error.ErrorHandler;
 import io.otedama.error.MemoryShortage;
 import io.otedama.event.EventBus;
 import io.otedama.event.PoolEvent;
+import io.otedama.host.HostMetrics;
 import io.otedama.internal.GuardedErrors;
 import io.otedama.internal.Log;
 import io.otedama.internal.ThreadLabel;
 import io.otedama.internal.ThreadWatch;
 import io.otedama.internal.Threads;
 import io.otedama.spi.ComponentHealth;
+import io.otedama.status.StatusMetrics;
+import io.otedama.status.StatusSeries;
 import io.otedama.upstream.SourceStatus;
 import java.util.List;
 import java.util.Optional;
@@ -30,6 +33,8 @@ public final class PoolLifecycle {
     private final ThreadLabel label = ThreadLabel.currentOrNext();
     private final PoolSetup settings;
     private final EventBus events;
+    private final LedgerEvents ledgerEvents;
+    private final LedgerChanges changes = new LedgerChanges();
     private final CompletableFuture<PoolState> termination = new CompletableFuture<>();
     private final MemoryShortage memory = new MemoryShortage();
     private final Object lock = new Object();
@@ -50,6 +55,7 @@ public final class PoolLifecycle {
         this.settings = setup.validatedCopy();
         settings.activity = ActivityLog.in(settings.dataDirectory, settings.clock);
         this.events = label.call(() -> new EventBus(failFast()));
+        this.ledgerEvents = new LedgerEvents(events);
         settings.listeners.forEach(events::add);
     }
 
@@ -69,11 +75,17 @@ public final class PoolLifecycle {
     private void startComponents() {
         moveTo(PoolState.STARTING);
         ErrorHandler errors = failFast();
+        Optional<StatusMetrics> status = settings.exportsStatus
+                ? Optional.of(new StatusMetrics(new HostMetrics(settings.metrics, errors), this::status, errors))
+                : Optional.empty();
         ThreadWatch.Scope threads = new ThreadWatch((name, cause) -> errors.onError(name, cause, true)).enter();
         try {
-            EngineAssembly created = new EngineAssembly(settings, events, errors, externalChecks);
+            EngineAssembly created =
+                    new EngineAssembly(settings, events, ledgerEvents, changes, errors, externalChecks);
             assembly = created;
+            status.ifPresent(created::export);
             running = created.start();
+            ledgerEvents.release();
         } catch (RuntimeException | Error e) {
             end(PoolState.FAILED);
             throw e;
@@ -83,6 +95,15 @@ public final class PoolLifecycle {
         if (state == PoolState.STARTING) {
             moveTo(PoolState.RUNNING);
         }
+        status.ifPresent(StatusMetrics::refresh);
+    }
+
+    private StatusSeries status() {
+        StatusSeries series = StatusSeries.of(health());
+        running()
+                .ifPresent(pool -> series.addServers(
+                        pool.statistics().regions(), pool.trials().status()));
+        return series;
     }
 
     /** Wraps the application's error handler so that a fatal error or a lasting heap shortage also stops the pool. */
@@ -118,6 +139,10 @@ public final class PoolLifecycle {
 
     public PoolSetup settings() {
         return settings;
+    }
+
+    public LedgerChanges changes() {
+        return changes;
     }
 
     public EventBus events() {
@@ -175,6 +200,8 @@ public final class PoolLifecycle {
             } else {
                 components.close();
             }
+            changes.close();
+            ledgerEvents.release();
             moveTo(endState);
             events.close();
             finalState = endState;

@@ -158,6 +158,9 @@ public final class PoolSetup implements Cloneable {
     public boolean isJournalChosen;
     public MetricsSink metrics = new InMemoryMetrics();
 
+    /** Whether {@link #metrics} also gets the pool's status, which takes a periodic health check. */
+    public boolean exportsStatus;
+
     public @Nullable MinerAuthenticator authenticator;
 
     /** Returns {@link #authenticator} for the node's chain. */

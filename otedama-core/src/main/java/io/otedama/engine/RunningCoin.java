@@ -49,6 +49,7 @@ import org.jspecify.annotations.Nullable;
 public final class RunningCoin {
     private final CoinAccounting accounting;
     private final OperatorLedger operatorLedger;
+    private final LedgerChanges changes;
     private final RestoreWatch restoreWatch;
     private final boolean bearsRisk;
     private final LongBinaryOperator paidFees;
@@ -67,7 +68,9 @@ public final class RunningCoin {
             RestoreHistory restores,
             PoolClock clock,
             Supplier<AccountScope> accounts,
-            ActivityLog activity) {
+            ActivityLog activity,
+            LedgerChanges changes) {
+        this.changes = changes;
         this.accounting = accounting;
         PayoutTerms terms = accounting.coin().terms();
         this.bearsRisk = terms != null && terms.bearsRisk();
@@ -113,6 +116,16 @@ public final class RunningCoin {
 
     public Optional<PoolQuery> query() {
         return Optional.ofNullable(projection).map(started -> started.store().query());
+    }
+
+    public LedgerChanges changes() {
+        return changes;
+    }
+
+    /** Waits, for a limited time, until {@link #query} reflects every change to the ledger so far. */
+    public void awaitStore() {
+        long sequence = changes.awaitDurable();
+        Optional.ofNullable(projection).ifPresent(started -> started.follower().await(sequence));
     }
 
     /** Adds the last day's transaction fees to the outlook. The ledger must be open. */

@@ -3,6 +3,7 @@ package io.otedama.history;
 import io.otedama.error.JournalException;
 import io.otedama.error.StoreException;
 import io.otedama.internal.BackgroundPause;
+import io.otedama.internal.FutureResults;
 import io.otedama.internal.Log;
 import io.otedama.internal.SafeClose;
 import io.otedama.internal.StoreFailure;
@@ -58,13 +59,13 @@ public final class StoreFollower implements AutoCloseable {
     private final QueryStore store;
     private final LongSupplier limit;
     private final CountDownLatch stop = new CountDownLatch(1);
+    private final StoreProgress storeProgress = new StoreProgress();
     private final Thread thread;
     private volatile ComponentHealth health = ComponentHealth.up(NAME, "not started");
 
     private @Nullable StoreProjection projection;
     private @Nullable JournalCursor cursor;
     private volatile BackgroundPause backgroundPause = new BackgroundPause(() -> {});
-    private volatile long appliedSequence;
     private volatile long retainFrom = 1;
     private long savedSequence;
     private long savedNanos = System.nanoTime();
@@ -134,7 +135,22 @@ public final class StoreFollower implements AutoCloseable {
      * record.
      */
     public ComponentHealth health() {
-        return health.with("appliedSequence", appliedSequence);
+        ComponentHealth current = health.status() == ComponentHealth.Status.UP && storeProgress.isOverdue()
+                ? catchingUp("query results are stale: a query has timed out waiting for the store")
+                : health;
+        return current.with("appliedSequence", storeProgress.applied());
+    }
+
+    /** Waits until the store has a durable record. If it returns without that record, {@link #health} says why. */
+    public void await(long sequence) {
+        if (storeProgress.isWorthAwaiting(sequence) && sequence > limit.getAsLong()) {
+            var unused = journal.backup().backUp(); // The store may not be ahead of the backup.
+        }
+        try {
+            storeProgress.await(sequence, FutureResults.DEFAULT_TIMEOUT_MS);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
     }
 
     private void follow() {
@@ -144,10 +160,12 @@ public final class StoreFollower implements AutoCloseable {
         try {
             do {
                 // A store that is starting or has failed is reported as healthy only once it has everything.
-                boolean includeShareTotals = schedule.takeTurn(System.nanoTime()) || !isInSync;
+                boolean includeShareTotals =
+                        schedule.takeTurn(System.nanoTime()) || !isInSync || storeProgress.isAwaited();
                 isInSync = tryCatchUp(includeShareTotals);
+                storeProgress.onAttempt(isInSync);
                 waitMillis = isInSync ? schedule.pollMillis(System.nanoTime()) : Math.min(MAX_RETRY_MS, waitMillis * 2);
-            } while (!stop.await(waitMillis, TimeUnit.MILLISECONDS));
+            } while (storeProgress.pause(waitMillis));
             finish();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -236,9 +254,9 @@ public final class StoreFollower implements AutoCloseable {
             StoreBatch batch = pending;
             if (batch != null) {
                 store.apply(batch);
-                appliedSequence = batch.position().sequence();
+                storeProgress.onApplied(batch.position().sequence());
                 pending = null;
-                if (appliedSequence - savedSequence >= SAVE_INTERVAL_RECORDS
+                if (storeProgress.applied() - savedSequence >= SAVE_INTERVAL_RECORDS
                         || System.nanoTime() - savedNanos >= SAVE_INTERVAL_NS) {
                     saveResumeState();
                 }
@@ -298,6 +316,7 @@ public final class StoreFollower implements AutoCloseable {
             return; // Keep the batch; the store rejects it if it turns out to be applied already.
         }
         if (position.equals(batch.position())) {
+            storeProgress.onApplied(position.sequence());
             pending = null;
         } else if (!position.equals(batch.after())) {
             reset();
@@ -329,7 +348,7 @@ public final class StoreFollower implements AutoCloseable {
             store.clear();
         }
         StorePosition position = store.position();
-        appliedSequence = position.sequence();
+        storeProgress.onApplied(position.sequence());
         StoreProjection projection = restoreProjection(position);
         long first = projection == null ? 1 : projection.position().sequence() + 1;
         health = catchingUp("query results are stale: replaying the journal from record " + first + " on");
@@ -361,6 +380,7 @@ public final class StoreFollower implements AutoCloseable {
             this.projection = projection;
             cursor = journal.readFrom(1);
             position = StorePosition.NONE;
+            storeProgress.onApplied(position.sequence());
         }
         projection.startBatch(position);
         return projection;
@@ -412,6 +432,7 @@ public final class StoreFollower implements AutoCloseable {
     @Override
     public void close() {
         stop.countDown();
+        storeProgress.stop();
         if (!Threads.join(thread, CLOSE_WAIT_MS)) { // The thread is blocked in the store and holds the lock.
             thread.interrupt();
             LOG.warn("The query store did not respond during shutdown; the next start brings it up to date");

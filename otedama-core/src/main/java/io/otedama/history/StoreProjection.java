@@ -152,8 +152,13 @@ public final class StoreProjection {
         }
         if (record.type() != RecordType.SHARE) {
             batchSize++;
-            hasOnlyShareTotals &= ROUTINE_RECORDS.contains(record.type()) && changedAccounts.isEmpty();
+            hasOnlyShareTotals &= isRoutine(record.type()) && changedAccounts.isEmpty();
         }
+    }
+
+    /** Returns whether records of this type accompany mining, and need not reach the store at once. */
+    public static boolean isRoutine(RecordType type) {
+        return ROUTINE_RECORDS.contains(type);
     }
 
     /** Returns the statement entries that the record caused. */

@@ -31,6 +31,9 @@ public final class FutureResults {
         try {
             return future.get(timeoutMillis, TimeUnit.MILLISECONDS);
         } catch (ExecutionException e) {
+            if (e.getCause() instanceof PoolClosedException closed) {
+                throw closed;
+            }
             throw e.getCause() instanceof PoolException poolException && !(poolException instanceof JournalException)
                     ? poolException
                     : new PoolException(timeoutMessage, e.getCause() instanceof Exception cause ? cause : e);

@@ -10,6 +10,8 @@ import io.otedama.chain.Hash256;
 import io.otedama.chain.Network;
 import io.otedama.error.ErrorHandler;
 import io.otedama.error.PoolException;
+import io.otedama.internal.Ownership;
+import io.otedama.internal.PoolClosedException;
 import io.otedama.internal.Threads;
 import io.otedama.internal.Timeline;
 import io.otedama.payment.PayoutPreview.Excess;
@@ -61,7 +63,8 @@ import org.jspecify.annotations.Nullable;
  * transaction that conflicts with a payment lasts until the payment confirms or is cancelled.
  *
  * <p>Thread-safe. Methods that return a future queue a request for the payment thread. The future fails if
- * {@link #MAX_WAITING} requests are already queued or the service is closed.
+ * {@link #MAX_WAITING} requests are already queued or the service is closed; once its pool is closed, with an
+ * {@link IllegalStateException}.
  */
 public final class PayoutRun implements PoolComponent {
     /** The capacity of the request queue. Further requests are rejected. */
@@ -83,6 +86,7 @@ public final class PayoutRun implements PoolComponent {
     private final ErrorHandler errors;
     private final BlockingQueue<Request<?>> requests = new ArrayBlockingQueue<>(MAX_WAITING);
     private final Thread thread;
+    private final Ownership ownership = new Ownership(this::stop);
     private volatile boolean closed;
     private volatile ActivityLog activity = ActivityLog.NONE;
     private final SharedQuery spendable;
@@ -632,6 +636,9 @@ public final class PayoutRun implements PoolComponent {
 
     /** Queues a task for the payment thread. The future fails if the queue is full or the service is closed. */
     private <T> CompletableFuture<T> request(Supplier<T> task) {
+        if (context.ledger().isPoolClosed()) {
+            return CompletableFuture.failedFuture(new PoolClosedException());
+        }
         Request<T> request = new Request<>(task, new CompletableFuture<>());
         if (closed || !requests.offer(request) || (closed && requests.remove(request))) {
             request.reject();
@@ -662,9 +669,20 @@ public final class PayoutRun implements PoolComponent {
                 ComponentHealth.degraded(NAME, "no payout check has finished for " + busy.toMinutes() + " minutes"));
     }
 
-    /** Stops the payment thread and closes the wallet. Pending payments are resumed at the next start. */
+    /** Returns the only action that closes this service from now on. */
+    @Internal
+    public Runnable takeOwnership() {
+        return ownership.take();
+    }
+
+    /** Has no effect on the payouts of a running pool, which end with that pool. To pause them, call {@link #hold}. */
     @Override
     public void close() {
+        ownership.closeIfUnowned();
+    }
+
+    /** Stops the payment thread and closes the wallet. Pending payments are resumed at the next start. */
+    private void stop() {
         closed = true;
         rounds.close();
 

@@ -51,4 +51,9 @@ public interface BooksGate {
 
     /** Returns this coin's view of the journal. */
     JournalSource journal();
+
+    /** Returns whether this ledger belongs to a pool that has finished shutting down. */
+    default boolean isPoolClosed() {
+        return false;
+    }
 }

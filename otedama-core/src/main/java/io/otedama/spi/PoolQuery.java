@@ -8,8 +8,10 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Read-only queries about a pool's accounts, blocks, payments and hashrate history, served from a store that lags
- * slightly behind the journal. Thread-safe. Calls may block on the store but never on the pool. Every method may throw
+ * Read-only queries about a pool's accounts, blocks, payments and hashrate history, served from a store that follows
+ * the journal. Thread-safe, and calls may block. The queries of a running pool first wait for the store to have every block,
+ * payment and account change so far, unless health reports that the store or the journal is behind. The totals of shares
+ * lag by up to ten seconds. Every method may throw
  * {@link io.otedama.error.StoreException}, or {@link IllegalArgumentException} for a limit out of range.
  */
 public interface PoolQuery {

@@ -58,7 +58,8 @@ public interface QueryStore extends AutoCloseable {
     void clear();
 
     /**
-     * Returns the thread-safe read side, whose results may be a few seconds old. It is valid until the store closes.
+     * Returns the thread-safe read side, which is valid until the store closes. If it caches results, drop them in
+     * {@link #apply}, or a listener may not find what an event has announced.
      */
     PoolQuery query();
 

@@ -8,6 +8,7 @@ import io.otedama.chain.Network;
 import io.otedama.error.ConfigurationException;
 import io.otedama.error.PoolException;
 import io.otedama.internal.Log;
+import io.otedama.internal.PoolClosedException;
 import io.otedama.internal.ThreadLabel;
 import io.otedama.internal.ThreadWatch;
 import io.otedama.pool.check.EarlierDataCheck;
@@ -173,7 +174,7 @@ public final class PoolLife {
                     if (!run.hasLostLeadership()) {
                         return code;
                     }
-                } catch (PoolException e) {
+                } catch (PoolException | PoolClosedException e) {
                     if (node.isLeader()) {
                         throw e;
                     }

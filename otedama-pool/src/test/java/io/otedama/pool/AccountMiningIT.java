@@ -117,6 +117,15 @@ class AccountMiningIT {
 
             assertThat(pool.coin("DOGE").orElseThrow().balance(foreign)).isEmpty();
             assertThat(PaymentAudit.received(children.chain(DOGECOIN), foreign)).isZero();
+            await().atMost(TIMEOUT).untilAsserted(() -> {
+                children.chain(DOGECOIN).mineBlock();
+                assertThat(pool.coin("DOGE")
+                                .orElseThrow()
+                                .balance("alice")
+                                .orElseThrow()
+                                .paid())
+                        .isEqualTo(PaymentAudit.received(children.chain(DOGECOIN), hers));
+            });
         }
     }
 }

@@ -165,6 +165,12 @@ class StarterTest {
                             .gauge()
                             .value())
                     .isEqualTo(2);
+            assertThat(context.getBean(MeterRegistry.class)
+                            .get("otedama.pool.health")
+                            .tag("probe", "ready")
+                            .gauge()
+                            .value())
+                    .isOne();
             assertThat(nonDaemonPoolThreads()).isNotEmpty();
 
             pool.close();

@@ -164,6 +164,10 @@ public final class PaymentLedger {
         }
     }
 
+    public boolean isPoolClosed() {
+        return pipeline.isPoolClosed();
+    }
+
     /** Creates the intent record for a transaction that the pool is about to broadcast. */
     public PaymentIntentRecord intent(long id, PreparedTransaction t, List<Output> outputs) {
         WalletTransaction transaction = new WalletTransaction(t.txid(), t.raw(), t.inputs(), t.outputs(), t.fee());

@@ -9,6 +9,7 @@ import io.otedama.gateway.auth.Watchers;
 import io.otedama.gateway.view.HistoryViews.BusyException;
 import io.otedama.gateway.view.PictureCache.NotStartedException;
 import io.otedama.internal.Log;
+import io.otedama.internal.PoolClosedException;
 import io.otedama.operator.FieldConflictException;
 import io.otedama.operator.OperatorHoldException;
 import io.otedama.security.RepeatLog;
@@ -247,7 +248,7 @@ final class ApiDispatcher {
         if (e instanceof FieldConflictException conflict) {
             return ProblemException.conflict(conflict.field(), String.valueOf(e.getMessage()));
         }
-        if (e instanceof PoolException) {
+        if (e instanceof PoolException || e instanceof PoolClosedException) {
             return new ProblemException(ProblemType.CONFLICT, String.valueOf(e.getMessage()));
         }
         log.error(route.path(), route.method() + " " + route.path() + " failed", e);

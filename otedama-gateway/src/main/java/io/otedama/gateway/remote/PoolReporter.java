@@ -10,6 +10,7 @@ import io.otedama.gateway.view.EventRing;
 import io.otedama.gateway.view.EventView;
 import io.otedama.gateway.view.PoolSource;
 import io.otedama.internal.Log;
+import io.otedama.internal.PoolClosedException;
 import io.otedama.internal.Threads;
 import io.otedama.security.RepeatLog;
 import io.otedama.spi.AccountIssue;
@@ -95,7 +96,7 @@ public final class PoolReporter implements BuiltInListener, AutoCloseable {
     private void reportSafely() {
         try {
             report();
-        } catch (PoolException e) {
+        } catch (PoolException | PoolClosedException e) {
             log.warn(
                     "store",
                     "Cannot publish the pool's state to the store, so separate gateways show stale data: "
@@ -145,10 +146,10 @@ public final class PoolReporter implements BuiltInListener, AutoCloseable {
         }
         try {
             lastSnapshot = pool.snapshot();
+        } catch (PoolException | PoolClosedException e) {
+            LOG.debug("No snapshot is available; publishing only the health: {}", e.getMessage());
         } catch (IllegalStateException e) {
             return null;
-        } catch (PoolException e) {
-            LOG.debug("No snapshot is available; publishing only the health: {}", e.getMessage());
         }
         return lastSnapshot;
     }
@@ -162,7 +163,7 @@ public final class PoolReporter implements BuiltInListener, AutoCloseable {
                             .map(CoinOutlook::ticker)
                             .distinct()
                             .collect(Collectors.toMap(ticker -> ticker, pool::forecast));
-        } catch (PoolException e) {
+        } catch (PoolException | PoolClosedException e) {
             return Map.of();
         }
     }

@@ -69,12 +69,12 @@ public interface PoolSource {
 
     /** Returns the queries for the pool's own coin; empty without a query store. */
     default Optional<PoolQuery> query() {
-        return engine().flatMap(Pool::query);
+        return engine().flatMap(Pool::storedQuery);
     }
 
     /** Returns the queries for a merge-mined coin, named by ticker or chain. */
     default Optional<PoolQuery> query(String name) {
-        return coin(name).flatMap(PoolCoin::query);
+        return coin(name).flatMap(PoolCoin::storedQuery);
     }
 
     /** Returns the payout run of the pool's own coin; empty without a wallet, or for a pool on another host. */

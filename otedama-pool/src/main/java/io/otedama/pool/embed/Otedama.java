@@ -17,6 +17,8 @@ import io.otedama.error.PoolException;
 import io.otedama.internal.BoundedFile;
 import io.otedama.internal.Log;
 import io.otedama.internal.OptionalLibrary;
+import io.otedama.internal.PoolClosedException;
+import io.otedama.internal.SafeClose;
 import io.otedama.internal.ThreadLabel;
 import io.otedama.ledger.LedgerPosition;
 import io.otedama.payment.PayoutRun;
@@ -25,14 +27,14 @@ import io.otedama.pool.PoolLife;
 import io.otedama.pool.console.CommandOutput;
 import io.otedama.pool.console.ExitCode;
 import io.otedama.pool.console.StopSignal;
+import io.otedama.pool.run.HostStatus;
 import io.otedama.pool.run.PoolRun;
-import io.otedama.pool.settings.DataDirectory;
 import io.otedama.pool.settings.PoolOptions;
 import io.otedama.pool.settings.PoolSettings;
 import io.otedama.region.SigningKey;
 import io.otedama.spi.PoolQuery;
 import io.otedama.spi.ShareJournal;
-import io.otedama.storage.snapshot.FileLedgerStore;
+import io.otedama.status.StatusMetrics;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -49,6 +51,7 @@ import java.util.Properties;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.atomic.AtomicBoolean;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A complete mining pool inside your application: Stratum server, journal, ledger, payouts, dashboard and
@@ -71,7 +74,8 @@ import java.util.concurrent.atomic.AtomicBoolean;
  * }</pre>
  *
  * <p>On a node of a high-availability cluster, the addresses, queries and controls exist only while that node is the
- * leader. At other times their methods throw {@link IllegalStateException}.
+ * leader. At other times their methods throw {@link IllegalStateException}. The queries and controls also do
+ * so after {@link #close}.
  */
 public final class Otedama implements AutoCloseable, PoolLauncher.Instance {
     private static final Log LOG = Log.of(Otedama.class);
@@ -85,6 +89,7 @@ public final class Otedama implements AutoCloseable, PoolLauncher.Instance {
     private final PoolSettings settings;
     private final PoolLife lifecycle;
     private final PayoutSchemes.Registration schemes;
+    private volatile @Nullable StatusMetrics failureMetrics;
 
     Otedama(PoolOptions options, PayoutSchemes.Registration schemes) {
         this.schemes = schemes;
@@ -192,8 +197,17 @@ public final class Otedama implements AutoCloseable, PoolLauncher.Instance {
                 LOG.error("The pool stopped because of an error", e);
             }
         }
+        if (finalState == PoolState.FAILED && started.isDone()) {
+            HostStatus.of(settings, () -> healthWithoutEngine(PoolState.FAILED)).ifPresent(this::exportFailure);
+        }
         terminate(finalState);
         started.completeExceptionally(reason);
+    }
+
+    /** The application outlives a failed pool, and no alert fires on a series that has vanished. */
+    private void exportFailure(StatusMetrics metrics) {
+        failureMetrics = metrics;
+        metrics.refresh();
     }
 
     /**
@@ -248,11 +262,13 @@ public final class Otedama implements AutoCloseable, PoolLauncher.Instance {
      * @throws IllegalStateException before the pool has started
      */
     public PoolSnapshot snapshot() {
+        requireOpen();
         return pool().snapshot();
     }
 
     /**
-     * Returns a miner's current balance in the primary coin, in base units; empty if the ledger has no such account. It
+     * Returns a miner's current balance in the primary coin, in base units; empty if the ledger has no such account. A
+     * customer's balance includes what is paid through its payout addresses. It
      * needs no query store. Each call briefly occupies the ledger's thread, so serve busy pages from {@link #query()}. A
      * merge-mined coin has {@link PoolCoin#balance}.
      *
@@ -269,18 +285,20 @@ public final class Otedama implements AutoCloseable, PoolLauncher.Instance {
     }
 
     private PoolCoin primaryCoin() {
+        requireOpen();
         return pool().coins().stream()
                 .findFirst()
                 .orElseThrow(() -> new IllegalStateException("The pool has not started"));
     }
 
     /**
-     * Returns the queries for balances, blocks, rounds and payments. They read the query store, which follows the
-     * journal with a short delay.
+     * Returns the queries for balances, blocks, rounds and payments. They read the query store, once it has every
+     * block, payment and account change so far.
      *
      * @throws IllegalStateException if the pool has neither a data directory nor a store, or lacks the libraries of SQLite
      */
     public PoolQuery query() {
+        requireOpen();
         return pool().query()
                 .orElseThrow(() -> new IllegalStateException("This pool has no query store. "
                         + OptionalLibrary.SQLITE
@@ -297,6 +315,7 @@ public final class Otedama implements AutoCloseable, PoolLauncher.Instance {
      * @throws IllegalStateException before the pool has started, and on a cluster node that is not the leader
      */
     public Accounts accounts() {
+        requireOpen();
         return pool().accounts();
     }
 
@@ -306,6 +325,7 @@ public final class Otedama implements AutoCloseable, PoolLauncher.Instance {
      * @throws IllegalStateException unless a recipient under {@code notify} has {@code customers: true}, and on a cluster node that is not the leader
      */
     public Contacts contacts() {
+        requireOpen();
         return currentRun()
                 .subscriptions()
                 .orElseThrow(() ->
@@ -318,6 +338,7 @@ public final class Otedama implements AutoCloseable, PoolLauncher.Instance {
      * @throws IllegalStateException if the pool has no wallet or has not started
      */
     public PayoutRun payouts() {
+        requireOpen();
         return pool().payouts()
                 .orElseThrow(() -> new IllegalStateException(
                         "This pool sends no payments. Set payout and wallet, and start the pool"));
@@ -331,14 +352,13 @@ public final class Otedama implements AutoCloseable, PoolLauncher.Instance {
      * @throws IllegalStateException if the pool has no data directory
      */
     public ShareFeed shareFeed(ShareFeed.Position after) {
+        requireOpen();
         Path data = settings.data();
         ShareJournal journal = currentRun().journal();
         if (data == null || journal == null) {
             throw new IllegalStateException("The share feed needs a journal on disk. Set data");
         }
-        return settings.custom().stores().ledger() != null
-                ? pool().shareFeed(after)
-                : ShareFeed.open(journal, FileLedgerStore.open(DataDirectory.SNAPSHOTS.in(data)), after);
+        return pool().shareFeed(after);
     }
 
     /**
@@ -355,7 +375,7 @@ public final class Otedama implements AutoCloseable, PoolLauncher.Instance {
     /**
      * Returns the engine, for what this class does not offer: bans, corrections, merge-mined coins and further
      * listeners. A cluster node has a new one each time it becomes the leader, and a regional server each time the main
-     * pool's settings change. Close this object, not the engine.
+     * pool's settings change. Closing the engine has no effect; close this object.
      */
     @Override
     public Pool pool() {
@@ -376,6 +396,12 @@ public final class Otedama implements AutoCloseable, PoolLauncher.Instance {
             return health().state();
         } catch (ExecutionException e) {
             throw new AssertionError("termination never completes exceptionally", e);
+        }
+    }
+
+    private void requireOpen() {
+        if (termination.isDone()) {
+            throw new PoolClosedException();
         }
     }
 
@@ -405,8 +431,11 @@ public final class Otedama implements AutoCloseable, PoolLauncher.Instance {
         if (health != null && (finalState == null || finalState == health.state())) {
             return health;
         }
-        PoolState state = finalState == null ? PoolState.NEW : finalState;
-        return new PoolHealth(state, false, finalState == null, false, List.of("the pool is " + state), List.of());
+        return healthWithoutEngine(finalState == null ? PoolState.NEW : finalState);
+    }
+
+    private static PoolHealth healthWithoutEngine(PoolState state) {
+        return new PoolHealth(state, false, state == PoolState.NEW, false, List.of("the pool is " + state), List.of());
     }
 
     /** Returns a future that completes after shutdown, with {@link PoolState#STOPPED} or {@link PoolState#FAILED}. */
@@ -426,5 +455,6 @@ public final class Otedama implements AutoCloseable, PoolLauncher.Instance {
             terminate(PoolState.STOPPED);
         }
         termination.join();
+        SafeClose.close(failureMetrics);
     }
 }

@@ -15,10 +15,12 @@ import io.otedama.security.RepeatLog;
 import io.otedama.snapshot.FollowedCredentials;
 import io.otedama.snapshot.FollowedSnapshots;
 import io.otedama.spi.ShareJournal;
+import io.otedama.status.StatusMetrics;
 import io.otedama.storage.replica.Replica;
 import io.otedama.storage.snapshot.FileLedgerStore;
 import io.otedama.watch.ProblemTimes;
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -42,10 +44,11 @@ final class FollowerServices implements AutoCloseable {
     private final @Nullable FollowedCredentials credentials;
 
     /** A thread of its own, because a snapshot can take minutes. */
-    private final ScheduledExecutorService credentialReader = Threads.scheduler("otedama-follower-keys");
+    private final ScheduledExecutorService poller = Threads.scheduler("otedama-follower-keys");
 
     private final RepeatLog repeats = new RepeatLog(LOG);
     private final FollowerStatus status;
+    private final Optional<StatusMetrics> metrics;
     private final @Nullable FollowerNotifier notifier;
     private final CountDownLatch closed = new CountDownLatch(1);
     private final FollowerHooks hooks;
@@ -71,6 +74,7 @@ final class FollowerServices implements AutoCloseable {
                 : new FollowedCredentials(journal, FileLedgerStore.open(DataDirectory.SNAPSHOTS.in(data)));
         status = new FollowerStatus(replica, new ProblemTimes(), credentials);
         status.addHealth(hooks.health());
+        metrics = HostStatus.of(settings, status::health);
         notifier = settings.notifyTargets().isEmpty()
                 ? null
                 : new FollowerNotifier(
@@ -92,9 +96,10 @@ final class FollowerServices implements AutoCloseable {
             notifier.start();
         }
         if (credentials != null) {
-            var unused = credentialReader.scheduleWithFixedDelay(
-                    this::readCredentials, 0, POLL_INTERVAL_S, TimeUnit.SECONDS);
+            var unused = poller.scheduleWithFixedDelay(this::readCredentials, 0, POLL_INTERVAL_S, TimeUnit.SECONDS);
         }
+        metrics.ifPresent(StatusMetrics::refresh);
+        metrics.ifPresent(series -> series.refreshOn(poller));
         http.open(status, output);
         http.announce(output);
         hooks.onServing().run();
@@ -170,7 +175,8 @@ final class FollowerServices implements AutoCloseable {
     @Override
     public void close() {
         closed.countDown();
-        credentialReader.shutdown();
+        poller.shutdown();
+        metrics.ifPresent(StatusMetrics::close);
         SafeClose.close(notifier);
         try {
             http.close();

@@ -118,7 +118,9 @@ public final class OpenPlugins implements AutoCloseable {
                     open(plugin, MetricsSink.class, plugin.opener()),
                     (where, e, fatal) -> errors.onError(where, wrapException(plugin, e), fatal)));
         }
-        sinks.stream().reduce(TeeMetrics::new).ifPresent(builder::metrics);
+        boolean hasOwnSink =
+                !settings.host().metrics().isEmpty() || !settings.metrics().isEmpty();
+        sinks.stream().reduce(TeeMetrics::new).ifPresent(sink -> builder.metrics(sink, hasOwnSink));
     }
 
     /** Adds the plug-ins' health to that of the pool, and closes them when the pool terminates. */

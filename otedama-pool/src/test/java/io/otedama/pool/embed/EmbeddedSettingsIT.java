@@ -184,6 +184,23 @@ class EmbeddedSettingsIT {
     }
 
     @Test
+    void aClusterNodeThatDoesNotLeadReportsItsHealthToTheApplicationsSink() throws Exception {
+        String data = directory.resolve("data").toString();
+        assertThat(CommandRun.of("replica", "found", "--data", data).exitCode()).isZero();
+        String members = "a@127.0.0.1:" + FreePort.find() + ",b@" + ClosedPort.address();
+        InMemoryMetrics metrics = new InMemoryMetrics();
+        try (Otedama pool = Otedama.builder(settings(Map.of("replica", Map.of("name", "a", "members", members))))
+                .metrics(metrics)
+                .start()) {
+            await().untilAsserted(() -> assertThat(metrics.snapshot().gauges())
+                    .containsEntry("pool.health.live", 1.0)
+                    .containsEntry("pool.health.ready", 0.0));
+            assertThatThrownBy(pool::pool).hasMessageContaining("not the leader");
+        }
+        assertThat(metrics.snapshot().gauges()).isEmpty();
+    }
+
+    @Test
     void clusterNodeOpensPluginsWhenItBecomesLeader() throws Exception {
         TestPlugins.CALLS.clear();
         assertThat(CommandRun.of(

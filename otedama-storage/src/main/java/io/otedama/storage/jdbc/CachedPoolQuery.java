@@ -44,7 +44,7 @@ public final class CachedPoolQuery implements PoolQuery {
     public static final int MAX_ROWS = 200_000;
 
     private final PoolQuery store;
-    private final Cache<String, Optional<StoredAccount>> accounts;
+    private volatile Cache<String, Optional<StoredAccount>> accounts;
     private final Duration expiry;
     private final Ticker ticker;
 
@@ -66,6 +66,12 @@ public final class CachedPoolQuery implements PoolQuery {
         this.expiry = expiry;
         this.ticker = ticker;
         this.accounts = newCacheBuilder().maximumSize(MAX_ACCOUNTS).build();
+    }
+
+    /** Replaces the caches instead of emptying them, so that a load in progress cannot bring an old result back. */
+    void invalidate() {
+        accounts = newCacheBuilder().maximumSize(MAX_ACCOUNTS).build();
+        cachesByKind.clear();
     }
 
     private Caffeine<Object, Object> newCacheBuilder() {

@@ -8,7 +8,7 @@ import java.util.Optional;
 /** The {@link QueryStore} implementation shared by SQLite and PostgreSQL. Thread-safe. */
 class JdbcStore extends JdbcQuery implements QueryStore {
     private final Database database;
-    private final PoolQuery cached;
+    private final CachedPoolQuery cached;
 
     JdbcStore(Database database) {
         super(database);
@@ -18,7 +18,11 @@ class JdbcStore extends JdbcQuery implements QueryStore {
 
     @Override
     public void apply(StoreBatch batch) {
-        database.write(sql -> new BatchWriter(sql).write(batch));
+        try {
+            database.write(sql -> new BatchWriter(sql).write(batch));
+        } finally {
+            cached.invalidate(); // A commit may have succeeded although its response was lost.
+        }
     }
 
     @Override
@@ -27,7 +31,7 @@ class JdbcStore extends JdbcQuery implements QueryStore {
     }
 
     /**
-     * Returns a view whose results are at most two seconds old. This store's own methods
+     * Returns a view that caches results until this object's next write, and for at most two seconds. This store's own methods
      * always query the database.
      */
     @Override
@@ -55,6 +59,7 @@ class JdbcStore extends JdbcQuery implements QueryStore {
     @Override
     public void clear() {
         database.write(sql -> new BatchWriter(sql).clear());
+        cached.invalidate();
     }
 
     @Override

@@ -91,7 +91,7 @@ final class LedgerMirror {
                     return;
                 }
             }
-        } catch (JournalException e) {
+        } catch (JournalException | IllegalStateException e) {
             if (world.host().isUp()) {
                 throw e;
             }

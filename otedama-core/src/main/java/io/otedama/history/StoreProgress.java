@@ -1,0 +1,82 @@
+package io.otedama.history;
+
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Lets readers wait for the query store to reach a journal record, and wakes its follower for them. A store that fails,
+ * or has let one reader time out, delays no further reader until it has caught up. Thread-safe.
+ */
+final class StoreProgress {
+    private volatile long applied;
+    private long wanted;
+    private long timedOut;
+    private boolean isWakeUpDue;
+    private boolean isFailing;
+    private boolean isStopped;
+
+    long applied() {
+        return applied;
+    }
+
+    synchronized void onApplied(long sequence) {
+        applied = sequence;
+        notifyAll();
+    }
+
+    synchronized void onAttempt(boolean hasSucceeded) {
+        isFailing = !hasSucceeded;
+        notifyAll();
+    }
+
+    synchronized void stop() {
+        isStopped = true;
+        notifyAll();
+    }
+
+    /** Returns whether a reader has asked for a record that the store lacks. */
+    synchronized boolean isAwaited() {
+        return applied < wanted;
+    }
+
+    /** Returns whether a reader has given up on a record that the store still lacks. */
+    synchronized boolean isOverdue() {
+        return applied < timedOut;
+    }
+
+    /** Returns whether a reader of this record would wait. */
+    synchronized boolean isWorthAwaiting(long sequence) {
+        return applied < sequence && !isOverdue() && !isFailing && !isStopped;
+    }
+
+    synchronized void await(long sequence, long timeoutMs) throws InterruptedException {
+        if (isWorthAwaiting(sequence)) {
+            wanted = Math.max(wanted, sequence);
+            isWakeUpDue = true;
+            notifyAll();
+        }
+        long deadlineNs = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(timeoutMs);
+        while (isWorthAwaiting(sequence)) {
+            if (!waitUntil(deadlineNs)) {
+                timedOut = sequence;
+                notifyAll();
+            }
+        }
+    }
+
+    /** Pauses the follower until its next poll or a reader's request. Returns false once it is stopped. */
+    synchronized boolean pause(long millis) throws InterruptedException {
+        long deadlineNs = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(millis);
+        boolean hasTimeLeft = true;
+        while (hasTimeLeft && !isStopped && !isWakeUpDue) {
+            hasTimeLeft = waitUntil(deadlineNs);
+        }
+        isWakeUpDue = false;
+        return !isStopped;
+    }
+
+    private boolean waitUntil(long deadlineNs) throws InterruptedException {
+        long leftNs = deadlineNs - System.nanoTime();
+        TimeUnit.NANOSECONDS.timedWait(this, leftNs);
+        return leftNs > 0;
+    }
+}
