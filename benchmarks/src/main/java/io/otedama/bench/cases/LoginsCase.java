@@ -39,6 +39,10 @@ import picocli.CommandLine.Option;
 public final class LoginsCase extends CaseCommand {
     private static final String SLOW_ACCOUNT = "customer";
     private static final int MINERS = 20;
+
+    /** Waves without a delay for each wave of the warm-up. The slow ones are too few for the JIT to compile a login. */
+    private static final int INSTANT_WAVES = 40;
+
     private static final int MAX_OUTSTANDING = 64;
     private static final long SHARE_INTERVAL_NS = 1_000_000;
     private static final long TIMEOUT_SECONDS = 120;
@@ -91,6 +95,11 @@ public final class LoginsCase extends CaseCommand {
         Latencies waveTimes = new Latencies();
         int admitted = 0;
         steady.start();
+        for (int number = 0; number < warmUp * INSTANT_WAVES; number++) {
+            Arrivals wave = new Arrivals(logins);
+            wave.connect(MinerSettings.plain("instant" + number % 10 + ".rig{n}", 1), loop, server);
+            wave.disconnect(loop);
+        }
         for (int number = -warmUp; number < waves; number++) {
             steady.recordIn(number < 0 ? new Latencies() : quiet);
             Threads.sleep(quietMillis);
@@ -137,6 +146,10 @@ public final class LoginsCase extends CaseCommand {
             if (!open.await(TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
                 throw new IllegalStateException(open.getCount() + " logins got no response");
             }
+        }
+
+        final void disconnect(EventLoop loop) {
+            MinerLoops.await(loop.submit(() -> miners.forEach(Miner::close)));
         }
 
         @Override
