@@ -116,8 +116,13 @@ class XmrigDialogTest {
 
         @Override
         public Optional<String> login(String user, String password, String userAgent) {
+            throw new AssertionError("this form blocks the event loop");
+        }
+
+        @Override
+        public void login(String user, String password, String userAgent, Consumer<Optional<String>> onResult) {
             users.add(user);
-            return Optional.empty();
+            onResult.accept(Optional.empty());
         }
 
         @Override
