@@ -133,7 +133,7 @@ class HostApplicationCheck {
                 listen: 127.0.0.1:%3$s
                 data: pool
                 payout: "prop:fee=1%%"
-                payments: {interval: 1s, checkInterval: 1s}
+                payments: {interval: 1s}
                 """.formatted(
                         node.url(), node.call("getnewaddress").textValue(), stratumPort));
     }
