@@ -159,17 +159,17 @@
                 <artifactItem>
                   <groupId>com.fasterxml.jackson.core</groupId>
                   <artifactId>jackson-annotations</artifactId>
-                  <version>2.15.0</version>
+                  <version>2.15.2</version>
                 </artifactItem>
                 <artifactItem>
                   <groupId>com.fasterxml.jackson.core</groupId>
                   <artifactId>jackson-core</artifactId>
-                  <version>2.15.0</version>
+                  <version>2.15.2</version>
                 </artifactItem>
                 <artifactItem>
                   <groupId>com.fasterxml.jackson.core</groupId>
                   <artifactId>jackson-databind</artifactId>
-                  <version>2.15.0</version>
+                  <version>2.15.2</version>
                 </artifactItem>
                 <artifactItem>
                   <groupId>com.github.ben-manes.caffeine</groupId>

@@ -15,17 +15,17 @@ public enum MinimumVersion {
     DISRUPTOR("com.lmax:disruptor:3.4.0", "com.lmax.disruptor.", "RingBuffer", "util.ThreadHints"),
     AGRONA("org.agrona:agrona:1.17.0", "org.agrona.", "BitUtil", "collections.IntIntFunction"),
     JACKSON_CORE(
-            "com.fasterxml.jackson.core:jackson-core:2.15.0",
+            "com.fasterxml.jackson.core:jackson-core:2.15.2",
             "com.fasterxml.jackson.core.",
             "JsonParser",
             "StreamReadConstraints"),
     JACKSON_DATABIND(
-            "com.fasterxml.jackson.core:jackson-databind:2.15.0",
+            "com.fasterxml.jackson.core:jackson-databind:2.15.2",
             "com.fasterxml.jackson.databind.",
             "JsonNode",
             "EnumNamingStrategy"),
     JACKSON_ANNOTATIONS(
-            "com.fasterxml.jackson.core:jackson-annotations:2.15.0",
+            "com.fasterxml.jackson.core:jackson-annotations:2.15.2",
             "com.fasterxml.jackson.annotation.",
             "JsonValue",
             ""),

@@ -6,6 +6,7 @@ import io.otedama.internal.Threads;
 import io.otedama.spi.BackupTarget;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.URI;
 import java.net.URL;
@@ -29,13 +30,14 @@ import org.apache.hc.client5.http.impl.classic.CloseableHttpClient;
 import org.apache.hc.client5.http.impl.classic.HttpClients;
 import org.apache.hc.client5.http.impl.io.ManagedHttpClientConnectionFactory;
 import org.apache.hc.client5.http.impl.io.PoolingHttpClientConnectionManagerBuilder;
-import org.apache.hc.client5.http.ssl.DefaultHostnameVerifier;
-import org.apache.hc.client5.http.ssl.SSLConnectionSocketFactory;
+import org.apache.hc.client5.http.socket.LayeredConnectionSocketFactory;
+import org.apache.hc.client5.http.socket.PlainConnectionSocketFactory;
 import org.apache.hc.core5.http.ClassicHttpResponse;
 import org.apache.hc.core5.http.ContentTooLongException;
 import org.apache.hc.core5.http.Header;
 import org.apache.hc.core5.http.HttpEntity;
 import org.apache.hc.core5.http.HttpHeaders;
+import org.apache.hc.core5.http.HttpHost;
 import org.apache.hc.core5.http.config.Http1Config;
 import org.apache.hc.core5.http.io.entity.ByteArrayEntity;
 import org.apache.hc.core5.http.protocol.HttpContext;
@@ -113,8 +115,22 @@ final class HttpTransport implements HttpClient, AutoCloseable {
 
     /** The JDK verifies host names, because some versions of HttpClient's own verifier reject Amazon's certificates. */
     @SuppressWarnings("deprecation") // Its replacement needs HttpClient 5.4.
-    private static SSLConnectionSocketFactory tls() {
-        return new SSLConnectionSocketFactory(SSLContexts.createDefault(), new DefaultHostnameVerifier()) {
+    private static LayeredConnectionSocketFactory tls() {
+        class TlsSockets extends PlainConnectionSocketFactory implements LayeredConnectionSocketFactory {
+            @Override
+            public Socket connectSocket(
+                    TimeValue silence,
+                    Socket socket,
+                    HttpHost host,
+                    InetSocketAddress to,
+                    InetSocketAddress from,
+                    HttpContext context)
+                    throws IOException {
+                super.connectSocket(silence, socket, host, to, from, context)
+                        .setSoTimeout(silence.toMillisecondsIntBound());
+                return createLayeredSocket(socket, host.getHostName(), to.getPort(), context);
+            }
+
             @Override
             public Socket createLayeredSocket(Socket socket, String host, int port, HttpContext context)
                     throws IOException {
@@ -127,7 +143,8 @@ final class HttpTransport implements HttpClient, AutoCloseable {
                 secure.startHandshake();
                 return secure;
             }
-        };
+        }
+        return new TlsSockets();
     }
 
     /**

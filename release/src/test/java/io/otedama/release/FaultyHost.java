@@ -3,8 +3,11 @@ package io.otedama.release;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import com.fasterxml.jackson.databind.ObjectMapper;
 import io.otedama.event.PoolEvent;
 import io.otedama.pool.embed.Otedama;
+import io.otedama.pool.embed.OtedamaBuilder;
+import io.otedama.pool.embed.OtedamaJackson2Module;
 import io.otedama.spi.MetricsSink;
 import io.otedama.test.TestPool;
 import java.io.IOException;
@@ -39,18 +42,21 @@ public final class FaultyHost {
             }
         });
         try (TestPool test = new TestPool()) {
-            test.use(Otedama.builder(Path.of(args[0])).environment(Map.of()))
+            OtedamaBuilder builder = test.use(Otedama.builder(Path.of(args[0])).environment(Map.of()))
                     .dashboard(0)
                     .sv2("127.0.0.1:0")
                     .metrics(new FaultyMetrics())
-                    .listener(event -> fail())
+                    .listener(ignored -> fail())
                     .errorHandler((where, error, fatal) -> fail());
             Otedama pool = test.wallet().instance(Otedama.class);
             String alice = test.address("alice");
 
             test.daemon().dropCalls("submitblock", 2);
             test.mineBlock(test.miner(alice, "x"));
-            test.await(PoolEvent.BlockSubmitted.class, PoolEvent.BlockSubmitted::accepted);
+            PoolEvent event = test.await(PoolEvent.BlockSubmitted.class, PoolEvent.BlockSubmitted::accepted);
+            ObjectMapper json = new ObjectMapper().registerModule(new OtedamaJackson2Module());
+            assertThat(json.readValue(json.writeValueAsString(event), PoolEvent.class))
+                    .isEqualTo(event);
             test.matureBlocks();
             long owed = test.balance(alice).payable();
             assertThat(test.pay()).containsEntry(alice, owed);
@@ -70,6 +76,12 @@ public final class FaultyHost {
                 }
             }
             System.out.println("paid " + owed + ", pool " + pool.health().state());
+
+            pool.close();
+            try (Otedama restarted = builder.start()) {
+                assertThat(restarted.balance(alice).orElseThrow().paid()).isEqualTo(owed);
+                assertThat(restarted.dashboardUrl()).isPresent();
+            }
         }
     }
 

@@ -6,8 +6,15 @@ import com.fasterxml.jackson.annotation.JsonInclude.Include;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import com.fasterxml.jackson.annotation.PropertyAccessor;
+import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.DeserializationContext;
+import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.JsonDeserializer;
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.ObjectReader;
+import com.fasterxml.jackson.databind.annotation.JsonDeserialize;
 import io.otedama.error.PoolException;
 import io.otedama.internal.Log;
 import io.otedama.spi.PoolClock;
@@ -72,6 +79,7 @@ final class CredentialStore {
      * @param shared whether a cluster's journal has it
      */
     @SuppressWarnings("ArrayRecordComponent") // Comparing hashes by identity costs one more save at most.
+    @JsonDeserialize(using = EntryReader.class)
     record Entry(
             @JsonUnwrapped ApiKey key,
             @JsonProperty("sha256") byte @Nullable [] hash,
@@ -92,6 +100,21 @@ final class CredentialStore {
         boolean isToken() {
             return hash == null;
         }
+    }
+
+    /** Older versions of Jackson can write an unwrapped record component, but not read one. */
+    static final class EntryReader extends JsonDeserializer<Entry> {
+        @Override
+        public Entry deserialize(JsonParser parser, DeserializationContext context) throws IOException {
+            JsonNode fields = context.readTree(parser);
+            ObjectReader reader = JSON.reader().without(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES);
+            OwnFields own = reader.treeToValue(fields, OwnFields.class);
+            return new Entry(reader.treeToValue(fields, ApiKey.class), own.sha256, own.signer, own.shared);
+        }
+
+        @SuppressWarnings("ArrayRecordComponent") // never compared
+        private record OwnFields(
+                byte @Nullable [] sha256, @Nullable String signer, boolean shared) {}
     }
 
     private record Content(

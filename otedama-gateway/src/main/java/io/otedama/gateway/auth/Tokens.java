@@ -231,7 +231,7 @@ public final class Tokens {
             throw new InvalidCredentialException("the token is too long");
         }
         try {
-            SignedJWT token = SignedJWT.parse(text);
+            SignedJWT token = parse(text);
             boolean pinned = JWSAlgorithm.ES256.equals(token.getHeader().getAlgorithm())
                     && (token.getHeader().getCriticalParams() == null);
             if (!pinned || !token.verify(verifierOf(idOf(text)))) {
@@ -241,6 +241,14 @@ public final class Tokens {
         } catch (ParseException | JOSEException | IllegalArgumentException | IllegalStateException e) {
             // The cause is omitted because it may quote the token.
             throw new InvalidCredentialException("the token cannot be read");
+        }
+    }
+
+    private static SignedJWT parse(String text) throws ParseException {
+        try {
+            return SignedJWT.parse(text);
+        } catch (RuntimeException e) { // Older versions of Nimbus fail this way on a header that is JSON's null.
+            throw new ParseException("invalid header", 0);
         }
     }
 
@@ -254,7 +262,7 @@ public final class Tokens {
         try {
             String id = text.length() > MAX_CHARS
                     ? null
-                    : SignedJWT.parse(text).getJWTClaimsSet().getJWTID();
+                    : parse(text).getJWTClaimsSet().getJWTID();
             return id == null ? "" : id;
         } catch (ParseException | IllegalArgumentException | IllegalStateException e) {
             return "";

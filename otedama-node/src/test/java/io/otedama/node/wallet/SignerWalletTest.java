@@ -13,6 +13,7 @@ import io.otedama.chain.Address;
 import io.otedama.chain.Hex;
 import io.otedama.chain.Network;
 import io.otedama.error.SignerRefusedException;
+import io.otedama.internal.Streams;
 import io.otedama.node.rpc.NodeEndpoint;
 import io.otedama.node.rpc.RpcException;
 import io.otedama.spi.FeeRate;
@@ -102,7 +103,7 @@ class SignerWalletTest {
                     () -> Map.of(
                             "result",
                             daemon.call(
-                                    method, request.path("params").valueStream().toArray()))));
+                                    method, Streams.of(request.path("params")).toArray()))));
         } catch (RpcException e) {
             response.put("error", Map.of("code", e.code(), "message", e.nodeMessage()));
         }

@@ -49,8 +49,8 @@ final class JsonForms {
         return new Form<>(type, Object::toString, reader);
     }
 
-    /** A mix-in that gives each event a {@code type} property with its simple class name. */
-    @JsonTypeInfo(use = JsonTypeInfo.Id.SIMPLE_NAME, property = "type")
+    /** A mix-in that gives each event a {@code type} property with the name under which a module registers it. */
+    @JsonTypeInfo(use = JsonTypeInfo.Id.NAME, property = "type")
     interface TypedEvent {}
 
     static Class<?>[] eventTypes() {

@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.JsonDeserializer;
 import com.fasterxml.jackson.databind.JsonSerializer;
 import com.fasterxml.jackson.databind.SerializationConfig;
 import com.fasterxml.jackson.databind.SerializerProvider;
+import com.fasterxml.jackson.databind.jsontype.NamedType;
 import com.fasterxml.jackson.databind.module.SimpleModule;
 import com.fasterxml.jackson.databind.ser.BeanSerializerModifier;
 import com.fasterxml.jackson.databind.ser.impl.UnsupportedTypeSerializer;
@@ -37,7 +38,9 @@ public final class OtedamaJackson2Module extends SimpleModule {
         super("otedama");
         JsonForms.ALL.forEach(this::add);
         setMixInAnnotation(PoolEvent.class, JsonForms.TypedEvent.class);
-        registerSubtypes(JsonForms.eventTypes());
+        for (Class<?> event : JsonForms.eventTypes()) {
+            registerSubtypes(new NamedType(event, event.getSimpleName()));
+        }
         setSerializerModifier(new IsoTimes());
     }
 

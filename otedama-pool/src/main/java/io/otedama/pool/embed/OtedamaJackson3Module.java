@@ -9,6 +9,7 @@ import tools.jackson.databind.DeserializationContext;
 import tools.jackson.databind.SerializationContext;
 import tools.jackson.databind.ValueDeserializer;
 import tools.jackson.databind.ValueSerializer;
+import tools.jackson.databind.jsontype.NamedType;
 import tools.jackson.databind.module.SimpleModule;
 
 /**
@@ -29,7 +30,9 @@ public final class OtedamaJackson3Module extends SimpleModule {
         super("otedama");
         JsonForms.ALL.forEach(this::add);
         setMixInAnnotation(PoolEvent.class, JsonForms.TypedEvent.class);
-        registerSubtypes(JsonForms.eventTypes());
+        for (Class<?> event : JsonForms.eventTypes()) {
+            registerSubtypes(new NamedType(event, event.getSimpleName()));
+        }
     }
 
     private <T> void add(Form<T> form) {
