@@ -69,7 +69,7 @@ public final class Application {
                     application.runUseCase(useCase);
                     System.out.println(useCase + ": ok");
                 } catch (RuntimeException | LinkageError e) {
-                    System.out.println(useCase + ": " + e);
+                    System.out.println(useCase + ": " + e.toString().replace('\n', ' '));
                 }
             }
         }
