@@ -189,6 +189,9 @@ class LitecoinAccountRestoreIT {
             assertThat(restored.payout("run").exitCode()).isZero();
 
             assertThat(Stream.of(replaced, changed).map(restored::received)).containsExactly(0L, OWED);
+            wallet.mine(PaymentPolicy.defaults().confirmations());
+            assertThat(restored.payout("run").exitCode()).isZero();
+            assertThat(restored.balance("alice", "paid")).isEqualTo(OWED);
             assertThat(restored.balance("alice", "payable")).isZero();
             assertThat(restored.balance(replaced, "payable")).isZero();
             run(restored, "ledger", "verify");
