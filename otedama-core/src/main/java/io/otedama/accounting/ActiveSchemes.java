@@ -346,13 +346,15 @@ public final class ActiveSchemes implements ReserveAccount {
         }
         PayoutTerms later = next == null ? current.terms() : next; // A pause keeps what the same settings would keep.
         UnpaidWork work = unpaidWork(later);
-        HandoverTrial trial = work == UnpaidWork.NONE || work == UnpaidWork.DISCARDED ? trial() : null;
+        HandoverTrial trial = work == UnpaidWork.GOES_ON ? null : trial();
         if (trial == null) {
             return ChangeForecast.of(work);
         }
-        return work == UnpaidWork.NONE
-                ? trial.forecast(later)
-                : new ChangeForecast(work, Handover.STANDARD, trial.lostAtEnd());
+        if (work == UnpaidWork.NONE) {
+            return trial.forecast(later);
+        }
+        return new ChangeForecast(
+                work, Handover.STANDARD, work == UnpaidWork.PAID_BESIDE ? trial.unfunded() : trial.lostAtEnd());
     }
 
     /** Returns a trial of the current scheme; null if it has had no job, or the engine knows all that its book can owe. */

@@ -14,4 +14,9 @@ public record ChangeForecast(UnpaidWork work, Handover handover, Map<String, Lon
     static ChangeForecast of(UnpaidWork work) {
         return new ChangeForecast(work, Handover.STANDARD, Map.of());
     }
+
+    /** Returns whether the losses are upper bounds, because the old book can still pay until its window has passed. */
+    public boolean mayStillPay() {
+        return work == UnpaidWork.PAID_BESIDE;
+    }
 }

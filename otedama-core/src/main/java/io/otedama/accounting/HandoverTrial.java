@@ -63,6 +63,16 @@ final class HandoverTrial {
         return debts == null ? Map.of() : named(minus(debts, creditedAtEnd()));
     }
 
+    /** Returns the known debts that the book would not credit at the next tip, by account name. */
+    Map<String, Long> unfunded() {
+        return debts == null
+                ? Map.of()
+                : named(minus(
+                        debts,
+                        onCopy(scheme.terms(), state, schemes.balance(), Copy::pay)
+                                .orElse(Map.of())));
+    }
+
     /** Forecasts a change at which the standard rules would drop the book. */
     ChangeForecast forecast(PayoutTerms next) {
         if (isEmpty()) {
@@ -186,8 +196,13 @@ final class HandoverTrial {
             return credited;
         }
 
-        Map<Integer, Long> payAll() {
+        Map<Integer, Long> pay() {
             book.onTerms(job, reserve);
+            return credited;
+        }
+
+        Map<Integer, Long> payAll() {
+            pay();
             return end();
         }
 

@@ -27,6 +27,11 @@ import org.jspecify.annotations.Nullable;
 public final class PayoutSchemeChange {
     private static final int MAX_RECORD_BYTES = 2_048;
 
+    /** A scheme has debts because the reserve is empty, and a correction cannot overdraw it. */
+    private static final String CORRECTION =
+            "`ledger correct` from pool:reserve or pool:fee. If neither has enough mature funds, send"
+                    + " coins to the wallet and book them with `ledger deposit` first";
+
     private PayoutSchemeChange() {}
 
     /**
@@ -80,6 +85,10 @@ public final class PayoutSchemeChange {
         long gained = forecast.losses().values().stream()
                 .mapToLong(loss -> Math.max(0, -loss))
                 .sum();
+        if (lost > 0 && forecast.mayStillPay()) {
+            return "; miners may lose up to " + coins(lost, chain)
+                    + " that they are owed, because the old scheme's debts end with its last unpaid share";
+        }
         return (lost == 0 ? "" : "; miners lose " + coins(lost, chain) + " that they are owed")
                 + (gained == 0 ? "" : "; miners are owed " + coins(gained, chain) + " more than before");
     }
@@ -92,12 +101,17 @@ public final class PayoutSchemeChange {
     public static Optional<ConfigProblem> warning(Accounting accounting, @Nullable PayoutTerms terms, Network chain) {
         return forecast(accounting, terms, chain)
                 .filter(PayoutSchemeChange::needsWarning)
-                .flatMap(forecast -> describe(accounting, terms, chain, forecast))
-                .map(effect -> new ConfigProblem(
-                        "payout",
-                        "has changed: " + effect,
-                        "Keep the previous value, or settle the difference with `ledger correct`. The start logs each account's"
-                                + " amount, if that is known"));
+                .flatMap(forecast -> describe(accounting, terms, chain, forecast)
+                        .map(effect -> new ConfigProblem("payout", "has changed: " + effect, remedy(forecast))));
+    }
+
+    private static String remedy(ChangeForecast forecast) {
+        boolean hasOnlyGains = forecast.work() == UnpaidWork.GOES_ON
+                && forecast.losses().values().stream().allMatch(loss -> loss < 0);
+        return hasOnlyGains // A miner's balance cannot be taken back.
+                ? "Keep the previous value until the scheme has paid its debts, or let the reserve bear the difference"
+                : "Keep the previous value, or pay the difference with " + CORRECTION
+                        + ". The start logs each account's amount, if that is known";
     }
 
     private static boolean needsWarning(ChangeForecast forecast) {
@@ -114,11 +128,20 @@ public final class PayoutSchemeChange {
                     .map(change -> coin.message("payout scheme change: " + change))
                     .ifPresent(isUnconfirmed || needsWarning(forecast) ? log::warn : log::info);
             forecast.losses()
-                    .forEach((account, loss) -> coin.warn(
-                            log,
-                            "payout scheme change: " + account + (loss > 0 ? " loses " : " gains ") + Math.abs(loss)
-                                    + " base units. To settle that, use `ledger correct`"));
+                    .forEach((account, loss) ->
+                            coin.warn(log, "payout scheme change: " + account + effectOnAccount(forecast, loss)));
         });
+    }
+
+    private static String effectOnAccount(ChangeForecast forecast, long loss) {
+        if (loss < 0) {
+            return " gains " + -loss + " base units from the reserve";
+        }
+        return forecast.mayStillPay()
+                ? " may lose up to " + loss
+                        + " base units. Once the old scheme has ended, pay what `ledger statement` lacks with "
+                        + CORRECTION
+                : " loses " + loss + " base units. Pay that with " + CORRECTION;
     }
 
     /** Returns the effect of these terms; empty if they already apply. */

@@ -28,6 +28,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests what becomes of a plug-in's debts when the payout settings change. */
 class HandoverTest {
@@ -192,6 +193,50 @@ class HandoverTest {
 
         assertThat(change("smpps:price=50%")).isEmpty();
         assertThat(findBlock()).containsExactly(OWED, 50_000L);
+    }
+
+    /** Has a window beside its debts, and so stays open for a while when it is replaced. */
+    private static final class WithWindow extends Book {
+        WithWindow(SchemeContext context, int price) {
+            super(context, price);
+        }
+
+        @Override
+        public boolean bearsRisk() {
+            return false;
+        }
+
+        @Override
+        public long firstShare() {
+            return 1;
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"pplns", "smpps:price=50%"})
+    void debtsThatMayOutlastAReplacedWindowAreWarnedAbout(String next) {
+        start(WithWindow::new);
+
+        assertThat(PayoutSchemeChange.warning(rig.accounting, PayoutTerms.parse(next), Network.BITCOIN))
+                .hasValueSatisfying(warning -> assertThat(warning.problem()).contains("may lose up to 0.00495"));
+    }
+
+    @Test
+    void replacedWindowWithoutDebtsIsNotWarnedAbout() {
+        start(WithWindow::new);
+        findBlock();
+
+        assertThat(PayoutSchemeChange.warning(rig.accounting, PayoutTerms.pplns(), Network.BITCOIN))
+                .isEmpty();
+    }
+
+    @Test
+    void noCorrectionIsRecommendedForAGainBecauseAMinersBalanceCannotBeTaken() {
+        rig.fee("alice", 0);
+        start(InAmounts::new);
+
+        assertThat(PayoutSchemeChange.warning(rig.accounting, PayoutTerms.parse("smpps:fee=2%"), Network.BITCOIN))
+                .hasValueSatisfying(warning -> assertThat(warning.remedy()).doesNotContain("ledger correct"));
     }
 
     @Test
