@@ -113,7 +113,7 @@ public final class OfflineLedger {
     @Internal
     public static Optional<String> changeOfTerms(
             JournalSource journal,
-            LedgerStore snapshots,
+            @Nullable LedgerStore snapshots,
             @Nullable PayoutTerms terms,
             Consumer<ConfigProblem> warnings) {
         try (Accounting accounting = new OfflineReplay(journal, snapshots).latest()) {

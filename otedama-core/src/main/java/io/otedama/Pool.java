@@ -3,9 +3,11 @@ package io.otedama;
 import io.otedama.activity.ActivityLog;
 import io.otedama.annotation.Internal;
 import io.otedama.engine.PoolLifecycle;
+import io.otedama.engine.PoolSetup;
 import io.otedama.engine.RunningCoin;
 import io.otedama.engine.RunningPool;
 import io.otedama.engine.UpstreamFraction;
+import io.otedama.error.ConfigProblem;
 import io.otedama.error.ConfigurationException;
 import io.otedama.error.PoolException;
 import io.otedama.event.PoolEvent;
@@ -147,6 +149,13 @@ public final class Pool implements AutoCloseable {
                 lifecycle.settings().sharedLedgerStore,
                 after,
                 lifecycle.changes()::awaitDurable);
+    }
+
+    /** Replays the ledger, and warns if {@link #start} would discard unpaid work. Call it before that. Changes nothing. */
+    @Internal
+    public void checkPayoutChange(Consumer<ConfigProblem> warnings) {
+        PoolSetup settings = lifecycle.settings();
+        OfflineLedger.changeOfTerms(settings.journal, settings.sharedLedgerStore, settings.config.payout(), warnings);
     }
 
     /** Returns the log of administrative changes. */

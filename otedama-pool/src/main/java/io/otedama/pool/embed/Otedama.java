@@ -185,6 +185,25 @@ public final class Otedama implements AutoCloseable, PoolLauncher.Instance {
         }
     }
 
+    /** Only a plug-in's scheme can lose unpaid work, so other applications are spared the replay. */
+    void warnOfPayoutChange() {
+        PoolRun run = lifecycle.current();
+        try {
+            if (run != null
+                    && !PayoutSchemes.builtIn().containsAll(PayoutSchemes.all().keySet())) {
+                run.pool()
+                        .checkPayoutChange(change -> LOG.warn(
+                                "{} {}. This takes effect at start(). {}",
+                                change.key(),
+                                change.problem(),
+                                change.remedy()));
+            }
+        } catch (RuntimeException
+                | LinkageError e) { // The start reads the same ledger, and decides whether this is fatal.
+            LOG.warn("Cannot check whether start() would discard unpaid work: {}", e.toString());
+        }
+    }
+
     private void runPool() {
         PoolState finalState = PoolState.FAILED;
         Throwable reason = new PoolException("the pool was closed while it started");

@@ -702,6 +702,8 @@ public final class OtedamaBuilder implements PoolLauncher {
      * Validates the settings, and opens the data directory and the plug-ins without starting the pool. A cluster node
      * or regional server opens them once it is started.
      *
+     * <p>Logs a warning if the start would discard the unpaid work of a plug-in's payout scheme. Close the pool instead to keep it.
+     *
      * <p>If this fails, the components that you passed as objects remain open and yours:
      * correct the settings and build again, or close them.
      *
@@ -709,6 +711,12 @@ public final class OtedamaBuilder implements PoolLauncher {
      * @throws PoolException if the data directory is in use or damaged, or a plug-in cannot be opened
      */
     public Otedama build() {
+        Otedama pool = assemble();
+        pool.warnOfPayoutChange();
+        return pool;
+    }
+
+    private Otedama assemble() {
         PayoutSchemes.Registration registration = PayoutSchemes.register(schemes);
         Otedama pool = SafeClose.onFailure(registration, () -> new Otedama(options(), registration));
         if (closeOnShutdown) {
@@ -726,7 +734,7 @@ public final class OtedamaBuilder implements PoolLauncher {
      */
     @Override
     public Otedama start() {
-        return build().start();
+        return assemble().start(); // The start logs a change of the payout scheme itself.
     }
 
     /**

@@ -29,6 +29,7 @@ import io.otedama.spi.TxOutPoint;
 import io.otedama.storage.jdbc.SqliteStore;
 import io.otedama.stratum.StratumServer;
 import io.otedama.testkit.FakeWallet;
+import io.otedama.testkit.SmppsScheme;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
@@ -43,6 +44,7 @@ import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Function;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -263,5 +265,21 @@ class OtedamaIT {
         }
         assertThat(events).hasSize(1);
         assertThat(PayoutSchemes.all()).doesNotContainKey("last-hour");
+    }
+
+    @Test
+    void buildWarnsOfAChangeThatWouldDiscardDebtsAndDoesNotCarryItOut() throws Exception {
+        Function<String, OtedamaBuilder> under =
+                terms -> builder().noDashboard().payoutScheme(new SmppsScheme()).payout(terms);
+        try (Otedama pool = under.apply("smpps").start()) {
+            mineBlock(pool.stratumAddress().getPort());
+        }
+        Function<String, String> logOfBuild =
+                terms -> LoggedLines.of(() -> under.apply(terms).build().close());
+
+        assertThat(logOfBuild.apply("smpps:fee=2%")).doesNotContain("has changed");
+        for (String other : List.of("prop", "pplns")) {
+            assertThat(logOfBuild.apply(other)).contains("the state of smpps is discarded", "start()");
+        }
     }
 }
