@@ -4,7 +4,6 @@ import javax.net.ssl.SSLContext;
 import org.apache.hc.client5.http.config.ConnectionConfig;
 import org.apache.hc.client5.http.impl.classic.CloseableHttpClient;
 import org.apache.hc.client5.http.impl.classic.HttpClients;
-import org.apache.hc.client5.http.impl.io.ManagedHttpClientConnectionFactory;
 import org.apache.hc.client5.http.impl.io.PoolingHttpClientConnectionManager;
 import org.apache.hc.client5.http.impl.io.PoolingHttpClientConnectionManagerBuilder;
 import org.apache.hc.core5.http.config.Http1Config;
@@ -45,9 +44,7 @@ final class HttpConnections {
                 .setTimeToLive(warm ? null : KEEP_ALIVE)
                 .build();
         this.connectionManager = PoolingHttpClientConnectionManagerBuilder.create()
-                .setConnectionFactory(ManagedHttpClientConnectionFactory.builder()
-                        .http1Config(HEADER_LIMITS)
-                        .build())
+                .setConnectionFactory(socket -> new UnloggedConnection(HEADER_LIMITS, socket))
                 .setDefaultConnectionConfig(connection)
                 .setSSLSocketFactory(new TlsSockets(signerTls))
                 .setMaxConnTotal(JsonRpcClient.MAX_CONNECTIONS)
