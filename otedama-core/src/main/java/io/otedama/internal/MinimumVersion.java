@@ -12,7 +12,8 @@ import java.util.Optional;
  */
 public enum MinimumVersion {
     SLF4J("org.slf4j:slf4j-api:1.7.25", "org.slf4j.", "Logger", "event.Level"),
-    DISRUPTOR("com.lmax:disruptor:3.4.0", "com.lmax.disruptor.", "RingBuffer", "util.ThreadHints"),
+    /** Version 4 has no WorkProcessor, so it needs no ThreadHints, which it does not use. */
+    DISRUPTOR("com.lmax:disruptor:3.4.0", "com.lmax.disruptor.", "WorkProcessor", "util.ThreadHints"),
     AGRONA("org.agrona:agrona:1.17.0", "org.agrona.", "BitUtil", "collections.IntIntFunction"),
     JACKSON_CORE(
             "com.fasterxml.jackson.core:jackson-core:2.15.2",
@@ -41,10 +42,7 @@ public enum MinimumVersion {
             "CircuitBreaker",
             "ResultRecordedAsFailureException"),
     RESILIENCE4J(
-            "io.github.resilience4j:resilience4j-core:1.7.0",
-            "io.github.resilience4j.core.",
-            "IntervalFunction",
-            "IntervalBiFunction"),
+            "io.github.resilience4j:resilience4j-core:1.7.0", "io.github.resilience4j.core.", "IntervalFunction", ""),
     /** Netty's jars are checked together, by {@link Libraries}. */
     NETTY("io.netty:netty-transport:4.2.0.Final", "io.netty.channel.", "Channel", "MultiThreadIoEventLoopGroup"),
     /** The jars of Vert.x are checked together, by {@link VertxLibraries}. */
@@ -109,7 +107,8 @@ public enum MinimumVersion {
 
     /**
      * @param oldClass a class that the versions below the minimum have
-     * @param newClass a class that they lack, which identifies them in a shaded jar; empty to rely on their metadata
+     * @param newClass a class that they lack, which identifies them in a shaded jar; empty to rely on their metadata.
+     *     It must be in use, or a minimized jar lacks it too
      */
     MinimumVersion(String coordinates, String packagePrefix, String oldClass, String newClass) {
         int colon = coordinates.lastIndexOf(':');
