@@ -18,16 +18,25 @@ public final class EventBus implements AutoCloseable {
     /** The separate capacity for logins and disconnects, so that a wave of reconnects cannot displace a found block. */
     public static final int MAX_WAITING_OF_MINERS = EventQueue.MAX_WAITING_OF_MINERS;
 
+    /** A listener may block, so only a call that outlasts the usual network timeouts counts as hung. */
+    public static final Duration HUNG_AFTER = Duration.ofSeconds(30);
+
     private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(30);
 
     private final EventQueue builtIn;
     private final EventQueue application;
+    private final Duration hungAfter;
 
     public EventBus(ErrorHandler errors) {
         this(errors, CLOSE_TIMEOUT);
     }
 
     EventBus(ErrorHandler errors, Duration closeTimeout) {
+        this(errors, closeTimeout, HUNG_AFTER);
+    }
+
+    EventBus(ErrorHandler errors, Duration closeTimeout, Duration hungAfter) {
+        this.hungAfter = hungAfter;
         this.builtIn = new EventQueue("otedama-own-events", errors, closeTimeout);
         this.application = new EventQueue("otedama-events", errors, closeTimeout);
     }
@@ -50,9 +59,14 @@ public final class EventBus implements AutoCloseable {
         application.publish(event);
     }
 
-    /** Returns false while the listeners are behind. Such events can wait, so they need not be dropped. */
+    /**
+     * Returns false while the listeners are behind. Such events can wait, so they need not be dropped. They do not wait
+     * for an application's hung listener, because the pool's own alerts need them too.
+     */
     public boolean hasRoomForWorkerEvents() {
-        return builtIn.hasRoomForWorkerEvents() && application.hasRoomForWorkerEvents();
+        return builtIn.hasRoomForWorkerEvents()
+                && (application.hasRoomForWorkerEvents()
+                        || application.listenerBusyFor(hungAfter).isPresent());
     }
 
     /** Describes a listener that has been handling one event for at least this long, in real time. */

@@ -24,11 +24,8 @@ final class EventQueue {
     static final int MAX_WAITING = 4096;
     static final int MAX_WAITING_OF_MINERS = 65_536;
 
-    /** The separate capacity for the events of accounts, of which an outage or a bulk change causes thousands. */
-    private static final int MAX_WAITING_OF_ACCOUNTS = 65_536;
-
-    /** The part of that capacity that {@link #hasRoomForWorkerEvents} leaves to address changes. */
-    private static final int RESERVED_FOR_ADDRESS_CHANGES = MAX_WAITING_OF_ACCOUNTS - MAX_WAITING;
+    /** The capacity for worker events, and that for address changes. An outage or a bulk change causes thousands. */
+    static final int MAX_WAITING_OF_ACCOUNTS = 65_536;
 
     /** How many times {@link #close} checks for progress within its timeout. */
     private static final int CLOSE_STEPS = 30;
@@ -41,6 +38,7 @@ final class EventQueue {
     private final Semaphore permits = new Semaphore(MAX_WAITING);
     private final Semaphore minerEventPermits = new Semaphore(MAX_WAITING_OF_MINERS);
     private final Semaphore accountEventPermits = new Semaphore(MAX_WAITING_OF_ACCOUNTS);
+    private final Semaphore workerEventPermits = new Semaphore(MAX_WAITING_OF_ACCOUNTS);
     private final AtomicBoolean minerDropReported = new AtomicBoolean();
     private final Duration closeTimeout;
     private final AtomicLong deliveries = new AtomicLong();
@@ -50,7 +48,7 @@ final class EventQueue {
     private record Call(PoolListener listener, PoolEvent event, long sinceNs) {}
 
     EventQueue(String threadName, ErrorHandler errors, Duration closeTimeout) {
-        this.executor = Threads.pool(threadName, 1, MAX_WAITING + MAX_WAITING_OF_MINERS + MAX_WAITING_OF_ACCOUNTS);
+        this.executor = Threads.pool(threadName, 1, MAX_WAITING + MAX_WAITING_OF_MINERS + 2 * MAX_WAITING_OF_ACCOUNTS);
         this.errors = errors;
         this.closeTimeout = closeTimeout;
     }
@@ -83,11 +81,14 @@ final class EventQueue {
         if (event instanceof PoolEvent.MinerEvent) {
             return minerEventPermits;
         }
+        if (event instanceof PoolEvent.WorkerEvent) {
+            return workerEventPermits;
+        }
         return event instanceof PoolEvent.AccountEvent ? accountEventPermits : permits;
     }
 
     boolean hasRoomForWorkerEvents() {
-        return accountEventPermits.availablePermits() > RESERVED_FOR_ADDRESS_CHANGES;
+        return MAX_WAITING_OF_ACCOUNTS - workerEventPermits.availablePermits() < MAX_WAITING;
     }
 
     /**

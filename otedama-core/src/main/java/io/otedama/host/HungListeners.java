@@ -2,19 +2,15 @@ package io.otedama.host;
 
 import io.otedama.event.EventBus;
 import io.otedama.spi.ComponentHealth;
-import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /** The health check for a listener that does not return. */
 public final class HungListeners {
-    /** A listener may block, so only a call that outlasts the usual network timeouts counts. */
-    private static final Duration HUNG_AFTER = Duration.ofSeconds(30);
-
     private HungListeners() {}
 
     /** Returns the health issue, or null if there is none. */
     public static @Nullable ComponentHealth health(EventBus events) {
-        return events.listenerBusyFor(HUNG_AFTER)
+        return events.listenerBusyFor(EventBus.HUNG_AFTER)
                 .map(
                         detail -> ComponentHealth.degraded("listeners", detail)
                                 .because(

@@ -67,6 +67,28 @@ class EventBusTest {
         }
     }
 
+    @Test
+    void aHungListenerNeitherHoldsBackWorkerEventsNorLosesAnAddressChangeToThem() {
+        CompletableFuture<Boolean> unblocked = new CompletableFuture<>();
+        List<PoolEvent> changes = new CopyOnWriteArrayList<>();
+        try (EventBus bus = new EventBus(this::record, Duration.ofSeconds(90), Duration.ZERO)) {
+            bus.add(event -> unblocked.join());
+            bus.add(PoolListener.of(PoolEvent.PayoutAddressChanged.class, changes::add));
+            bus.publish(STOPPED);
+            await().until(() -> bus.listenerBusyFor(Duration.ZERO).isPresent());
+            for (int i = 0; i <= EventQueue.MAX_WAITING_OF_ACCOUNTS; i++) {
+                bus.publish(new PoolEvent.WorkerSilent(2, "alice.rig", "alice", 1));
+            }
+            bus.publish(new PoolEvent.PayoutAddressChanged(3, "alice", "BTC", List.of(), 4));
+            boolean hadRoom = bus.hasRoomForWorkerEvents();
+            unblocked.complete(true);
+
+            assertThat(hadRoom).isTrue();
+            await().until(() -> changes.size() == 1);
+            assertThat(reports).singleElement().asString().contains("dropped WorkerSilent");
+        }
+    }
+
     /** The listener needs 2.4 seconds in total, but never long for a single event. */
     @Test
     void closingWaitsForAListenerThatMakesProgress() {
