@@ -67,8 +67,12 @@ public final class LoginQueue implements MinerAuthenticator, AutoCloseable {
     private long lastResponseNs;
     private @Nullable Long lastTimeoutNs;
     private @Nullable Long lastOverloadNs;
+    private @Nullable Failures failures;
     private boolean isExpiryScheduled;
     private boolean closed;
+
+    /** A series of calls that could not check their login, with no admission in between. */
+    private record Failures(long firstNs, long lastNs) {}
 
     /**
      * @param delegate must report its own exceptions
@@ -173,8 +177,18 @@ public final class LoginQueue implements MinerAuthenticator, AutoCloseable {
         if (!login.isOverdue) {
             lastResponseNs = nanoTime.getAsLong();
             lastTimeoutNs = null;
+            trackFailures(login.admission, lastResponseNs);
         }
         startCalls();
+    }
+
+    /** A rejection proves no recovery, because a malformed name or a wrong pool password needs no database. */
+    private void trackFailures(Admission result, long now) {
+        if (!(result instanceof Admission.Refused rejection)) {
+            failures = null;
+        } else if (!rejection.loginFailed()) {
+            failures = new Failures(failures != null && isRecent(failures.lastNs) ? failures.firstNs : now, now);
+        }
     }
 
     private void scheduleExpiry() {
@@ -220,7 +234,17 @@ public final class LoginQueue implements MinerAuthenticator, AutoCloseable {
                     .because(
                             "AUTHENTICATOR_HUNG",
                             "the authenticator does not respond, so logins are told to try again",
-                            "Check the database or service that it queries, and give its calls a timeout. A thread dump shows where the login threads wait.");
+                            "Check the database or service that it queries, and give its calls a timeout. A thread dump shows where the login threads wait. If they never return, restart the pool.");
+        }
+        if (failures != null
+                && isRecent(failures.lastNs)
+                && failures.lastNs - failures.firstNs >= CALL_TIMEOUT.toNanos()) {
+            return ComponentHealth.degraded(
+                            COMPONENT, "authenticator " + name + " keeps failing, and has admitted nobody since")
+                    .because(
+                            "AUTHENTICATOR_FAILING",
+                            "the authenticator cannot check logins, so they are told to try again",
+                            "Check the database or service that it queries. The log or the application's error handler has the cause.");
         }
         return isRecent(lastOverloadNs)
                 ? ComponentHealth.degraded(

@@ -36,7 +36,11 @@ class LoginQueueTest {
         } else if (user.equals("interruptible")) {
             Threads.sleep(Long.MAX_VALUE);
         }
-        return ADMITTED;
+        return switch (user) {
+            case "outage" -> Admission.unavailable("the database is down");
+            case "mistyped" -> Admission.refused("wrong password");
+            default -> ADMITTED;
+        };
     }
 
     @AfterEach
@@ -110,6 +114,32 @@ class LoginQueueTest {
         responses.release(MAX_CALLS_PER_ADDRESS);
         await().until(() -> queue.health() == null);
         assertThat(calls).hasSize(MAX_CALLS_PER_ADDRESS);
+    }
+
+    @Test
+    void anOutageThatFailsFastIsReportedUntilALoginSucceeds() {
+        queue.admit("outage", "");
+        nowNs.addAndGet(CALL_TIMEOUT.toNanos());
+        assertThat(queue.health()).isNull();
+
+        queue.admit("outage", "");
+        queue.admit("mistyped", "");
+        assertThat(queue.health()).asString().contains("AUTHENTICATOR_FAILING", "com.example.Users");
+
+        queue.admit("alice", "");
+        assertThat(queue.health()).isNull();
+    }
+
+    @Test
+    void failuresAreForgottenAfterAQuietMinute() {
+        queue.admit("outage", "");
+        nowNs.addAndGet(CALL_TIMEOUT.toNanos());
+        queue.admit("outage", "");
+
+        nowNs.addAndGet(LoginQueue.REPORTED_FOR.toNanos());
+        assertThat(queue.health()).isNull();
+        queue.admit("outage", "");
+        assertThat(queue.health()).isNull();
     }
 
     @Test
