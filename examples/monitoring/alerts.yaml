@@ -10,8 +10,8 @@ groups:
         annotations:
           summary: The pool at {{ $labels.instance }} cannot be scraped.
       - alert: PoolIsNotReady
-        # In a cluster only the leader is ready.
-        expr: max by (job) (otedama_pool_health{probe="ready"}) == 0
+        # In a cluster only the leader is ready. Pools that share a registry differ in the label pool.
+        expr: max by (job, pool) (otedama_pool_health{probe="ready"}) == 0
         for: 2m
         labels: { severity: page }
         annotations:
@@ -73,15 +73,15 @@ groups:
           summary: The data directory of {{ $labels.instance }} has {{ $value | humanize1024 }}B left.
       - alert: ManyStaleShares
         expr: >-
-          sum by (instance) (rate(otedama_shares_total{verdict="stale"}[15m]))
-          / sum by (instance) (rate(otedama_shares_total[15m])) > 0.02
+          sum by (instance, pool) (rate(otedama_shares_total{verdict="stale"}[15m]))
+          / sum by (instance, pool) (rate(otedama_shares_total[15m])) > 0.02
         for: 15m
         labels: { severity: ticket }
         annotations:
           summary: "{{ $value | humanizePercentage }} of the shares of {{ $labels.instance }} are stale."
       - alert: SlowReplies
         expr: >-
-          histogram_quantile(0.99, sum by (instance, le) (rate(otedama_share_latency_seconds_bucket[5m]))) > 0.1
+          histogram_quantile(0.99, sum by (instance, pool, le) (rate(otedama_share_latency_seconds_bucket[5m]))) > 0.1
         for: 10m
         labels: { severity: ticket }
         annotations:
@@ -89,7 +89,7 @@ groups:
       - alert: MinersHaveLeft
         # Summed by job, because a failover moves the miners to another cluster node.
         expr: >-
-          sum by (job) (otedama_pool_hashrate) < 0.5 * avg_over_time(sum by (job) (otedama_pool_hashrate)[6h:5m])
+          sum by (job, pool) (otedama_pool_hashrate) < 0.5 * avg_over_time(sum by (job, pool) (otedama_pool_hashrate)[6h:5m])
         for: 10m
         labels: { severity: ticket }
         annotations:

@@ -197,7 +197,7 @@ class PackagingTest {
     void theReadinessAlertAggregatesOverTheNodesOfAPool() {
         assertThat(FILES.resolve("../monitoring/alerts.yaml"))
                 .content()
-                .contains("max by (job) (otedama_pool_health{probe=\"ready\"}) == 0");
+                .contains("max by (job, pool) (otedama_pool_health{probe=\"ready\"}) == 0");
     }
 
     /** A stand-in for the pool: it records its PID, and the second instance terminates the first. */

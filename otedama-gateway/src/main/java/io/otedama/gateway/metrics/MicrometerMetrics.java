@@ -1,7 +1,6 @@
 package io.otedama.gateway.metrics;
 
 import io.micrometer.core.instrument.Counter;
-import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.Meter;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -26,8 +25,8 @@ import org.jspecify.annotations.Nullable;
  * Thread-safe. Updates neither block nor allocate, provided that the registry's counters and timers do
  * not; those of Prometheus do not.
  *
- * <p>Several pools can share a registry if their tags differ; with equal tags their counts add up. Meters that a registry
- * filter denies cost nothing.
+ * <p>Several pools can share a registry if their tags differ; with equal tags their counts add up, and the newest
+ * pool reports its health. Meters that a registry filter denies cost nothing.
  */
 public final class MicrometerMetrics implements MetricsSink {
     /** The maximum number of instruments. Names are fixed in code, so exceeding it means that a name contains a variable. */
@@ -109,7 +108,14 @@ public final class MicrometerMetrics implements MetricsSink {
      */
     @Override
     public Gauge gauge(String name, String description, DoubleSupplier value) {
-        return register(admit(name), description, false, value);
+        MeterName meterName = admit(name);
+        synchronized (gauges) {
+            RegisteredGauge registered =
+                    gauges.computeIfAbsent(meterName, n -> new RegisteredGauge(meterName, description));
+            Gauge source = registered.sum.add(value);
+            registered.register();
+            return () -> registered.removeSource(source);
+        }
     }
 
     /** Registers a gauge or counter with the series' labels as tags. They take precedence over the common tags. */
@@ -121,18 +127,7 @@ public final class MicrometerMetrics implements MetricsSink {
         List<Tag> labels = series.labels().entrySet().stream()
                 .map(label -> Tag.of(label.getKey(), label.getValue()))
                 .toList();
-        MeterName meterName = new MeterName(admit(series.name()).name(), tags.and(labels));
-        return register(meterName, series.description(), series.isCounter(), value);
-    }
-
-    private Gauge register(MeterName meterName, String description, boolean isCounter, DoubleSupplier value) {
-        synchronized (gauges) {
-            RegisteredGauge registered =
-                    gauges.computeIfAbsent(meterName, n -> new RegisteredGauge(meterName, description));
-            Gauge source = registered.sum.add(value);
-            registered.register(isCounter);
-            return () -> registered.removeSource(source);
-        }
+        return SeriesMeters.of(registry).add(admit(series.name()).name(), tags.and(labels), series, value);
     }
 
     /** Registers a name against the instrument limit, and returns its registry name with all its tags. */
@@ -159,13 +154,8 @@ public final class MicrometerMetrics implements MetricsSink {
             this.description = description;
         }
 
-        private void register(boolean isCounter) {
-            if (meter == null && isCounter) {
-                meter = FunctionCounter.builder(meterName.name(), sum, GaugeSum::value)
-                        .description(description)
-                        .tags(meterName.tags())
-                        .register(registry);
-            } else if (meter == null) {
+        private void register() {
+            if (meter == null) {
                 meter = io.micrometer.core.instrument.Gauge.builder(meterName.name(), sum, GaugeSum::value)
                         .description(description)
                         .tags(meterName.tags())
