@@ -10,6 +10,8 @@ import io.otedama.OfflineLedger;
 import io.otedama.OfflineLedger.Balance;
 import io.otedama.account.Account;
 import io.otedama.account.Payout;
+import io.otedama.pool.testkit.CommandRun;
+import io.otedama.spi.StoredAccount;
 import io.otedama.storage.journal.JournalReader;
 import io.otedama.test.TestPool;
 import java.net.URI;
@@ -39,8 +41,11 @@ class CustomerBalanceIT {
     private Otedama pool;
 
     @BeforeEach
-    void start() {
+    void configure() {
         builder = kit.use(Otedama.builder()).data(data).dashboard(0).set("accounts.logins", "both");
+    }
+
+    private void start() {
         pool = kit.payout("prop:fee=0").instance(Otedama.class);
     }
 
@@ -52,6 +57,7 @@ class CustomerBalanceIT {
 
     @Test
     void splitAndSharedAddressesPayEachCustomerTheirOwnEarnings() throws Exception {
+        start();
         register("alice", Payout.to(first, 9000).and(second, 1000));
         register("bob", Payout.to(first, 10_000));
         pool.accounts().put(Account.named(second).withHeld(true)).join();
@@ -93,6 +99,7 @@ class CustomerBalanceIT {
 
     @Test
     void settlementsAndCorrectionsCount() throws Exception {
+        start();
         pool.accounts().put(Account.named("alice").withHeld(true)).join();
         register("bob", Payout.to(first, 10_000));
         kit.mineBlock(kit.miner("alice", "x"));
@@ -104,6 +111,58 @@ class CustomerBalanceIT {
 
         assertBalance("alice", 0, REWARD - 1_500_000, 0, 1_000_000);
         assertBalance("bob", 0, 0, 0, 500_000);
+    }
+
+    @Test
+    void theBalanceFollowsAnAddressChangeAReorgAndARestore(@TempDir Path backup, @TempDir Path newDisk)
+            throws Exception {
+        builder.set("payments.fee", "miners")
+                .set("payments.confirmations", 3)
+                .set("accounts.addressDelay", 0)
+                .backup(target -> target.to(backup));
+        start();
+        register("alice", Payout.to(first, 9000).and(second, 1000));
+        register("bob", Payout.to(first, 10_000));
+        kit.mineBlock(kit.miner("alice", "x"));
+        kit.mineBlock(kit.miner("bob", "x"));
+        pool.accounts().put(Account.named("carol").withHeld(true)).join();
+        kit.mineBlock(kit.miner("carol", "x"));
+        kit.matureBlocks();
+        pool.payouts().runNow().join();
+        assertBalance("alice", 0, 0, REWARD, 0);
+
+        Account alice = pool.accounts().find("alice").orElseThrow();
+        pool.accounts()
+                .put(alice.withPayout("BTC", Payout.to(kit.address("third"))))
+                .join();
+        assertBalance("alice", 0, 0, REWARD, 0);
+
+        kit.chain().mineBlock();
+        pool.payouts().refresh().join();
+        kit.chain().invalidateTip();
+        pool.payouts().refresh().join();
+        assertBalance("alice", 0, 0, REWARD, 0);
+
+        Map<String, Long> received = kit.pay();
+        assertThat(received).containsOnlyKeys(first, second);
+        assertThat(received.get(second)).isLessThan(REWARD / 10);
+        assertBalance(second, 0, 0, 0, received.get(second));
+        assertBalance("alice", 0, 0, 0, REWARD);
+        assertBalance("bob", 0, 0, 0, REWARD);
+
+        kit.mineBlock(kit.miner("alice", "x"));
+        assertBalance("alice", REWARD, 0, 0, REWARD);
+        kit.chain().reorg(1);
+        kit.chain().mineBlocks(110);
+        await().until(() -> kit.balance("alice").immature() == 0);
+        assertBalance("alice", 0, 0, 0, REWARD);
+
+        pool.close();
+        builder.data(newDisk).restore();
+        pool = builder.start();
+        assertThat(pool.balance("alice")).contains(new Balance("alice", true, 0, 0, 0, REWARD));
+        assertThat(pool.query().accountWithTransfers("alice").orElseThrow().paidOut())
+                .isEqualTo(REWARD);
     }
 
     private void register(String name, Payout payout) {
@@ -118,6 +177,16 @@ class CustomerBalanceIT {
         Balance expected = new Balance(account, true, immature, payable, paying, paid);
         assertThat(pool.balance(account)).contains(expected);
         assertThat(offline().balance(account)).contains(expected);
+        StoredAccount stored = pool.query().accountWithTransfers(account).orElseThrow();
+        assertThat(new Balance(account, true, stored.immature(), stored.payable(), stored.paying(), stored.paidOut()))
+                .isEqualTo(expected);
+        JsonNode shown = new ObjectMapper()
+                .readTree(String.join(
+                        "",
+                        CommandRun.of("ledger", "show", account, "--json", "--data", data.toString())
+                                .out()));
+        assertThat(shown.required("payable").asLong()).isEqualTo(payable + paying);
+        assertThat(shown.required("paid").asLong()).isEqualTo(paid);
         await().untilAsserted(() -> assertThat(overHttp(account)).isEqualTo(expected));
     }
 
