@@ -48,7 +48,6 @@ public final class LedgerFeed implements AutoCloseable {
      * @throws JournalException if the journal cannot be read
      */
     public static LedgerFeed open(PoolCoin coin, LedgerPosition after) {
-        coin.changes().requireOpen();
         PastLedger history = coin.accounting().history();
         return open(history.journal(), history.snapshots(), after, coin.changes()::awaitDurable);
     }

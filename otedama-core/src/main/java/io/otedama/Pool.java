@@ -13,7 +13,6 @@ import io.otedama.error.PoolException;
 import io.otedama.event.PoolEvent;
 import io.otedama.event.PoolListener;
 import io.otedama.history.CurrentQuery;
-import io.otedama.internal.Ownership;
 import io.otedama.metrics.Fleet;
 import io.otedama.payment.PayoutRun;
 import io.otedama.security.Guard;
@@ -22,6 +21,7 @@ import io.otedama.spi.AccountIssue;
 import io.otedama.spi.BackupPool;
 import io.otedama.spi.BlockRelay;
 import io.otedama.spi.ComponentHealth;
+import io.otedama.spi.LedgerStore;
 import io.otedama.spi.PoolControl;
 import io.otedama.spi.PoolQuery;
 import io.otedama.spi.QueryStore;
@@ -58,14 +58,12 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Pool implements AutoCloseable {
     private final PoolLifecycle lifecycle;
-    private final Ownership ownership;
 
     /** Keeps the identity of each coin's handle, which applications may use as a key. */
     private final Map<RunningCoin, PoolCoin> handles = new ConcurrentHashMap<>();
 
     Pool(PoolLifecycle lifecycle) {
         this.lifecycle = lifecycle;
-        this.ownership = new Ownership(lifecycle::close);
     }
 
     /** Returns a new builder of the bare engine. For a complete pool, use {@code Otedama.builder()}. */
@@ -143,12 +141,13 @@ public final class Pool implements AutoCloseable {
     /** Opens a feed on this pool's own journal and snapshots, whose store takes one call at a time. */
     @Internal
     public ShareFeed shareFeed(ShareFeed.Position after) {
-        lifecycle.changes().requireOpen();
-        return new ShareFeed(
-                lifecycle.settings().journal,
-                lifecycle.settings().sharedLedgerStore,
-                after,
-                lifecycle.changes()::awaitDurable);
+        return shareFeed(lifecycle.settings().sharedLedgerStore, after);
+    }
+
+    /** Like {@link #shareFeed(ShareFeed.Position)}, with a reader of the snapshots that outlives the pool. */
+    @Internal
+    public ShareFeed shareFeed(@Nullable LedgerStore snapshots, ShareFeed.Position after) {
+        return new ShareFeed(lifecycle.settings().journal, snapshots, after, lifecycle.changes()::awaitDurable);
     }
 
     /** Replays the ledger, and warns if {@link #start} would discard unpaid work. Call it before that. Changes nothing. */
@@ -320,11 +319,10 @@ public final class Pool implements AutoCloseable {
      * Returns the query interface of the {@link PoolBuilder#store}, valid until the pool closes; empty without a store.
      */
     public Optional<PoolQuery> query() {
-        return storedQuery().map(store -> CurrentQuery.of(store, this::awaitStore));
+        return storedQuery().map(store -> CurrentQuery.of(store, this::awaitStore, lifecycle.changes()::requireOpen));
     }
 
     private void awaitStore() {
-        lifecycle.changes().requireOpen();
         runningCoins().findFirst().ifPresent(RunningCoin::awaitStore);
     }
 
@@ -356,17 +354,9 @@ public final class Pool implements AutoCloseable {
      * Stops accepting shares, finishes those in flight and stops every thread. Idempotent. A {@link #start()} that is
      * still waiting for the node on another thread fails with an exception. A pending interrupt does not cut the
      * shutdown short, and is preserved.
-     *
-     * <p>This has no effect on the engine of an {@code Otedama}, which ends when that object is closed.
      */
     @Override
     public void close() {
-        ownership.closeIfUnowned();
-    }
-
-    /** Returns the only action that closes this engine from now on. */
-    @Internal
-    public Runnable takeOwnership() {
-        return ownership.take();
+        lifecycle.close();
     }
 }

@@ -77,7 +77,7 @@ public final class PoolCoin {
 
     /** Returns the query interface for this coin's blocks, credits and payments; empty if it has no store. */
     public Optional<PoolQuery> query() {
-        return storedQuery().map(store -> CurrentQuery.of(store, coin::awaitStore));
+        return storedQuery().map(store -> CurrentQuery.of(store, coin::awaitStore, changes()::requireOpen));
     }
 
     /** Like {@link #query}, but its calls never wait for the store to catch up. */

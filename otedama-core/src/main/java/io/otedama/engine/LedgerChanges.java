@@ -3,6 +3,7 @@ package io.otedama.engine;
 import io.otedama.accounting.Accounting;
 import io.otedama.history.StoreProjection;
 import io.otedama.internal.FutureResults;
+import io.otedama.internal.LedgerThreads;
 import io.otedama.internal.PoolClosedException;
 import io.otedama.pipeline.BooksGate;
 import io.otedama.spi.JournalSource;
@@ -44,9 +45,13 @@ public final class LedgerChanges {
     /**
      * Waits for the changes so far to be durable, and returns the sequence of the last one. While the journal is stalled,
      * which health reports, each change is waited for only once.
+     *
+     * @return 0 if waiting cannot help: the pool is closed, or the caller would wait for its own thread
      */
     public long awaitDurable() {
-        requireOpen();
+        if (isClosed || LedgerThreads.isCurrent()) {
+            return 0;
+        }
         if (!inFlight.isEmpty()) {
             List<CompletableFuture<?>> awaited = List.copyOf(inFlight);
             try {

@@ -93,7 +93,6 @@ final class LiveControl implements PoolControl {
 
     @Override
     public void drain() {
-        requireOpen.run();
         activity.run(new Change("Stop accepting miners", ""), () -> frontEnds.forEach(FrontEnd::drain));
     }
 }

@@ -11,15 +11,20 @@ import org.jspecify.annotations.Nullable;
 public final class CurrentQuery implements InvocationHandler {
     private final PoolQuery store;
     private final Runnable catchUp;
+    private final Runnable requireOpen;
 
-    private CurrentQuery(PoolQuery store, Runnable catchUp) {
+    private CurrentQuery(PoolQuery store, Runnable catchUp, Runnable requireOpen) {
         this.store = store;
         this.catchUp = catchUp;
+        this.requireOpen = requireOpen;
     }
 
-    public static PoolQuery of(PoolQuery store, Runnable catchUp) {
+    /** @param requireOpen runs only after a query has failed, because a store in memory outlives its pool */
+    public static PoolQuery of(PoolQuery store, Runnable catchUp, Runnable requireOpen) {
         return (PoolQuery) Proxy.newProxyInstance(
-                PoolQuery.class.getClassLoader(), new Class<?>[] {PoolQuery.class}, new CurrentQuery(store, catchUp));
+                PoolQuery.class.getClassLoader(),
+                new Class<?>[] {PoolQuery.class},
+                new CurrentQuery(store, catchUp, requireOpen));
     }
 
     @Override
@@ -32,6 +37,7 @@ public final class CurrentQuery implements InvocationHandler {
         try {
             return method.invoke(store, arguments);
         } catch (InvocationTargetException e) {
+            requireOpen.run();
             throw e.getTargetException();
         }
     }

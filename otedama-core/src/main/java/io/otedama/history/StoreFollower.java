@@ -4,6 +4,7 @@ import io.otedama.error.JournalException;
 import io.otedama.error.StoreException;
 import io.otedama.internal.BackgroundPause;
 import io.otedama.internal.FutureResults;
+import io.otedama.internal.LedgerThreads;
 import io.otedama.internal.Log;
 import io.otedama.internal.SafeClose;
 import io.otedama.internal.StoreFailure;
@@ -84,7 +85,7 @@ public final class StoreFollower implements AutoCloseable {
         this.journal = journal;
         this.store = store;
         store.belongTo(journal);
-        this.thread = Threads.named("otedama-store").newThread(this::follow);
+        this.thread = LedgerThreads.named("otedama-store").newThread(this::follow);
     }
 
     /** Starts following the journal and returns immediately. */

@@ -1,5 +1,6 @@
 package io.otedama.pipeline;
 
+import io.otedama.internal.LedgerThreads;
 import io.otedama.internal.LittleEndian;
 import io.otedama.internal.Threads;
 import io.otedama.spi.ShareRecord;
@@ -25,7 +26,7 @@ final class LedgerBacklog {
 
     private final Consumer<ShareRecord> applyShare;
     private final Consumer<Throwable> onFailure;
-    private final Thread thread = Threads.of("otedama-ledger", this::run);
+    private final Thread thread = Threads.of("otedama-ledger", LedgerThreads.marked(this::run));
 
     /** The queued tasks; null in the slots that hold shares. */
     private @Nullable Task[] tasks = new Task[0];

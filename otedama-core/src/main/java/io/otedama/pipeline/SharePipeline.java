@@ -10,6 +10,7 @@ import io.otedama.accounting.Accounting;
 import io.otedama.accounting.MergedBooks;
 import io.otedama.annotation.Internal;
 import io.otedama.error.ErrorHandler;
+import io.otedama.internal.LedgerThreads;
 import io.otedama.internal.Threads;
 import io.otedama.job.Job;
 import io.otedama.metrics.FlightEvents;
@@ -204,9 +205,10 @@ public final class SharePipeline implements BooksGate, AutoCloseable {
     }
 
     public void start() {
-        accounting.startReadingAhead(Threads.named("otedama-tail"));
-        merged.forEach(mergedLedger -> mergedLedger.books().startReadingAhead(Threads.named("otedama-tail-merged")));
-        ThreadFactory factory = Threads.named("otedama-pipeline");
+        accounting.startReadingAhead(LedgerThreads.named("otedama-tail"));
+        merged.forEach(
+                mergedLedger -> mergedLedger.books().startReadingAhead(LedgerThreads.named("otedama-tail-merged")));
+        ThreadFactory factory = LedgerThreads.named("otedama-pipeline");
         processors.forEach(processor -> threads.add(factory.newThread(processor)));
         threads.forEach(Thread::start);
     }

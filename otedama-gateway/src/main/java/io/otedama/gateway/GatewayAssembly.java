@@ -59,6 +59,7 @@ import io.otedama.gateway.view.SampledHistory;
 import io.otedama.gateway.ws.LiveHub;
 import io.otedama.gateway.ws.LiveRoute;
 import io.otedama.internal.Log;
+import io.otedama.internal.PoolClosedException;
 import io.otedama.security.RepeatLog;
 import io.otedama.spi.PoolClock;
 import io.otedama.spi.PoolControl;
@@ -287,8 +288,8 @@ final class GatewayAssembly implements AutoCloseable {
     private void runTask(Runnable task) {
         try {
             task.run();
-        } catch (PictureCache.NotStartedException e) {
-            LOG.trace("The pool has not started yet", e);
+        } catch (PictureCache.NotStartedException | PoolClosedException e) {
+            LOG.trace("The pool is not running", e);
         } catch (PoolException e) {
             log.warn("round", "A periodic gateway task failed and will be retried: " + e.getMessage());
         } catch (RuntimeException e) {

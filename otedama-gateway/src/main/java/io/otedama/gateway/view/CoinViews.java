@@ -16,6 +16,7 @@ import io.otedama.chain.Hash256;
 import io.otedama.chain.Network;
 import io.otedama.error.PoolException;
 import io.otedama.error.StoreException;
+import io.otedama.internal.PoolClosedException;
 import io.otedama.ledger.BlockBook;
 import io.otedama.payment.PayoutRun;
 import io.otedama.security.AddressAuthenticator;
@@ -313,7 +314,7 @@ public final class CoinViews {
         try {
             // The ledger does not respond while the journal is stuck, and the page has to show that.
             return pool.health().isJournalDown() ? BlockForecast.NONE : pool.forecast(name().ticker());
-        } catch (PoolException e) {
+        } catch (PoolException | PoolClosedException e) {
             return BlockForecast.NONE;
         }
     }

@@ -17,7 +17,6 @@ import io.otedama.error.PoolException;
 import io.otedama.internal.BoundedFile;
 import io.otedama.internal.Log;
 import io.otedama.internal.OptionalLibrary;
-import io.otedama.internal.PoolClosedException;
 import io.otedama.internal.SafeClose;
 import io.otedama.internal.ThreadLabel;
 import io.otedama.ledger.LedgerPosition;
@@ -29,12 +28,14 @@ import io.otedama.pool.console.ExitCode;
 import io.otedama.pool.console.StopSignal;
 import io.otedama.pool.run.HostStatus;
 import io.otedama.pool.run.PoolRun;
+import io.otedama.pool.settings.DataDirectory;
 import io.otedama.pool.settings.PoolOptions;
 import io.otedama.pool.settings.PoolSettings;
 import io.otedama.region.SigningKey;
 import io.otedama.spi.PoolQuery;
 import io.otedama.spi.ShareJournal;
 import io.otedama.status.StatusMetrics;
+import io.otedama.storage.snapshot.FileLedgerStore;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -74,8 +75,8 @@ import org.jspecify.annotations.Nullable;
  * }</pre>
  *
  * <p>On a node of a high-availability cluster, the addresses, queries and controls exist only while that node is the
- * leader. At other times their methods throw {@link IllegalStateException}. The queries and controls also do
- * so after {@link #close}.
+ * leader. At other times their methods throw {@link IllegalStateException}. After {@link #close}, so do the calls
+ * that need the live ledger, a store or a wallet.
  */
 public final class Otedama implements AutoCloseable, PoolLauncher.Instance {
     private static final Log LOG = Log.of(Otedama.class);
@@ -281,7 +282,6 @@ public final class Otedama implements AutoCloseable, PoolLauncher.Instance {
      * @throws IllegalStateException before the pool has started
      */
     public PoolSnapshot snapshot() {
-        requireOpen();
         return pool().snapshot();
     }
 
@@ -304,7 +304,6 @@ public final class Otedama implements AutoCloseable, PoolLauncher.Instance {
     }
 
     private PoolCoin primaryCoin() {
-        requireOpen();
         return pool().coins().stream()
                 .findFirst()
                 .orElseThrow(() -> new IllegalStateException("The pool has not started"));
@@ -317,7 +316,6 @@ public final class Otedama implements AutoCloseable, PoolLauncher.Instance {
      * @throws IllegalStateException if the pool has neither a data directory nor a store, or lacks the libraries of SQLite
      */
     public PoolQuery query() {
-        requireOpen();
         return pool().query()
                 .orElseThrow(() -> new IllegalStateException("This pool has no query store. "
                         + OptionalLibrary.SQLITE
@@ -334,7 +332,6 @@ public final class Otedama implements AutoCloseable, PoolLauncher.Instance {
      * @throws IllegalStateException before the pool has started, and on a cluster node that is not the leader
      */
     public Accounts accounts() {
-        requireOpen();
         return pool().accounts();
     }
 
@@ -344,7 +341,6 @@ public final class Otedama implements AutoCloseable, PoolLauncher.Instance {
      * @throws IllegalStateException unless a recipient under {@code notify} has {@code customers: true}, and on a cluster node that is not the leader
      */
     public Contacts contacts() {
-        requireOpen();
         return currentRun()
                 .subscriptions()
                 .orElseThrow(() ->
@@ -357,7 +353,6 @@ public final class Otedama implements AutoCloseable, PoolLauncher.Instance {
      * @throws IllegalStateException if the pool has no wallet or has not started
      */
     public PayoutRun payouts() {
-        requireOpen();
         return pool().payouts()
                 .orElseThrow(() -> new IllegalStateException(
                         "This pool sends no payments. Set payout and wallet, and start the pool"));
@@ -371,13 +366,14 @@ public final class Otedama implements AutoCloseable, PoolLauncher.Instance {
      * @throws IllegalStateException if the pool has no data directory
      */
     public ShareFeed shareFeed(ShareFeed.Position after) {
-        requireOpen();
         Path data = settings.data();
         ShareJournal journal = currentRun().journal();
         if (data == null || journal == null) {
             throw new IllegalStateException("The share feed needs a journal on disk. Set data");
         }
-        return pool().shareFeed(after);
+        return settings.custom().stores().ledger() != null
+                ? pool().shareFeed(after)
+                : pool().shareFeed(FileLedgerStore.open(DataDirectory.SNAPSHOTS.in(data)), after);
     }
 
     /**
@@ -394,7 +390,7 @@ public final class Otedama implements AutoCloseable, PoolLauncher.Instance {
     /**
      * Returns the engine, for what this class does not offer: bans, corrections, merge-mined coins and further
      * listeners. A cluster node has a new one each time it becomes the leader, and a regional server each time the main
-     * pool's settings change. Closing the engine has no effect; close this object.
+     * pool's settings change. Close this object, not the engine.
      */
     @Override
     public Pool pool() {
@@ -415,12 +411,6 @@ public final class Otedama implements AutoCloseable, PoolLauncher.Instance {
             return health().state();
         } catch (ExecutionException e) {
             throw new AssertionError("termination never completes exceptionally", e);
-        }
-    }
-
-    private void requireOpen() {
-        if (termination.isDone()) {
-            throw new PoolClosedException();
         }
     }
 

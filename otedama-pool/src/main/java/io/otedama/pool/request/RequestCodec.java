@@ -106,7 +106,7 @@ final class RequestCodec {
         return write(new ResponseJson<>(report, List.of(), null));
     }
 
-    static String encodeFailure(PoolException failure) {
+    static String encodeFailure(RuntimeException failure) {
         List<ConfigProblem> problems =
                 failure instanceof ConfigurationException invalid ? invalid.problems() : List.of();
         return write(new ResponseJson<Object>(null, problems, String.valueOf(failure.getMessage())));

@@ -9,6 +9,7 @@ import io.otedama.internal.BoundedFile;
 import io.otedama.internal.Directories;
 import io.otedama.internal.Log;
 import io.otedama.internal.MemoryBudget;
+import io.otedama.internal.PoolClosedException;
 import io.otedama.internal.Threads;
 import io.otedama.pool.request.RequestCodec.Request;
 import io.otedama.pool.settings.DataDirectory;
@@ -95,7 +96,7 @@ public final class RequestInbox implements AutoCloseable {
         try {
             Request request = read(file);
             return RequestCodec.encodeReport(pool.activityLog().attributing(senderOf(file), () -> apply(request)));
-        } catch (PoolException e) {
+        } catch (PoolException | PoolClosedException e) {
             return RequestCodec.encodeFailure(e);
         }
     }

@@ -46,7 +46,6 @@ public final class PoolRun implements AutoCloseable {
     private static final long HTTP_START_DELAY_MS = 5_000;
 
     private final PoolAssembly assembly;
-    private final Runnable closeEngine;
     private final CommandOutput output;
     private final StopSignal stop;
     private final @Nullable Notifier notifier;
@@ -66,7 +65,6 @@ public final class PoolRun implements AutoCloseable {
         Path data = assembly.settings().data();
         this.inbox = data == null ? null : new RequestInbox(data, assembly.pool());
         subscriptions().ifPresent(assembly.http()::serve);
-        this.closeEngine = assembly.pool().takeOwnership();
     }
 
     /** Returns the customers' contacts; empty if the pool sends them no alerts. */
@@ -239,7 +237,7 @@ public final class PoolRun implements AutoCloseable {
         SafeClose.close(assembly.http());
         SafeClose.close(notifier);
         SafeClose.close(assembly.federation());
-        closeEngine.run();
+        pool().close();
         // If the pool terminated on another thread, this waits until the plug-ins are closed.
         assembly.plugins().close();
         if (reporter != null && reportStore != null) {

@@ -17,17 +17,18 @@ import io.otedama.spi.PoolControl;
 import io.otedama.spi.PoolQuery;
 import io.otedama.test.PoolExtension;
 import io.otedama.test.TestPool;
+import io.otedama.testkit.InMemoryQueryStore;
 import java.time.Duration;
 import java.util.List;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** The parts that a pool hands to its application live exactly as long as the pool. */
+/** What the parts that a pool hands to its application do when they or the pool are closed. */
 @ExtendWith(PoolExtension.class)
 class HandleLifetimeIT {
     @Test
-    void closingABorrowedPartStopsNothing(TestPool kit) {
+    void closingThePayoutsStopsNothingButClosingTheEngineEndsThePool(TestPool kit) {
         kit.use(Otedama.builder());
         Otedama pool = kit.payout("prop").instance(Otedama.class);
         kit.mineBlock();
@@ -41,7 +42,33 @@ class HandleLifetimeIT {
         try (Pool engine = pool.pool()) {
             assertThat(engine.coins()).hasSize(1);
         }
-        assertThat(pool.health().state()).isEqualTo(PoolState.RUNNING);
+        assertThat(pool.health().state()).isEqualTo(PoolState.STOPPED);
+        assertThat(pool.awaitTermination()).isEqualTo(PoolState.STOPPED);
+    }
+
+    @Test
+    void whatNeedsNoRunningLedgerCanStillBeReadAfterClose(TestPool kit) {
+        kit.use(Otedama.builder()).store(new InMemoryQueryStore());
+        Otedama pool = kit.payout("prop").instance(Otedama.class);
+        pool.accounts().put(Account.named("alice")).join();
+        try (LedgerFeed entries = pool.ledgerFeed(LedgerPosition.START);
+                ShareFeed shares = pool.shareFeed(ShareFeed.Position.behind(0))) {
+            kit.mineBlock();
+            assertThat(pool.query().account("alice")).isPresent();
+            pool.close();
+
+            assertThat(entries.poll()).isPresent();
+            assertThat(shares.poll()).isPresent();
+        }
+        try (LedgerFeed entries = pool.ledgerFeed(LedgerPosition.START);
+                ShareFeed shares = pool.shareFeed(ShareFeed.Position.behind(0))) {
+            assertThat(entries.poll()).isPresent();
+            assertThat(shares.poll()).isPresent();
+        }
+        pool.pool().control().orElseThrow().drain();
+        assertThat(pool.accounts().find("alice")).isPresent();
+        assertThat(pool.payouts().status().openPayments()).isZero();
+        assertThat(pool.query().account("alice")).isPresent();
     }
 
     @Test
@@ -55,46 +82,34 @@ class HandleLifetimeIT {
         PoolControl control = pool.pool().control().orElseThrow();
         assertThat(query.account("alice")).isEmpty();
 
-        try (LedgerFeed entries = pool.ledgerFeed(LedgerPosition.START);
-                ShareFeed shares = pool.shareFeed(ShareFeed.Position.behind(0))) {
-            pool.close();
+        pool.close();
 
-            List<ThrowingCallable> calls = List.of(
-                    () -> pool.balance("alice"),
-                    pool::snapshot,
-                    pool::query,
-                    pool::accounts,
-                    pool::contacts,
-                    pool::payouts,
-                    () -> pool.ledgerFeed(LedgerPosition.START),
-                    () -> pool.shareFeed(ShareFeed.Position.behind(0)),
-                    entries::poll,
-                    shares::poll,
-                    () -> query.account("alice"),
-                    () -> coin.balance("alice"),
-                    coin::balances,
-                    () -> coin.corrections().write(new Correction("pool:fee", kit.address("a"), 1L, "rebate")),
-                    payouts::plan,
-                    () -> payouts.hold("audit"),
-                    payouts::release,
-                    () -> control.ban("192.0.2.1", Duration.ofHours(1), "abuse"),
-                    () -> control.unban("192.0.2.1"),
-                    () -> control.fixDifficulty("alice.rig", null),
-                    control::drain);
-            List<ThrowingCallable> futures = List.of(
-                    () -> payouts.runNow().join(),
-                    () -> payouts.preview().join(),
-                    () -> payouts.spendable().join(),
-                    () -> accounts.put(Account.named("alice")).join(),
-                    () -> accounts.settle("alice", "BTC", 1).join());
-            assertSoftly(softly -> {
-                calls.forEach(call -> softly.assertThatThrownBy(call, "call %d", calls.indexOf(call))
-                        .isInstanceOf(IllegalStateException.class)
-                        .hasMessageContaining("pool is closed"));
-                futures.forEach(call -> softly.assertThatThrownBy(call, "future %d", futures.indexOf(call))
-                        .hasCauseInstanceOf(IllegalStateException.class));
-            });
-        }
+        List<ThrowingCallable> calls = List.of(
+                () -> pool.balance("alice"),
+                pool::snapshot,
+                () -> query.account("alice"),
+                () -> coin.balance("alice"),
+                coin::balances,
+                () -> coin.corrections().write(new Correction("pool:fee", kit.address("a"), 1L, "rebate")),
+                payouts::plan,
+                () -> payouts.hold("audit"),
+                payouts::release,
+                () -> control.ban("192.0.2.1", Duration.ofHours(1), "abuse"),
+                () -> control.unban("192.0.2.1"),
+                () -> control.fixDifficulty("alice.rig", null));
+        List<ThrowingCallable> futures = List.of(
+                () -> payouts.runNow().join(),
+                () -> payouts.preview().join(),
+                () -> payouts.spendable().join(),
+                () -> accounts.put(Account.named("alice")).join(),
+                () -> accounts.settle("alice", "BTC", 1).join());
+        assertSoftly(softly -> {
+            calls.forEach(call -> softly.assertThatThrownBy(call, "call %d", calls.indexOf(call))
+                    .isInstanceOf(IllegalStateException.class)
+                    .hasMessageContaining("pool is closed"));
+            futures.forEach(call -> softly.assertThatThrownBy(call, "future %d", futures.indexOf(call))
+                    .hasCauseInstanceOf(IllegalStateException.class));
+        });
         assertThat(pool.health().state()).isEqualTo(PoolState.STOPPED);
     }
 }

@@ -10,10 +10,15 @@ import io.otedama.chain.Hash256;
 import io.otedama.event.PoolEvent;
 import io.otedama.ledger.LedgerEntry;
 import io.otedama.ledger.LedgerPosition;
+import io.otedama.spi.InMemoryJournal;
 import io.otedama.spi.PoolQuery;
+import io.otedama.spi.QueryStore;
+import io.otedama.spi.ShareJournal;
 import io.otedama.spi.StoredPayment;
 import io.otedama.test.TestMiner;
 import io.otedama.test.TestPool;
+import io.otedama.testkit.InMemoryQueryStore;
+import java.lang.reflect.Proxy;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -140,6 +145,55 @@ class ReadAfterEventIT {
 
             assertThat(newImmature(feed, kit.address("miner"))).isEqualTo(REWARD);
         }
+    }
+
+    @Test
+    void aQueryFromTheStoresOwnThreadDoesNotWaitForThatThread() {
+        AtomicReference<Otedama> started = new AtomicReference<>();
+        List<String> issues = new CopyOnWriteArrayList<>();
+        builder.store(intercepted(QueryStore.class, new InMemoryQueryStore(), "apply", () -> {
+            Otedama pool = started.get();
+            if (pool != null) {
+                var unused = pool.query().position();
+                pool.health().troubles().forEach(issue -> issues.add(issue.code()));
+            }
+        }));
+        Otedama pool = start();
+        await().until(() -> pool.query().position().sequence() > 0
+                && pool.health().troubles().isEmpty());
+        started.set(pool);
+
+        pool.accounts().put(Account.named("alice")).join();
+
+        assertThat(pool.query().account("alice")).isPresent();
+        assertThat(issues).doesNotContain("STORE_CATCHING_UP");
+    }
+
+    @Test
+    void aQueryFromThePipelineDoesNotWaitForTheRecordThatItIsWriting() {
+        AtomicReference<PoolQuery> query = new AtomicReference<>();
+        builder.journal(intercepted(
+                ShareJournal.class,
+                new InMemoryJournal(),
+                "append",
+                () -> Optional.ofNullable(query.get()).ifPresent(PoolQuery::position)));
+        Otedama pool = start();
+        query.set(pool.query());
+
+        for (String name : List.of("alice", "bob", "carol", "dave")) {
+            pool.accounts().put(Account.named(name)).join();
+            assertThat(pool.query().account(name)).isPresent();
+        }
+    }
+
+    private static <T> T intercepted(Class<T> type, T part, String methodName, Runnable before) {
+        return type.cast(
+                Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, (proxy, method, arguments) -> {
+                    if (method.getName().equals(methodName)) {
+                        before.run();
+                    }
+                    return method.invoke(part, arguments);
+                }));
     }
 
     private Otedama start() {

@@ -65,5 +65,6 @@ class JdbcStore extends JdbcQuery implements QueryStore {
     @Override
     public void close() {
         database.close();
+        cached.invalidate();
     }
 }
