@@ -57,6 +57,11 @@ final class AcceptedChannels implements ConnectionChannels, io.vertx.core.transp
         return open.get(new Endpoints(connection.localAddress(), connection.remoteAddress()));
     }
 
+    /** Call once the server is listening. Vert.x binds before it registers its handler, and drops any client in between. */
+    void startAccepting() {
+        servers.forEach(server -> server.config().setAutoRead(true));
+    }
+
     /** Returns whether the port or an event loop is gone. Netty ends a loop after an error, and never replaces it. */
     boolean isBroken() {
         return loops.stream().anyMatch(EventExecutor::isShuttingDown)
@@ -116,6 +121,7 @@ final class AcceptedChannels implements ConnectionChannels, io.vertx.core.transp
     private ChannelFactory<ServerChannel> recording(ChannelFactory<? extends ServerChannel> factory) {
         return () -> {
             ServerChannel server = port == null ? factory.newChannel() : port.toChannel();
+            server.config().setAutoRead(false);
             server.pipeline().addFirst(new Recorder());
             servers.add(server);
             return server;

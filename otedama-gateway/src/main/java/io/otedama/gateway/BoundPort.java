@@ -63,18 +63,8 @@ final class BoundPort implements AutoCloseable {
     /** Hands the socket to Netty. */
     ServerChannel toChannel() {
         return new NioServerSocketChannel(socket) {
-            /** Netty starts to accept when a channel becomes active, which must not be before the server is ready. */
-            private volatile boolean isAdopted;
-
             @Override
-            protected void doBind(SocketAddress address) {
-                isAdopted = true;
-            }
-
-            @Override
-            public boolean isActive() {
-                return isAdopted && super.isActive();
-            }
+            protected void doBind(SocketAddress alreadyBound) {}
         };
     }
 

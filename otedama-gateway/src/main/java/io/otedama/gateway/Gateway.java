@@ -209,6 +209,7 @@ public final class Gateway implements PoolComponent {
                     router.handle(request);
                 });
         listen(server);
+        channels.startAccepting();
         var unused = watchdog.scheduleWithFixedDelay(() -> checkAlive(channels), 1, 1, TimeUnit.SECONDS);
     }
 
