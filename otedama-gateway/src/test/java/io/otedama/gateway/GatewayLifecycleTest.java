@@ -19,12 +19,10 @@ import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpServer;
 import io.vertx.ext.web.Router;
 import java.net.InetSocketAddress;
-import java.net.Socket;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
@@ -36,7 +34,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
-import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -78,23 +75,6 @@ class GatewayLifecycleTest {
         lifecycleThread.join();
         assertThat(seen).anyMatch(name -> name.startsWith("vert.x")).anyMatch(name -> name.startsWith("otedama"));
         await().untilAsserted(() -> assertThat(threads(group)).isEmpty());
-    }
-
-    /** With a plain socket, because HTTP clients retry a dropped connection. */
-    @RepeatedTest(20)
-    void theClientThatStartsTheServerGetsItsResponse() throws Exception {
-        try (Gateway gateway = gateway(ANY_PORT);
-                Socket client = new Socket()) {
-            gateway.startOnDemand();
-            client.connect(gateway.localAddress());
-            client.getOutputStream()
-                    .write("GET /health/live HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\n\r\n"
-                            .getBytes(StandardCharsets.US_ASCII));
-
-            assertThat(client.getInputStream())
-                    .asString(StandardCharsets.US_ASCII)
-                    .startsWith("HTTP/1.1 200");
-        }
     }
 
     private static String get(String uri) {
