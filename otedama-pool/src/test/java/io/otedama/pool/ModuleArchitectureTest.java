@@ -130,6 +130,8 @@ class ModuleArchitectureTest {
 
     /** Classes that create an unbounded queue, each with the reason why it stays short. */
     private static final Map<String, String> UNBOUNDED_ALLOWED = Map.of(
+            "io.otedama.gateway.metrics.SeriesMeters",
+            "one entry per open series with the same ID, removed when it closes",
             "io.otedama.stratum.transport.LoopGroup",
             "one entry per event-loop thread, all made at start",
             "io.otedama.stratum.transport.RegistrationQueue",
