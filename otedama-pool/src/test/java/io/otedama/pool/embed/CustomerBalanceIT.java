@@ -116,11 +116,12 @@ class CustomerBalanceIT {
     @Test
     void theBalanceFollowsAnAddressChangeAReorgAndARestore(@TempDir Path backup, @TempDir Path newDisk)
             throws Exception {
+        kit.payout("prop:fee=0"); // first, because it sets the confirmations too
         builder.set("payments.fee", "miners")
                 .set("payments.confirmations", 3)
                 .set("accounts.addressDelay", 0)
                 .backup(target -> target.to(backup));
-        start();
+        pool = kit.instance(Otedama.class);
         register("alice", Payout.to(first, 9000).and(second, 1000));
         register("bob", Payout.to(first, 10_000));
         kit.mineBlock(kit.miner("alice", "x"));
