@@ -10,6 +10,7 @@ import io.otedama.OfflineLedger;
 import io.otedama.OfflineLedger.Balance;
 import io.otedama.account.Account;
 import io.otedama.account.Payout;
+import io.otedama.payment.PaymentPolicy;
 import io.otedama.pool.testkit.CommandRun;
 import io.otedama.spi.StoredAccount;
 import io.otedama.storage.journal.JournalReader;
@@ -116,9 +117,10 @@ class CustomerBalanceIT {
     @Test
     void theBalanceFollowsAnAddressChangeAReorgAndARestore(@TempDir Path backup, @TempDir Path newDisk)
             throws Exception {
-        kit.payout("prop:fee=0"); // first, because it sets the confirmations too
-        builder.set("payments.fee", "miners")
-                .set("payments.confirmations", 3)
+        builder.set("payments.fee", "miners");
+        kit.payout("prop:fee=0"); // before the confirmations, which it sets too
+        PaymentPolicy usual = PaymentPolicy.defaults();
+        builder.payments(usual.withConfirmations(3).withSchedule(PaymentPolicy.ON_REQUEST, usual.checkInterval()))
                 .set("accounts.addressDelay", 0)
                 .backup(target -> target.to(backup));
         pool = kit.instance(Otedama.class);
