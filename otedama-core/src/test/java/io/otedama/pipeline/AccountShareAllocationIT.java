@@ -19,7 +19,6 @@ import org.junit.jupiter.params.provider.Arguments;
 /** Allocation per share of a named account with its own fee, among 100,000 registered accounts. */
 class AccountShareAllocationIT extends ShareAllocationContract {
     private static final int ACCOUNTS = 100_000;
-    private static final int CHUNKS = 32;
 
     static Stream<Arguments> cases() {
         return Stream.of(arguments(1, "fpps:reserve=2000000000000000"), arguments(1, "pplns:window=0.01"))

@@ -11,8 +11,6 @@ import org.junit.jupiter.params.provider.Arguments;
 
 /** Shares with known worker names allocate nothing either. */
 class ProxiedShareAllocationIT extends ShareAllocationContract {
-    private static final int CHUNKS = 13; // Each chunk holds about 10,000 shares.
-
     /** Few, because every worker's new best share allocates a record, with or without a proxy. */
     private final List<ByteBuffer> names = IntStream.range(0, 16)
             .mapToObj(i -> StandardCharsets.UTF_8.encode("rig" + i))

@@ -24,12 +24,18 @@ import org.junit.jupiter.params.provider.MethodSource;
  * cases (number of stage threads, and terms) with {@code static Stream<Arguments> cases()}.
  */
 public abstract class ShareAllocationContract {
+    /**
+     * The size of an in-memory journal, at about 10,000 shares for each chunk. It allocates until it is full, so a larger
+     * one would use up the rounds.
+     */
+    static final int CHUNKS = 13;
+
     private static final ThreadMXBean THREADS = (ThreadMXBean) ManagementFactory.getThreadMXBean();
     private static final int WARM_UP = 75_000;
     private static final int SHARES = 50_000;
 
     /** The first block found loads classes. That may happen by chance in one round, but hardly in all of them. */
-    private static final int MAX_ROUNDS = 5;
+    private static final int MAX_ROUNDS = 8;
 
     /** Enough rounds to fill the longest window. */
     private static final int MIN_ROUNDS = 2;

@@ -10,8 +10,6 @@ import org.junit.jupiter.params.provider.Arguments;
 
 /** Allocation per share with the journal in memory. */
 class ShareAllocationIT extends ShareAllocationContract {
-    private static final int CHUNKS = 13; // Each chunk holds about 10,000 shares.
-
     static Stream<Arguments> cases() {
         Stream<Arguments> all = Stream.of(
                 arguments(1, "pps:reserve=2000000000000000"),
