@@ -29,6 +29,7 @@
             <includes>
               <include>*/src/*/java/**/*.java</include>
               <include>examples/*/src/*/java/**/*.java</include>
+              <include>testing/*/src/*/java/**/*.java</include>
             </includes>
             <palantirJavaFormat>
               <version>${palantir.version}</version>

@@ -5,7 +5,7 @@
     <groupId>io.otedama</groupId>
     <artifactId>otedama-bom</artifactId>
     <version>0.1.0-SNAPSHOT</version>
-    <relativePath>otedama-bom/pom.xml</relativePath>
+    <relativePath>release/otedama-bom/pom.xml</relativePath>
   </parent>
   <groupId>io.otedama</groupId>
   <artifactId>otedama-parent</artifactId>
@@ -16,9 +16,9 @@
 
   <!-- the libraries of the runnable pool; the profiles runnable, libraries and whole-project add the other modules -->
   <modules>
-    <module>otedama-bom</module>
+    <module>release/otedama-bom</module>
     <module>otedama-core</module>
-    <module>otedama-regtest</module>
+    <module>testing/otedama-regtest</module>
     <module>otedama-node</module>
     <module>otedama-signer</module>
     <module>otedama-storage</module>
@@ -762,12 +762,12 @@
         </property>
       </activation>
       <modules>
-        <module>otedama-stratum-v1</module>
-        <module>otedama-pool-slim</module>
-        <module>otedama-contracts</module>
-        <module>otedama-contracts-legacy</module>
-        <module>otedama-jmh</module>
-        <module>otedama-testkit</module>
+        <module>release/otedama-stratum-v1</module>
+        <module>release/otedama-pool-slim</module>
+        <module>testing/otedama-contracts</module>
+        <module>testing/otedama-contracts-legacy</module>
+        <module>testing/otedama-jmh</module>
+        <module>testing/otedama-testkit</module>
         <module>otedama-spring-boot-starter</module>
       </modules>
     </profile>
@@ -791,7 +791,7 @@
         <module>examples/spring-boot</module>
         <module>examples/hosting</module>
         <module>benchmarks</module>
-        <module>simulation</module>
+        <module>testing/simulation</module>
         <module>release/javadoc</module>
         <module>release/spring-boot-oldest</module>
         <module>release</module>
@@ -1042,7 +1042,7 @@
         <test.jvm.quick>-XX:+UseSerialGC -Xmx2g -Dotedama.long-runs=true</test.jvm.quick>
       </properties>
     </profile>
-    <!-- whole-pool simulations with new seeds, for an hour: ./mvnw -Psimulation verify -pl simulation -am -->
+    <!-- whole-pool simulations with new seeds, for an hour: ./mvnw -Psimulation verify -pl testing/simulation -am -->
     <profile>
       <id>simulation</id>
       <properties>

@@ -57,7 +57,7 @@ every_hash=0.00000000023283064365386963 # 2^-32
 duplicate_capacity=4194304
 
 is_current() { # JAR: true if it exists and none of its sources is newer
-  [[ -f $1 && -z $(find pom.xml ./*/pom.xml ./*/src/main -type f -newer "$1" -print -quit) ]]
+  [[ -f $1 && -z $(find pom.xml ./*/pom.xml ./*/src/main testing/*/src/main -type f -newer "$1" -print -quit) ]]
 }
 is_current "$bench" && is_current "$pool" || ./mvnw -q -B package -DskipTests
 mkdir -p "$out"

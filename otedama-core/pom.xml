@@ -141,8 +141,8 @@
                 </goals>
                 <configuration>
                   <sources>
-                    <source>../otedama-contracts/src/main/java</source>
-                    <source>../otedama-contracts-legacy/src/main/java</source>
+                    <source>../testing/otedama-contracts/src/main/java</source>
+                    <source>../testing/otedama-contracts-legacy/src/main/java</source>
                   </sources>
                 </configuration>
               </execution>

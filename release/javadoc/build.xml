@@ -51,6 +51,7 @@
       <fileset dir="${checkout}" includes="${core.exports}" includesfile="${here}/released-api.txt">
         <or>
           <filename name="${modules}/**" />
+          <filename name="testing/${modules}/**" />
           <!-- Every module links to the core and inherits its comments. It must be documented too, because the javadoc of
                JDK 17 crashes on a type nested in a record that is only on the source path. -->
           <filename name="otedama-core/**" />
@@ -76,7 +77,7 @@
     <pathconvert property="own.types" setonempty="false">
       <intersect>
         <fileset refid="shown" />
-        <fileset dir="${sources}" includes="${modules}/**" />
+        <fileset dir="${sources}" includes="${modules}/**,testing/${modules}/**" />
       </intersect>
     </pathconvert>
     <pathconvert property="shown.types" refid="shown" pathsep="|">
@@ -96,7 +97,7 @@
       </filterchain>
     </copy>
     <path id="source.roots">
-      <dirset dir="${sources}" includes="*/src/main/java" />
+      <dirset dir="${sources}" includes="**/src/main/java" />
     </path>
     <javadoc destdir="${pages}" overview="${work}/overview.html" windowtitle="${title}" classpathref="maven.${scope}.classpath" source="${maven.compiler.release}" encoding="UTF-8" docencoding="UTF-8" useexternalfile="true" failonerror="true">
       <!-- ShownApiTest reports missing comments, because doclint would also demand a tag for every parameter. -->

@@ -149,7 +149,7 @@ class ShownApiTest {
     }
 
     private static boolean isForUsers(ManualPage page) {
-        return page.path().toString().startsWith("otedama-")
+        return page.path().toString().matches("(testing/|release/)?otedama-.*")
                 || (page.path().startsWith("docs") && !page.path().startsWith(Path.of("docs", "project")));
     }
 

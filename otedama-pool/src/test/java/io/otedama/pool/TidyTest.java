@@ -40,14 +40,10 @@ class TidyTest {
                         "otedama-gateway",
                         "otedama-node",
                         "otedama-pool",
-                        "otedama-regtest",
+                        "testing/otedama-regtest",
                         "otedama-storage",
                         "otedama-stratum",
                         "examples");
-    }
-
-    private static Path mainOf(JavaSource file) {
-        return file.path().getName(0).resolve("src/main");
     }
 
     @Test
@@ -61,10 +57,7 @@ class TidyTest {
     }
 
     private static Path packageOf(JavaSource file) {
-        return mainOf(file)
-                .resolve("java")
-                .relativize(file.path().resolveSibling(""))
-                .normalize();
+        return Path.of(file.path().resolveSibling("").toString().replaceFirst(".*/src/main/java/", ""));
     }
 
     @Test
@@ -155,7 +148,7 @@ class TidyTest {
     /** Returns the scripts, modules and jars in a command. For a jar that is not built yet, returns its module. */
     private static Stream<String> filesIn(String command) {
         Pattern file = Pattern.compile(
-                "(?:^|\\s)(?:\\./)?(?<built>[\\w-]+)/target/\\S+|\\s-pl\\s+(?<module>[\\w-]+)|(?:^|\\s)\\./(?<script>[\\w./-]+)");
+                "(?:^|\\s)(?:\\./)?(?<built>[\\w-]+)/target/\\S+|\\s-pl\\s+(?<module>[\\w/-]+)|(?:^|\\s)\\./(?<script>[\\w./-]+)");
         return file.matcher(command)
                 .results()
                 .flatMap(found -> Stream.of(1, 2, 3).map(found::group).filter(name -> name != null));

@@ -28,7 +28,7 @@ class PomsTest {
                                 || Modules.CHECKOUT
                                         .relativize(pom.file())
                                         .toString()
-                                        .startsWith("otedama-"))
+                                        .matches("(testing/|release/)?otedama-.*"))
                         .toList()));
     }
 

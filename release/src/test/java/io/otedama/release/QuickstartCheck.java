@@ -50,7 +50,7 @@ class QuickstartCheck {
 
     private static List<String> readmeBlocks(String language) throws IOException {
         return Pattern.compile("(?s)```" + language + "\\R(.*?)```")
-                .matcher(Files.readString(Modules.CHECKOUT.resolve("otedama-testkit/README.md")))
+                .matcher(Files.readString(Modules.CHECKOUT.resolve("testing/otedama-testkit/README.md")))
                 .results()
                 .map(block -> block.group(1).replaceAll("[\\d.]+-SNAPSHOT", VERSION))
                 .toList();

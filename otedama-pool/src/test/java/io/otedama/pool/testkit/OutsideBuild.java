@@ -2,6 +2,7 @@ package io.otedama.pool.testkit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.regex.Pattern;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -42,11 +43,19 @@ public final class OutsideBuild implements AutoCloseable {
             }
         }
         Files.copy(CHECKOUT.resolve("pom.xml"), installed("otedama-parent", "pom"));
-        for (Path module : list(CHECKOUT).toList()) {
-            if (module.getFileName().toString().startsWith("otedama-") && Files.exists(module.resolve("pom.xml"))) {
+        for (Path module : modules()) {
+            if (module.getFileName().toString().startsWith("otedama-")) {
                 install(module);
             }
         }
+    }
+
+    private static List<Path> modules() throws IOException {
+        return Pattern.compile("<module>([^<]+)</module>")
+                .matcher(Files.readString(CHECKOUT.resolve("pom.xml")))
+                .results()
+                .map(module -> CHECKOUT.resolve(module.group(1)))
+                .toList();
     }
 
     /** Returns the first value of an element in the root POM, such as a library's version. */

@@ -5,6 +5,7 @@
     <groupId>io.otedama</groupId>
     <artifactId>otedama-parent</artifactId>
     <version>0.1.0-SNAPSHOT</version>
+    <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>otedama-regtest</artifactId>
   <name>Otedama Regtest</name>

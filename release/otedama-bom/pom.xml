@@ -233,7 +233,7 @@
                         </not>
                       </condition>
                     </fail>
-                    <fail message="otedama.url is still a placeholder. Set the project's address in otedama-bom/pom.xml before you sign a release, or add -Dgpg.skip to deploy to a folder. See docs/project/releasing.md.">
+                    <fail message="otedama.url is still a placeholder. Set the project's address in release/otedama-bom/pom.xml before you sign a release, or add -Dgpg.skip to deploy to a folder. See docs/project/releasing.md.">
                       <condition>
                         <and>
                           <contains string="${otedama.url}" substring="example.invalid" />
