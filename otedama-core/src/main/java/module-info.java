@@ -65,10 +65,10 @@ module io.otedama.core {
             io.otedama.pool;
     exports io.otedama.region to
             io.otedama.pool;
-    exports io.otedama.status to
+    exports io.otedama.watch.status to
             io.otedama.gateway,
             io.otedama.pool;
-    exports io.otedama.trial to
+    exports io.otedama.watch.trial to
             io.otedama.pool;
     exports io.otedama.watch to
             io.otedama.pool;

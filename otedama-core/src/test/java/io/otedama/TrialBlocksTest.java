@@ -32,7 +32,7 @@ import io.otedama.spi.TrialStatus.Verdict;
 import io.otedama.testkit.FakeMiner;
 import io.otedama.testkit.FakeNode;
 import io.otedama.testkit.PlainPool;
-import io.otedama.trial.TrialFiles;
+import io.otedama.watch.trial.TrialFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -33,6 +33,12 @@ import io.otedama.spi.PoolClock;
 import io.otedama.spi.RecordView;
 import io.otedama.spi.ShareRecord;
 import io.otedama.spi.WorkerRecord;
+import io.otedama.watch.outcome.CheckedCoin;
+import io.otedama.watch.outcome.CreditHistory;
+import io.otedama.watch.outcome.Downtime;
+import io.otedama.watch.outcome.OutcomeChecks;
+import io.otedama.watch.outcome.ShareEvidence;
+import io.otedama.watch.outcome.TipWitnesses;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.Collections;
@@ -53,12 +59,14 @@ import org.openjdk.jmh.annotations.TearDown;
 /**
  * Measures what the outcome checks cost: the code that runs for each share, and the evaluation that runs once a minute.
  * Every miner has its own account with a balance that is due, and the miners submit in random order.
+ *
+ * <p>A suite's fully qualified name is promised, so this one is not in the package that it measures.
  */
 public class OutcomeBenchmark extends ShortRuns {
     private static final ShareTarget TARGET = ShareTarget.of(Difficulty.ONE, 1);
 
     /** A hash just below that target, as a fraction of 2^256. */
-    private static final double HASH = 0.9 / Hashes.of(TARGET.work());
+    private static final double HASH = 0.9 / TARGET.work().toBigInteger().doubleValue();
 
     private static final long NEXT_MINUTE_NS = TimeUnit.MINUTES.toNanos(1);
 

@@ -11,7 +11,7 @@ import io.otedama.pipeline.SharePipeline;
 import io.otedama.spi.PoolClock;
 import io.otedama.spi.WorkerMark;
 import io.otedama.spi.WorkerMarkRecord;
-import io.otedama.watch.FleetWatch;
+import io.otedama.watch.fleet.FleetWatch;
 import java.util.List;
 import java.util.function.IntSupplier;
 

@@ -1,8 +1,15 @@
 /**
- * Background monitors of a running pool: work freshness, clock skew and attack detection. While there is no fresh work,
- * the mining ports are closed so that miners fail over. Not exported.
+ * All monitoring of a running pool. Not exported.
  *
- * <p>The monitors are:
+ * <pre>
+ *   outcome   is work credited, current, payable, paid and backed by coins?
+ *   trial     would the nodes accept a block?
+ *   fleet     which workers are offline or underperforming?
+ *   status    the results as metrics
+ * </pre>
+ *
+ * <p>This package itself watches work freshness, clock skew and attacks. While there is no fresh work, the mining ports
+ * are closed so that miners fail over.
  *
  * <ul>
  *   <li>{@code NodeWait} waits for the node at startup, with a timeout.
@@ -10,7 +17,6 @@
  *       use its results.
  *   <li>{@code PortWatch} closes and reopens the mining ports.
  *   <li>{@code AttackWatch} feeds samples of the {@code WatchedWorkers} to the detectors and raises their alarms.
- *   <li>{@code FleetWatch} finds offline and underperforming workers, by the rule in {@code WorkerTrack}.
  * </ul>
  */
 @NullMarked

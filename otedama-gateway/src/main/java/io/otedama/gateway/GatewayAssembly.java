@@ -63,7 +63,7 @@ import io.otedama.internal.PoolClosedException;
 import io.otedama.security.RepeatLog;
 import io.otedama.spi.PoolClock;
 import io.otedama.spi.PoolControl;
-import io.otedama.status.StatusSeries;
+import io.otedama.watch.status.StatusSeries;
 import io.vertx.core.Vertx;
 import io.vertx.ext.web.Router;
 import java.net.InetAddress;

@@ -1,7 +1,7 @@
 package io.otedama.gateway;
 
 import io.otedama.spi.MetricsSink.Series;
-import io.otedama.status.StatusSeries;
+import io.otedama.watch.status.StatusSeries;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.TreeMap;

@@ -12,7 +12,7 @@ import io.otedama.pool.settings.DataDirectory;
 import io.otedama.spi.LedgerSnapshot;
 import io.otedama.storage.journal.JournalReader;
 import io.otedama.storage.snapshot.FileLedgerStore;
-import io.otedama.trial.TrialFiles;
+import io.otedama.watch.trial.TrialFiles;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;

@@ -15,8 +15,8 @@ import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.otedama.PoolHealth;
 import io.otedama.annotation.Internal;
 import io.otedama.internal.Log;
-import io.otedama.status.StatusMetrics;
-import io.otedama.status.StatusSeries;
+import io.otedama.watch.status.StatusMetrics;
+import io.otedama.watch.status.StatusSeries;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 

@@ -5,7 +5,7 @@ import io.otedama.family.CoinFamilies;
 import io.otedama.pool.settings.DataDirectory;
 import io.otedama.pool.settings.PayingWallet;
 import io.otedama.pool.settings.PoolSettings;
-import io.otedama.trial.TrialFiles;
+import io.otedama.watch.trial.TrialFiles;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

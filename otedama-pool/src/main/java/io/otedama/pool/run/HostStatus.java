@@ -7,8 +7,8 @@ import io.otedama.host.LoggedErrors;
 import io.otedama.metrics.TeeMetrics;
 import io.otedama.pool.settings.PoolSettings;
 import io.otedama.spi.MetricsSink;
-import io.otedama.status.StatusMetrics;
-import io.otedama.status.StatusSeries;
+import io.otedama.watch.status.StatusMetrics;
+import io.otedama.watch.status.StatusSeries;
 import java.util.Optional;
 import java.util.function.Supplier;
 

@@ -1,0 +1,301 @@
+package io.otedama.watch.fleet;
+
+import io.otedama.account.AccountPolicy;
+import io.otedama.account.RegisteredAccount;
+import io.otedama.error.ErrorHandler;
+import io.otedama.error.PoolException;
+import io.otedama.event.EventBus;
+import io.otedama.event.PoolEvent;
+import io.otedama.internal.Threads;
+import io.otedama.metrics.Fleet;
+import io.otedama.metrics.WorkerCondition;
+import io.otedama.metrics.WorkerCondition.State;
+import io.otedama.session.WorkerTable;
+import io.otedama.spi.PoolClock;
+import io.otedama.spi.WorkerMark;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.function.ToLongFunction;
+
+/**
+ * Judges every worker by its {@link WorkerTrack} in a periodic scan, off the path of shares. The results go to each worker's
+ * statistics, to the journal, and to listeners as {@link PoolEvent.WorkerSilent} and {@link PoolEvent.WorkerResumed}. An event for
+ * which the listeners have no room is published by a later scan. Thread-safe.
+ */
+public final class FleetWatch implements Fleet, AutoCloseable {
+    /** After this long, a silent worker counts as retired and is forgotten, as the worker table may forget it. */
+    static final long RETIRED_MS = TimeUnit.DAYS.toMillis(30);
+
+    static final long DEFAULT_SILENCE_MS =
+            AccountPolicy.defaults().workerSilence().toMillis();
+    static final long MAX_SCAN_MS = 10_000;
+    private static final long MIN_SCAN_MS = 250;
+    private static final long CLOSE_WAIT_MS = 5_000;
+
+    /** Scans this far apart mean that the process was suspended, or that the host's clock has jumped. */
+    private static final long MAX_PAUSE_MS = 90_000;
+
+    /** Leaves the pipeline to the shares during a mass outage. */
+    private static final int MARKS_PER_WRITE = 256;
+
+    private final WorkerTable workers;
+    private final long silenceMs;
+    private final boolean publishesEvents;
+    private final BooleanSupplier isServing;
+    private final EventBus events;
+    private final PoolClock clock;
+    private final ScheduledExecutorService scheduler = Threads.scheduler("otedama-silence");
+    private final Map<String, WorkerTrack> tracks = new HashMap<>();
+
+    /** Since when miners have been able to mine here without interruption. */
+    private long servingSinceMillis;
+
+    private long previousRunMillis;
+    private long hostMillis;
+    private ToLongFunction<String> regionCurrentSinceMillis = server -> 0;
+    private BooleanSupplier isOverloaded = () -> false;
+    private Consumer<List<WorkerMark>> store = marks -> {};
+    private volatile Scan latest = new Scan(0, 0, 0, List.of());
+    private volatile int silentWorkers;
+
+    /**
+     * @param silence how long a worker must be missing to be offline; zero publishes no events, and judges by the default
+     * @param isServing whether miners can connect, get work and have shares accepted now
+     */
+    public FleetWatch(
+            WorkerTable workers, Duration silence, BooleanSupplier isServing, EventBus events, PoolClock clock) {
+        this.workers = workers;
+        this.publishesEvents = silence.toMillis() > 0;
+        this.silenceMs = publishesEvents ? silence.toMillis() : DEFAULT_SILENCE_MS;
+        this.isServing = isServing;
+        this.events = events;
+        this.clock = clock;
+    }
+
+    /**
+     * Counts no time against a remote worker in which its shares could not arrive. Call before {@link #recall}.
+     *
+     * @param currentSinceMillis returns since when a regional server's shares have been arriving on time
+     */
+    public synchronized void allowForRegions(ToLongFunction<String> currentSinceMillis) {
+        regionCurrentSinceMillis = currentSinceMillis;
+    }
+
+    /** Counts no time against any worker while the pool, although ready, rejects or holds back their shares. */
+    public synchronized void allowForOverload(BooleanSupplier overloaded) {
+        isOverloaded = overloaded;
+    }
+
+    /** @param marks stores changed marks durably, or throws a {@link PoolException} */
+    public synchronized void storeWith(Consumer<List<WorkerMark>> marks) {
+        store = marks;
+    }
+
+    /**
+     * Continues from the previous run, so that its offline workers are shown at once and not reported again. Call before miners can
+     * connect.
+     *
+     * @param unmarkedRunMillis the end of the last run that could report a worker, if its version stored no marks; otherwise 0
+     */
+    public synchronized void recall(List<WorkerMark> marks, long unmarkedRunMillis) {
+        servingSinceMillis = clock.epochMillis();
+        for (WorkerMark mark : marks) {
+            WorkerTrack track = track(mark.worker());
+            track.recall(mark);
+            track.saved = mark;
+        }
+        WorkerLogins.forEach(workers, worker -> {
+            WorkerTrack marked = tracks.get(worker.name());
+            long lastShare = worker.lastShareMillis();
+            previousRunMillis = Math.max(previousRunMillis, lastShare);
+            if (marked != null && worker.acceptedShares() > 0) {
+                worker.recallLastShare(marked.activeMillis()); // A new leader has no other record of it.
+            } else if (lastShare > 0 && unmarkedRunMillis - lastShare >= silenceMs) {
+                track(worker.name()).recall(new WorkerMark(worker.name(), true, false, lastShare, 0, 0));
+            }
+        });
+        judgeAll();
+    }
+
+    /** Starts the periodic scan. */
+    public synchronized void start(ErrorHandler errors) {
+        hostMillis = PoolClock.system().epochMillis();
+        long intervalMs = Math.min(Math.max(silenceMs / 4, MIN_SCAN_MS), MAX_SCAN_MS);
+        var unused = scheduler.scheduleWithFixedDelay(
+                () -> errors.guard(
+                        "worker silence", () -> scanAt(PoolClock.system().epochMillis())),
+                intervalMs,
+                intervalMs,
+                TimeUnit.MILLISECONDS);
+    }
+
+    /** @param nowOnHostMillis by the clock that drives the scheduler, which the pool's need not be */
+    synchronized void scanAt(long nowOnHostMillis) {
+        if (Math.abs(nowOnHostMillis - hostMillis) > MAX_PAUSE_MS) {
+            servingSinceMillis = clock.epochMillis();
+        }
+        hostMillis = nowOnHostMillis;
+        scan();
+    }
+
+    synchronized void scan() {
+        boolean isServingNow = checkService();
+        judgeAll();
+        try {
+            if (isServingNow) {
+                saveMarks();
+            }
+        } catch (PoolException e) {
+            // Health reports a failing journal, and the next scan tries again.
+        }
+    }
+
+    /** Returns whether the pool is serving miners, and restarts their grace period if it is not, or is overloaded. */
+    private boolean checkService() {
+        boolean isServingNow = isServing.getAsBoolean();
+        if (!isServingNow || isOverloaded.getAsBoolean()) {
+            servingSinceMillis = clock.epochMillis();
+        }
+        return isServingNow;
+    }
+
+    private void judgeAll() {
+        Pass pass = new Pass(clock.epochMillis());
+        WorkerLogins.forEach(workers, pass::judge);
+        silentWorkers = publishesEvents ? pass.announced : 0;
+        latest = new Scan(pass.now, previousRunMillis, pass.mining, List.copyOf(pass.findings));
+        tracks.values().forEach(track -> track.endPass(pass.now - RETIRED_MS));
+        tracks.values().removeIf(track -> track.isGone() && track.saved == null);
+    }
+
+    private final class Pass {
+        private final long now;
+        private final List<Finding> findings = new ArrayList<>();
+        private final Map<String, Long> servedSinceByRegion = new HashMap<>();
+        private int mining;
+        private int announced;
+
+        Pass(long now) {
+            this.now = now;
+        }
+
+        void judge(WorkerLogins worker) {
+            if (worker.activeMillis() == 0 || now - worker.activeMillis() >= RETIRED_MS) {
+                worker.setCondition(WorkerCondition.UNKNOWN);
+                return;
+            }
+            WorkerTrack track = track(worker.name());
+            Finding finding =
+                    track.judge(worker, servedSinceByRegion.computeIfAbsent(worker.region(), this::servedSince), now);
+            State state = finding.condition().state();
+            boolean isFinding = state != State.MINING || finding.silenceMs() > 0;
+            if (isFinding && (state == State.DISMISSED || isClosed(worker.account()))) {
+                worker.setCondition(new WorkerCondition(State.DISMISSED, track.activeMillis(), 0, 0));
+                return;
+            }
+            worker.setCondition(finding.condition());
+            announce(track, finding);
+            announced += track.announcedMillis > 0 ? 1 : 0;
+            mining += state == State.MINING ? 1 : 0;
+            if (isFinding) {
+                findings.add(finding);
+            }
+        }
+
+        private long servedSince(String region) {
+            long currentSince = region.isEmpty() ? 0 : regionCurrentSinceMillis.applyAsLong(region);
+            return Math.min(now, Math.max(servingSinceMillis, currentSince));
+        }
+
+        private void announce(WorkerTrack track, Finding finding) {
+            boolean isAnnounced = track.announcedMillis > 0;
+            if (isAnnounced == track.isOffline() || !events.hasRoomForWorkerEvents()) {
+                return;
+            }
+            if (publishesEvents) {
+                events.publish(
+                        isAnnounced
+                                ? new PoolEvent.WorkerResumed(
+                                        now, finding.worker(), finding.account(), track.announcedMillis)
+                                : new PoolEvent.WorkerSilent(
+                                        now, finding.worker(), finding.account(), track.activeMillis()));
+            }
+            track.announcedMillis = isAnnounced ? 0 : track.activeMillis();
+        }
+    }
+
+    private WorkerTrack track(String worker) {
+        return tracks.computeIfAbsent(worker, name -> new WorkerTrack(name, silenceMs));
+    }
+
+    private boolean isClosed(String name) {
+        RegisteredAccount account = workers.accounts().find(name);
+        return account != null && account.settings().closed();
+    }
+
+    private void saveMarks() {
+        List<WorkerMark> changed = new ArrayList<>();
+        tracks.forEach((name, track) -> {
+            WorkerMark mark = track.mark();
+            if (!Objects.equals(mark, track.saved)) {
+                changed.add(mark == null ? new WorkerMark(name, false, false, 0, 0, 0) : mark);
+            }
+        });
+        for (int from = 0; from < changed.size(); from += MARKS_PER_WRITE) {
+            List<WorkerMark> batch = changed.subList(from, Math.min(changed.size(), from + MARKS_PER_WRITE));
+            store.accept(batch);
+            batch.forEach(mark -> track(mark.worker()).saved = mark.isClear() ? null : mark);
+        }
+    }
+
+    @Override
+    public Scan latest() {
+        return latest;
+    }
+
+    @Override
+    public int dismissWorker(String worker) {
+        return dismiss(finding ->
+                finding.worker().equals(worker) && finding.condition().state() != State.MINING);
+    }
+
+    @Override
+    public int dismissAccount(String account) {
+        Set<State> missing = EnumSet.of(State.STOPPED, State.OFFLINE);
+        return dismiss(
+                finding -> (account.equals(ALL_ACCOUNTS) || finding.account().equals(account))
+                        && missing.contains(finding.condition().state()));
+    }
+
+    private synchronized int dismiss(Predicate<Finding> isMeant) {
+        var unused = checkService();
+        judgeAll(); // Otherwise a share from before the dismissal would end it.
+        List<Finding> meant = latest.findings().stream().filter(isMeant).toList();
+        meant.forEach(
+                finding -> track(finding.worker()).dismiss(finding.condition().state()));
+        judgeAll();
+        saveMarks();
+        return meant.size();
+    }
+
+    /** Returns the number of workers that have been reported as offline, and are neither back nor dismissed. */
+    public int silentWorkers() {
+        return silentWorkers;
+    }
+
+    @Override
+    public void close() {
+        Threads.shutdownOrInterrupt(scheduler, CLOSE_WAIT_MS);
+    }
+}

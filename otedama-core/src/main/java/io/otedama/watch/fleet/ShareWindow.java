@@ -1,0 +1,54 @@
+package io.otedama.watch.fleet;
+
+/** Shares and the time that they took, weighted so that old ones can fade. Not thread-safe. */
+final class ShareWindow {
+    private double millis;
+    private double hashes;
+    private double squaredHashes;
+
+    void add(double addedMillis, double addedHashes, double addedSquares) {
+        millis += addedMillis;
+        hashes += addedHashes;
+        squaredHashes += addedSquares;
+    }
+
+    void moveTo(ShareWindow other) {
+        other.add(millis, hashes, squaredHashes);
+        clear();
+    }
+
+    void clear() {
+        scale(0);
+    }
+
+    /** Fades the content as far as it can while keeping both this many shares and this much time. */
+    void fadeTo(double keptShares, long keptMillis) {
+        if (shares() > keptShares && millis >= keptMillis) {
+            scale(Math.max(keptShares / shares(), keptMillis / Math.max(millis, 1)));
+        }
+    }
+
+    private void scale(double factor) {
+        millis *= factor;
+        hashes *= factor;
+        squaredHashes *= factor;
+    }
+
+    double millis() {
+        return millis;
+    }
+
+    double hashesPerMilli() {
+        return millis > 0 ? hashes / millis : 0;
+    }
+
+    /** Returns the work per share, weighted by work: under mixed difficulties, the large shares decide the variance. */
+    double shareHashes() {
+        return hashes > 0 ? squaredHashes / hashes : 0;
+    }
+
+    /** Returns how many equal shares would measure the hashrate as precisely. */
+    double shares() {
+        return squaredHashes > 0 ? hashes * hashes / squaredHashes : 0;
+    }
+}

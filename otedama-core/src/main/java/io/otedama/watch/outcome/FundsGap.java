@@ -1,0 +1,92 @@
+package io.otedama.watch.outcome;
+
+import io.otedama.funds.FundsReading;
+import io.otedama.funds.Liabilities;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** Judges whether a wallet holds less than its ledger says, and why. Not thread-safe. */
+final class FundsGap {
+    private final CheckedCoin coin;
+    private @Nullable Finding candidate;
+    private @Nullable Finding reported;
+
+    FundsGap(CheckedCoin coin) {
+        this.coin = coin;
+    }
+
+    /** Returns the gap, once two consecutive readings have shown one. */
+    Optional<Finding> judge(FundsReading reading) {
+        Finding found = find(reading, reading.funds());
+        // Early rewards are about to become balances, so they must not end a gap that would then return.
+        Finding withoutEarly =
+                find(reading, reading.funds() - reading.liabilities().early());
+        boolean isHidden = isSameProblem(reported, withoutEarly) && !isSameProblem(reported, found);
+        if (!isHidden && (found == null || isSameProblem(candidate, found) || isSameProblem(reported, found))) {
+            reported = found;
+        }
+        candidate = found;
+        return Optional.ofNullable(reported);
+    }
+
+    /** Returns the gap in the latest reading, whether or not it is reported yet. */
+    Optional<Finding> latest() {
+        return Optional.ofNullable(candidate);
+    }
+
+    private static boolean isSameProblem(@Nullable Finding one, @Nullable Finding other) {
+        return one != null && other != null && one.problem() == other.problem();
+    }
+
+    private @Nullable Finding find(FundsReading reading, long funds) {
+        // A restored ledger still owes what the wallet has paid, until those payments are booked.
+        if (!reading.isReconciled()) {
+            return null;
+        }
+        long cold = coin.policy().coldStorage();
+        long shortfall = reading.liabilities().uncoveredBy(funds) - cold;
+        if (shortfall > 0) {
+            return finding(Problem.SHORTFALL, shortfall, reading, describeDebts(reading.liabilities(), shortfall));
+        }
+        long outflow = reading.liabilities().missingFrom(funds) - cold;
+        // The fees of rewards that go to an external address need never reach the wallet.
+        return outflow > 0 && !coin.policy().externalAddress() && !reading.hasOtherCause()
+                ? finding(Problem.OUTFLOW_UNBOOKED, outflow, reading, describeBookings(reading.liabilities()))
+                : null;
+    }
+
+    private Finding finding(Problem problem, long gap, FundsReading reading, String expectation) {
+        long cold = coin.policy().coldStorage();
+        String detail = "the wallet lacks " + coin.format(gap)
+                + (reading.unspendable().isEmpty() ? ": it holds " : " in spendable coins: the pool can spend ")
+                + coin.format(reading.funds())
+                + (cold > 0 ? ", and " + coin.format(cold) + " is declared as cold storage" : "")
+                + ", but " + expectation
+                + reading.unspendable().entrySet().stream()
+                        .map(coins -> "; " + coin.format(coins.getValue()) + " is " + coins.getKey())
+                        .collect(Collectors.joining());
+        return new Finding(
+                Finding.total(reading.unspendable()) >= gap ? Problem.UNSPENDABLE : problem,
+                detail,
+                gap,
+                Map.of(),
+                true);
+    }
+
+    private String describeDebts(Liabilities owed, long shortfall) {
+        long overdraft = owed.balances() - owed.total();
+        return "miners are owed " + coin.format(owed.balances())
+                + (owed.reserve() > 0 ? " and the reserve is " + coin.format(owed.reserve()) : "")
+                + (overdraft >= shortfall
+                        ? "; the pool's own accounts are overdrawn by " + coin.format(overdraft)
+                        : "");
+    }
+
+    private String describeBookings(Liabilities owed) {
+        return "the ledger has " + coin.format(owed.balances()) + " for miners"
+                + (owed.settled() > 0 ? ", " + coin.format(owed.settled()) + " in pool:settled" : "")
+                + " and " + coin.format(owed.total() - owed.balances()) + " in the pool's own accounts";
+    }
+}

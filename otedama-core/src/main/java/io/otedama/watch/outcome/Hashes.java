@@ -1,0 +1,17 @@
+package io.otedama.watch.outcome;
+
+import io.otedama.chain.Work;
+
+/** Converts exact work to the approximate numbers that the checks calculate with. */
+final class Hashes {
+    private Hashes() {}
+
+    /** Converts work to a number of hashes. Does not allocate. */
+    static double of(Work work) {
+        return of(work.hi(), work.lo());
+    }
+
+    static double of(long hi, long lo) {
+        return hi * 0x1p64 + (lo >>> 1) * 2.0 + (lo & 1);
+    }
+}

@@ -1,0 +1,189 @@
+package io.otedama.watch.fleet;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.otedama.event.EventBus;
+import io.otedama.event.PoolEvent;
+import io.otedama.event.PoolEvent.WorkerResumed;
+import io.otedama.event.PoolEvent.WorkerSilent;
+import io.otedama.session.Worker;
+import io.otedama.session.WorkerTable;
+import io.otedama.spi.MinerAuthenticator;
+import io.otedama.spi.Owner;
+import io.otedama.testkit.FakeAddresses;
+import io.otedama.testkit.FakeNode;
+import io.otedama.testkit.VirtualClock;
+import java.time.Duration;
+import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+class FleetWatchTest {
+    private static final Duration SILENCE = Duration.ofMinutes(10);
+    private static final Duration MOMENT = Duration.ofMillis(1);
+
+    private final VirtualClock clock = new VirtualClock(1_700_000_000);
+    private final WorkerTable workers = new WorkerTable(100_000);
+    private final Queue<Throwable> errors = new ConcurrentLinkedQueue<>();
+    private final EventBus bus = new EventBus((where, error, isFatal) -> errors.add(error));
+    private final Queue<PoolEvent> events = new ConcurrentLinkedQueue<>();
+    private boolean isAccepting = true;
+    private final FleetWatch watch = new FleetWatch(workers, SILENCE, () -> isAccepting, bus, clock);
+
+    @BeforeEach
+    void start() {
+        bus.add(events::add);
+        watch.recall(List.of(), 0);
+    }
+
+    @AfterEach
+    void stop() {
+        watch.close();
+        bus.close();
+        assertThat(errors).isEmpty();
+    }
+
+    @Test
+    void aWorkerIsReportedOnceWhenItFallsSilentAndOnceWhenItResumes() {
+        workers.acquire("bob.without-shares", Owner.of("bob"));
+        long lastShare = share("alice.rig");
+        scanAfter(SILENCE.minus(MOMENT));
+        long silent = scanAfter(MOMENT);
+        scanAfter(SILENCE);
+        assertThat(watch.silentWorkers()).isOne();
+        share("alice.rig");
+        long resumed = scanAfter(MOMENT);
+        scanAfter(MOMENT);
+
+        assertThat(watch.silentWorkers()).isZero();
+        assertThat(delivered())
+                .containsExactly(
+                        new WorkerSilent(silent, "alice.rig", "alice", lastShare),
+                        new WorkerResumed(resumed, "alice.rig", "alice", lastShare));
+    }
+
+    @Test
+    void aRestartGivesTheFullTimeToReconnectAndRepeatsNoReport() {
+        long longAgo = share("alice.reported");
+        clock.advance(SILENCE);
+        long beforeTheStop = share("alice.gone");
+        share("alice.back");
+        clock.advance(Duration.ofHours(5));
+
+        watch.recall(List.of(), beforeTheStop);
+        scanAfter(SILENCE.minus(MOMENT));
+        share("alice.back");
+        long silent = scanAfter(MOMENT);
+        share("alice.reported");
+        long resumed = scanAfter(MOMENT);
+
+        assertThat(delivered())
+                .containsExactly(
+                        new WorkerSilent(silent, "alice.gone", "alice", beforeTheStop),
+                        new WorkerResumed(resumed, "alice.reported", "alice", longAgo));
+    }
+
+    @Test
+    void aLaggingRegionCountsAgainstNoneOfItsWorkers() {
+        long lastShare = share("alice.rig");
+        workers.find("alice.rig").setRegion("eu");
+        long caughtUp = lastShare + SILENCE.multipliedBy(3).toMillis();
+        watch.allowForRegions(server -> Math.min(caughtUp, clock.epochMillis()));
+        scanAfter(SILENCE.multipliedBy(2));
+        assertThat(watch.latest().findings())
+                .as("what notifications are made from")
+                .allMatch(finding -> finding.silenceMs() == 0);
+        scanAfter(SILENCE.multipliedBy(2).minus(MOMENT));
+        long silent = scanAfter(MOMENT);
+
+        assertThat(delivered()).containsExactly(new WorkerSilent(silent, "alice.rig", "alice", lastShare));
+    }
+
+    @Test
+    void closedPortsCountAgainstNoWorker() {
+        long lastShare = share("alice.rig");
+        isAccepting = false;
+        scanAfter(SILENCE.multipliedBy(3));
+        isAccepting = true;
+        scanAfter(SILENCE.minus(MOMENT));
+        long silent = scanAfter(MOMENT);
+
+        assertThat(delivered()).containsExactly(new WorkerSilent(silent, "alice.rig", "alice", lastShare));
+    }
+
+    @Test
+    void aWorkerThatChangesItsMergedAddressIsStillOneWorker() {
+        share("miner.rig");
+        share("miner.rig.DOGE=" + FakeAddresses.of(1));
+        clock.advance(SILENCE);
+        long lastShare = share("miner.rig.DOGE=" + FakeAddresses.of(2));
+        workers.forEach(FleetWatchTest::disconnect);
+        scanAfter(MOMENT);
+        long silent = scanAfter(SILENCE);
+
+        assertThat(delivered()).containsExactly(new WorkerSilent(silent, "miner.rig", "miner", lastShare));
+    }
+
+    @Test
+    void aRetiredWorkerIsForgottenAndNotReportedAgain() {
+        share("alice.rig");
+        scanAfter(SILENCE);
+        scanAfter(Duration.ofMillis(FleetWatch.RETIRED_MS));
+        scanAfter(MOMENT);
+
+        assertThat(watch.silentWorkers()).isZero();
+        assertThat(delivered()).hasSize(1);
+    }
+
+    @Test
+    void aMassOutageWaitsForASlowListenerAndLosesNoEvent() {
+        int count = 3 * EventBus.MAX_WAITING;
+        CompletableFuture<Void> released = new CompletableFuture<>();
+        bus.add(event -> released.join());
+        for (int i = 0; i < count; i++) {
+            share("farm.rig" + i);
+        }
+
+        scanAfter(SILENCE);
+        int reported = watch.silentWorkers();
+        released.complete(null);
+
+        assertThat(reported).isLessThan(count);
+        await().until(() -> {
+            watch.scan();
+            return watch.silentWorkers() == count;
+        });
+        assertThat(delivered()).hasSize(count);
+    }
+
+    /** Credits a share now, and returns that time. */
+    private long share(String worker) {
+        workers.acquire(worker, Owner.of(MinerAuthenticator.accountOf(worker)))
+                .statistics()
+                .accepted(clock.epochMillis(), 0, 1, FakeNode.HARD_BITS, false);
+        return clock.epochMillis();
+    }
+
+    private static void disconnect(Worker worker) {
+        worker.markJournaled(true);
+        while (worker.isInUse()) {
+            worker.release();
+        }
+    }
+
+    private long scanAfter(Duration time) {
+        clock.advance(time);
+        watch.scan();
+        return clock.epochMillis();
+    }
+
+    private List<PoolEvent> delivered() {
+        bus.close();
+        return List.copyOf(events);
+    }
+}
