@@ -18,8 +18,8 @@ import com.tngtech.archunit.library.dependencies.SliceAssignment;
 import com.tngtech.archunit.library.dependencies.SliceIdentifier;
 import io.otedama.accounting.Accounting;
 import io.otedama.accounting.RestoreOffsets;
-import io.otedama.payment.restore.PayoutAccess;
 import io.otedama.pipeline.BooksGate;
+import io.otedama.recovery.frozen.payment.PayoutAccess;
 import io.otedama.security.detect.AlarmKind;
 import io.otedama.spi.BlockRecord;
 import io.otedama.spi.RecordView;
@@ -65,27 +65,27 @@ class ArchitectureTest {
             Set.of("pow", "spi", "event", "traits"),
             Set.of("job", "security", "ledger", "metrics", "plugin", "activity"),
             Set.of("share", "block", "payout"),
-            Set.of("accounting.restore"),
+            Set.of("recovery.frozen.accounting"),
             Set.of("accounting", "session", "merged"),
             Set.of("pipeline", "family", "simulator"),
             Set.of("snapshot", "history", "watch", "watch.fleet", "upstream"),
-            Set.of("payment.restore"),
+            Set.of("recovery.frozen.payment"),
             Set.of("payment.context"),
             Set.of("payment.repair"),
             Set.of("payment"),
             Set.of("funds"),
-            Set.of("coin.restore"),
+            Set.of("recovery.frozen.coin"),
             Set.of("coin"),
             Set.of("host", "watch.outcome", "watch.trial"),
             Set.of(VALUES),
-            Set.of("reconcile", "watch.status"),
+            Set.of("recovery", "recovery.sheet", "watch.status"),
             Set.of("operator", "region"),
             Set.of("engine", "offline"),
             Set.of(FACADES));
 
     /** The domain logic packages: they receive time and randomness as parameters, and do no I/O. */
     private static final Set<String> DOMAIN_PACKAGES =
-            Set.of("chain", "pow", "share", "ledger", "payout", "accounting", "accounting.restore");
+            Set.of("chain", "pow", "share", "ledger", "payout", "accounting", "recovery.frozen.accounting");
 
     /** Packages that handle money, targets and credited work, and so must not use floating point. */
     private static final Set<String> NO_FLOATING_POINT = Set.of(
@@ -98,12 +98,12 @@ class ArchitectureTest {
             "block",
             "payout",
             "accounting",
-            "accounting.restore",
+            "recovery.frozen.accounting",
             "merged",
             "payment",
             "payment.context",
             "payment.repair",
-            "payment.restore",
+            "recovery.frozen.payment",
             "funds");
 
     /** Classes that create an unbounded queue, each with the reason why it stays short. */
@@ -170,12 +170,12 @@ class ArchitectureTest {
                 .should()
                 .dependOnClassesThat(areIn(Set.of(
                         "accounting",
-                        "accounting.restore",
+                        "recovery.frozen.accounting",
                         "coin",
-                        "coin.restore",
+                        "recovery.frozen.coin",
                         "payment.context",
                         "payment.repair",
-                        "payment.restore",
+                        "recovery.frozen.payment",
                         "history",
                         "host",
                         "watch.outcome",
@@ -206,11 +206,11 @@ class ArchitectureTest {
     void theFrozenOffsetsHaveOneCaller() {
         noClasses()
                 .that(describe(
-                        "are neither in accounting.restore nor RestoreOffsets",
-                        type -> !packageOf(type).equals("accounting.restore")
+                        "are neither in recovery.frozen.accounting nor RestoreOffsets",
+                        type -> !packageOf(type).equals("recovery.frozen.accounting")
                                 && !topLevel(type).isEquivalentTo(RestoreOffsets.class)))
                 .should()
-                .dependOnClassesThat(areIn(Set.of("accounting.restore")))
+                .dependOnClassesThat(areIn(Set.of("recovery.frozen.accounting")))
                 .check(CLASSES);
     }
 
@@ -218,7 +218,7 @@ class ArchitectureTest {
     @Test
     void theRestorePackagesGetNoOpenAccess() {
         noClasses()
-                .that(areIn(Set.of("payment.restore", "coin.restore")))
+                .that(areIn(Set.of("recovery.frozen.payment", "recovery.frozen.coin")))
                 .should()
                 .dependOnClassesThat(JavaClass.Predicates.equivalentTo(BooksGate.class)
                         .or(JavaClass.Predicates.equivalentTo(Wallet.class)))

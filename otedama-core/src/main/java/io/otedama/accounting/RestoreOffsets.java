@@ -1,15 +1,15 @@
 package io.otedama.accounting;
 
 import io.otedama.account.RegisteredAccount;
-import io.otedama.accounting.restore.Overpayments;
-import io.otedama.accounting.restore.Overpayments.ReceiptCredits;
-import io.otedama.accounting.restore.Overpayments.RewardCredits;
-import io.otedama.accounting.restore.RepeatedTransfers;
 import io.otedama.ledger.AccountTable;
 import io.otedama.ledger.Bucket;
 import io.otedama.ledger.Ledger;
 import io.otedama.ledger.StateReader;
 import io.otedama.ledger.StateWriter;
+import io.otedama.recovery.frozen.accounting.Overpayments;
+import io.otedama.recovery.frozen.accounting.Overpayments.ReceiptCredits;
+import io.otedama.recovery.frozen.accounting.Overpayments.RewardCredits;
+import io.otedama.recovery.frozen.accounting.RepeatedTransfers;
 import io.otedama.spi.CorrectionRecord;
 import io.otedama.spi.OverpaymentRecord;
 import io.otedama.spi.OverpaymentRecord.Timing;

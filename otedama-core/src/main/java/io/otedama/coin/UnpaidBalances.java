@@ -2,13 +2,13 @@ package io.otedama.coin;
 
 import io.otedama.accounting.Accounting;
 import io.otedama.chain.CoinUnit;
-import io.otedama.coin.restore.OffsetCredits;
 import io.otedama.internal.Log;
 import io.otedama.internal.Threads;
 import io.otedama.ledger.Bucket;
 import io.otedama.payment.PaymentPlanner.Owed;
 import io.otedama.payment.Standing;
 import io.otedama.pipeline.BooksGate;
+import io.otedama.recovery.frozen.coin.OffsetCredits;
 import io.otedama.spi.ComponentHealth;
 import io.otedama.spi.PoolClock;
 import java.util.concurrent.ScheduledExecutorService;

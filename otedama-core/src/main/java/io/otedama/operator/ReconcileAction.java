@@ -5,8 +5,8 @@ import io.otedama.Reconciliation.Edits;
 import io.otedama.accounting.Accounting;
 import io.otedama.chain.Network;
 import io.otedama.error.PoolException;
-import io.otedama.reconcile.Reconciler;
-import io.otedama.reconcile.RestoredCoin;
+import io.otedama.recovery.sheet.Reconciler;
+import io.otedama.recovery.sheet.RestoredCoin;
 import org.jspecify.annotations.Nullable;
 
 /**

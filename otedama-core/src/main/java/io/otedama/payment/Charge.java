@@ -2,7 +2,7 @@ package io.otedama.payment;
 
 import io.otedama.annotation.Internal;
 import io.otedama.internal.ConfigChecks;
-import io.otedama.payment.restore.StatedCharge;
+import io.otedama.recovery.frozen.payment.StatedCharge;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;

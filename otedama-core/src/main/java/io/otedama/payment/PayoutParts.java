@@ -4,7 +4,7 @@ import io.otedama.payment.context.PaymentContext;
 import io.otedama.payment.repair.OperatorDecisions;
 import io.otedama.payment.repair.SendsNotInJournal;
 import io.otedama.payment.repair.WalletComparison;
-import io.otedama.payment.restore.Charges;
+import io.otedama.recovery.frozen.payment.Charges;
 import io.otedama.spi.WalletSend;
 import java.util.function.BiConsumer;
 

@@ -11,7 +11,7 @@ import io.otedama.payment.context.PaymentLedger;
 import io.otedama.payment.context.PaymentTransactions;
 import io.otedama.payment.repair.OutputMatching.Evidence;
 import io.otedama.payment.repair.OutputMatching.Row;
-import io.otedama.payment.restore.StatedCharge;
+import io.otedama.recovery.frozen.payment.StatedCharge;
 import io.otedama.spi.PaymentIntentRecord.Output;
 import io.otedama.spi.PaymentStatusRecord.Status;
 import io.otedama.spi.TransactionState;

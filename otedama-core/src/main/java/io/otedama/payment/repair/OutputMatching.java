@@ -1,7 +1,7 @@
 package io.otedama.payment.repair;
 
 import io.otedama.accounting.MinerScripts;
-import io.otedama.payment.restore.StatedCharge;
+import io.otedama.recovery.frozen.payment.StatedCharge;
 import io.otedama.spi.PaymentOutput;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;

@@ -10,7 +10,7 @@ import io.otedama.error.PoolException;
 import io.otedama.ledger.Bucket;
 import io.otedama.payment.context.PaymentContext;
 import io.otedama.payment.context.PaymentLedger;
-import io.otedama.payment.restore.PayoutAccess;
+import io.otedama.recovery.frozen.payment.PayoutAccess;
 import io.otedama.spi.BlockRecord;
 import io.otedama.spi.FundsRecord;
 import io.otedama.spi.JournalSource;

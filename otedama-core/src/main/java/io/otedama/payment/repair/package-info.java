@@ -14,7 +14,7 @@
  *   CancelledPaymentGuard    keeps a cancelled payment from confirming beside the next one
  * </pre>
  *
- * <p>What {@code payout book} has to infer about a transaction is in {@code io.otedama.payment.restore}, which sees the
+ * <p>What {@code payout book} has to infer about a transaction is in {@code io.otedama.recovery.frozen.payment}, which sees the
  * ledger and the wallet through {@code PayoutRestoreAdapter}.
  */
 @NullMarked

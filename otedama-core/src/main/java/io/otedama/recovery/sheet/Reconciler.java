@@ -1,0 +1,200 @@
+package io.otedama.recovery.sheet;
+
+import io.otedama.Reconciliation;
+import io.otedama.Reconciliation.Edits;
+import io.otedama.Reconciliation.WalletBalance;
+import io.otedama.accounting.Accounting;
+import io.otedama.accounting.RegionBook;
+import io.otedama.error.PoolException;
+import io.otedama.funds.FundsAudit;
+import io.otedama.internal.FutureResults;
+import io.otedama.payment.PayoutRun;
+import io.otedama.payment.WalletAccess;
+import io.otedama.payment.repair.ApprovedBookings;
+import io.otedama.recovery.sheet.Sheet.LostPeriod;
+import io.otedama.spi.ReconciliationRecord;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Shows and approves the reconciliation sheet of one coin. It keeps nothing between calls: an approval computes the sheet
+ * again, and books it only if it has the id that the operator saw. With a wallet it runs on the payment thread, so that no
+ * payout comes in between. Methods block, and the caller must not approve concurrently.
+ */
+public final class Reconciler {
+    private static final Duration TIMEOUT = Duration.ofMinutes(10);
+
+    private final RestoredCoin coin;
+
+    /**
+     * An approval.
+     *
+     * @param sheet null if an earlier call had approved it
+     * @param record the sequence of the journal record that completed it
+     */
+    public record Approved(@Nullable Reconciliation sheet, long record) {}
+
+    public Reconciler(RestoredCoin coin) {
+        this.coin = coin;
+    }
+
+    /**
+     * Returns the open sheet, if there is one.
+     *
+     * @throws PoolException if an edit does not fit it, or the deprecated procedure has this restore
+     */
+    public Optional<Reconciliation> sheet(Edits edits) {
+        return betweenRounds(access -> draft(access, edits).map(Sheet::report));
+    }
+
+    /** @throws PoolException unless the open sheet with these edits has this id, or was the last one to be approved */
+    public Approved approve(String id, Edits edits) {
+        Approved approved = betweenRounds(access -> {
+            Approved result = coin.ledger()
+                    .ask(accounting -> accounting.reconciliations().approvalOf(id))
+                    .map(record -> new Approved(null, record))
+                    .orElseGet(() -> journal(id, draft(access, edits).orElseThrow(Reconciler::nothingToApprove)));
+            new ApprovedBookings(coin.ledger(), coin.chain(), coin.clock())
+                    .book()
+                    .forEach(txid -> access.ifPresent(wallet -> wallet.onBooked(txid)));
+            return result;
+        });
+        PayoutRun payouts = coin.payouts();
+        if (payouts != null) {
+            var unused = payouts.refresh();
+        }
+        return approved;
+    }
+
+    private static PoolException nothingToApprove() {
+        return new PoolException("nothing was booked: no reconciliation sheet is open");
+    }
+
+    private Approved journal(String id, Sheet sheet) {
+        Reconciliation report = sheet.report();
+        if (!sheet.canBeApproved()) {
+            throw new PoolException("nothing was booked: the sheet is not complete. "
+                    + Stream.concat(report.waitsFor().stream(), report.problems().stream())
+                            .findFirst()
+                            .orElseThrow());
+        }
+        if (!report.id().equals(id)) {
+            throw new PoolException("nothing was booked: '" + id + "' is not the id of the open sheet. Either its"
+                    + " amounts have changed since it was shown, or the edits differ. Look at the sheet again");
+        }
+        long record = 0;
+        for (ReconciliationRecord part : ReconciliationRecord.partsOf(
+                coin.clock().epochMillis(), sheet.approval().toBytes())) {
+            record = write(part);
+        }
+        return new Approved(report, record);
+    }
+
+    private long write(ReconciliationRecord part) {
+        try {
+            return coin.ledger().write(part);
+        } catch (PoolException e) {
+            throw new PoolException(
+                    "the approval was not confirmed: a balance has changed meanwhile, or the journal failed. Repeat the"
+                            + " command, which never books a sheet twice",
+                    e);
+        }
+    }
+
+    private <T> T betweenRounds(Function<Optional<WalletAccess>, T> task) {
+        PayoutRun payouts = coin.payouts();
+        if (payouts == null) {
+            return task.apply(Optional.empty());
+        }
+        return FutureResults.await(
+                payouts.inspect(access -> task.apply(Optional.of(access))),
+                TIMEOUT.toMillis(),
+                "could not finish the reconciliation. Check the health of the wallet and the journal, and repeat the command");
+    }
+
+    private Optional<Sheet> draft(Optional<WalletAccess> access, Edits edits) {
+        if (!coin.ledger().ask(Reconciler::hasGap)) {
+            return Optional.empty();
+        }
+        Findings findings = new Findings();
+        LostPeriod period = readPeriod(access, findings);
+        RestoredLedger ledger = coin.ledger()
+                .ask(accounting -> new RestoredLedger(
+                        accounting, accounting.reconciliations().gap().orElseThrow()));
+        if (ledger.approvals > 0 && !ledger.isReopened && period.isEmpty() && !findings.isWaiting()) {
+            return Optional.empty();
+        }
+        boolean mayHaveBeenPaid = ledger.approvals > 0
+                || !period.sends().isEmpty()
+                || !edits.payments().isEmpty();
+        if (ledger.immatureBlocks > 0 && mayHaveBeenPaid) {
+            findings.waitFor(ledger.immatureBlocks + " block(s) from before the restore have yet to mature.");
+        }
+        addWaits(ledger, findings);
+        try {
+            return Optional.of(new Sheet(coin, ledger, period, edits, findings));
+        } catch (ArithmeticException e) {
+            throw new PoolException("the amounts on the sheet are too large to add up. Check their unit", e);
+        }
+    }
+
+    private static boolean hasGap(Accounting accounting) {
+        if (accounting.reconciliations().nextBooking().isPresent()) {
+            throw new PoolException("payouts are "
+                    + accounting.reconciliations().whyBalancesWait().orElseThrow());
+        }
+        boolean hasGap = accounting.reconciliations().gap().isPresent();
+        if (!hasGap && accounting.restores().openGap().isPresent()) {
+            throw new PoolException("this restore has no sheet, because `payout book` or an older version has begun it."
+                    + " Finish it as docs/project/payout-book.md describes, and run `ledger close-restore`");
+        }
+        return hasGap;
+    }
+
+    private LostPeriod readPeriod(Optional<WalletAccess> wallet, Findings findings) {
+        FundsAudit funds = coin.funds();
+        boolean lacksHeight =
+                coin.ledger().ask(accounting -> accounting.reconciliations().lacksHeight());
+        if (lacksHeight) {
+            findings.waitFor("The pool has had no block template from its node since the restore.");
+        }
+        if (wallet.isEmpty() || funds == null || lacksHeight) {
+            return new LostPeriod(LostIncome.inLedger(coin), List.of(), null);
+        }
+        WalletAccess access = wallet.get();
+        Optional<String> obstacle = access.whyNotComparable();
+        if (obstacle.isPresent()) {
+            findings.waitFor("The wallet cannot be compared with the ledger: " + obstacle.get() + ".");
+            return new LostPeriod(LostIncome.inLedger(coin), List.of(), null);
+        }
+        List<LostSend> sends = LostSend.read(funds.coin(), access, findings);
+        LostIncome income = LostIncome.read(coin, funds, access, !sends.isEmpty(), findings);
+        WalletBalance balance = funds.surplusUnlessConflicted(access)
+                .map(surplus ->
+                        new WalletBalance(access.funds() + funds.coin().policy().coldStorage(), surplus.unexplained()))
+                .orElse(null);
+        return new LostPeriod(income, sends, balance);
+    }
+
+    private void addWaits(RestoredLedger ledger, Findings findings) {
+        if (coin.ledger().ask(Accounting::awaitsCoinbaseCheck)) {
+            findings.waitFor("The pool is checking the chain for coinbases that paid miners since the backup.");
+        }
+        List<String> servers =
+                coin.primaryLedger().ask(accounting -> laggingServers(accounting.regions(), ledger.boundaryMillis));
+        if (!servers.isEmpty()) {
+            findings.waitFor("The regional server(s) " + String.join(", ", servers) + " have yet to send their work"
+                    + " from before the restore. For one that is gone for good, run `regions accept-loss`.");
+        }
+    }
+
+    private static List<String> laggingServers(RegionBook regions, long boundaryMillis) {
+        return regions.unreviewedServers().stream()
+                .filter(server -> regions.server(server).untilMillis() < boundaryMillis)
+                .toList();
+    }
+}

@@ -1,0 +1,201 @@
+package io.otedama.recovery.sheet;
+
+import io.otedama.Reconciliation;
+import io.otedama.Reconciliation.Edits;
+import io.otedama.Reconciliation.Row;
+import io.otedama.Reconciliation.WalletBalance;
+import io.otedama.accounting.MinerScripts;
+import io.otedama.accounting.SheetApproval;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.LongStream;
+import org.jspecify.annotations.Nullable;
+
+/** Puts one sheet together, and checks that it adds up. Amounts are in base units. Not thread-safe. */
+final class Sheet {
+    /** What rounding can leave of a reward whose coinbase paid the miners. */
+    private static final long ROUNDING_PER_REWARD = 1_000;
+
+    private final RestoredCoin coin;
+    private final RestoredLedger ledger;
+    private final LostPeriod period;
+    private final Edits stated;
+    private final Findings findings;
+    private final SheetEdits edits;
+    private final PaidAddresses addresses;
+    private final SheetPayments payments;
+    private final SheetRows rows;
+    private final @Nullable WalletBalance wallet;
+
+    /**
+     * What the wallet shows of the period that the ledger lacks.
+     *
+     * @param wallet its comparison with the ledger as it is now; null if there is none
+     */
+    record LostPeriod(
+            LostIncome income,
+            List<LostSend> sends,
+            @Nullable WalletBalance wallet) {
+        boolean isEmpty() {
+            return sends.isEmpty() && income.total() == 0;
+        }
+    }
+
+    /** @throws io.otedama.error.ConfigurationException if an edit does not fit this sheet */
+    Sheet(RestoredCoin coin, RestoredLedger ledger, LostPeriod period, Edits stated, Findings findings) {
+        this.coin = coin;
+        this.ledger = ledger;
+        this.period = period;
+        this.stated = stated;
+        this.findings = findings;
+        MinerScripts miners = new MinerScripts(coin.chain(), ledger.miners, ledger.customers);
+        edits = new SheetEdits(stated, coin, ledger);
+        addresses = new PaidAddresses(coin, ledger, miners, findings);
+        payments = new SheetPayments(period.sends, ledger, edits, addresses, findings);
+        ExpectedParts expected = new ExpectedParts(coin, miners);
+        Map<String, Long> alreadyPaid = BookedIncome.alreadyPaid(coin, period.income, expected, findings);
+        rows = new SheetRows(
+                ledger, edits, payments.paid, alreadyPaid, period.income.total(), expected.of(period.income));
+        wallet = period.wallet == null
+                ? null
+                : new WalletBalance(period.wallet.funds(), period.wallet.difference() + Proposal.sum(payments.paid));
+        checkParts();
+        checkFunds();
+        addNotes();
+        addNotesOnEarlierRestores();
+    }
+
+    private void checkParts() {
+        long income = period.income.total();
+        long parts = rows.sum(true, Row::part) + rows.sum(false, Row::part);
+        if (parts != income) {
+            long feePart = rows.rows.get(rows.rows.size() - 1).part();
+            findings.problem("The parts add up to " + coin.format(parts) + ", but the lost income is "
+                    + coin.format(income) + ". Correct them, or leave the difference to the pool: set the part of "
+                    + PoolAccounts.FEE + " to " + coin.format(feePart + income - parts) + ".");
+        }
+        for (Row row : rows.rows) {
+            if (!SheetRows.isPoolAccount(row.account()) && row.part() < rows.leastPart(row.account())) {
+                findings.problem("The part of " + row.account() + " would leave it a negative balance. Set it to at"
+                        + " least " + coin.format(rows.leastPart(row.account())) + ".");
+            }
+        }
+        if (ledger.hasLateWork && !ledger.edited.isEmpty() && !edits.parts.containsKey(PoolAccounts.FEE)) {
+            findings.problem("On an earlier sheet you changed the parts of " + ledger.edited.size()
+                    + " account(s), such"
+                    + " as " + Collections.min(ledger.edited.keySet()) + ". Work from the lost period has arrived"
+                    + " since, so the proposal takes those changes back. Fill the parts of the accounts that keep"
+                    + " theirs, and in any case that of " + PoolAccounts.FEE + ".");
+        }
+        long rounding = ROUNDING_PER_REWARD * period.income.rewards().size();
+        if (income > 0 && rows.unattributed > rounding && !edits.parts.containsKey(PoolAccounts.FEE)) {
+            findings.problem("The backup does not show who earned " + coin.format(rows.unattributed) + " of the lost"
+                    + " income, which is proposed to " + PoolAccounts.FEE + ". Fill the parts of those who did, and"
+                    + " in any case that of " + PoolAccounts.FEE + ".");
+        }
+    }
+
+    /** Keeps an edit from giving a miner coins that belong to the others. */
+    private void checkFunds() {
+        long added = rows.sum(true, row -> row.correction() + row.part() - row.proposed());
+        long poolsOwn = ledger.poolBalance
+                + rows.sum(false, row -> row.balance() - row.restored())
+                + (wallet == null ? 0 : Math.max(0, wallet.difference()));
+        if (added > 0 && poolsOwn < 0 && !findings.isWaiting()) {
+            findings.problem("Your corrections and parts credit miners " + coin.format(added) + " more than the"
+                    + " proposal, and the pool's own accounts would lack " + coin.format(-poolsOwn)
+                    + ". Lower them, or "
+                    + (coin.payouts() == null ? "book a deposit first." : "send that amount to the wallet."));
+        }
+    }
+
+    private void addNotes() {
+        if (ledger.paysPerShare) {
+            findings.note("The reserve covers what miners were paid for the lost shares. What those shares earned"
+                    + " beyond that is unknown, and stays in the reserve unless you fill the miners' parts.");
+        } else if (period.income.total() > 0) {
+            findings.note("The lost shares are unknown, so a part beyond what an account was paid is an estimate from"
+                    + " the backup's last shares.");
+        }
+        if (period.income.fromBackup() > 0) {
+            findings.note(coin.format(period.income.fromBackup()) + " of the income was in pool:unassigned before the"
+                    + " backup. It is divided too, because the lost payments may have paid it out. If they have not,"
+                    + " change the parts.");
+        }
+        if (ledger.approvals == 0) {
+            findings.note(
+                    "The pool cannot see the corrections that you made since the backup, opening balances that you"
+                            + " imported since, or payments from another wallet. Add them to the sheet, because nothing is"
+                            + " offset after the approval.");
+        }
+        if (wallet != null && wallet.difference() < 0) {
+            findings.note("The wallet holds " + coin.format(-wallet.difference()) + " less than the ledger will"
+                    + " account for. Check the kinds of the transactions.");
+        }
+        if (ledger.areTransfersSuspended) {
+            findings.note(
+                    "Named accounts are paid again only after `account resume`. Repeat the account changes that"
+                            + " the backup lacks before you approve, because the payout addresses decide whose row is debited.");
+        }
+    }
+
+    private void addNotesOnEarlierRestores() {
+        if (ledger.hasWorkOfEarlierRestore) {
+            findings.note(
+                    "Work that an earlier restore had lost has been credited after all. The proposal takes back what"
+                            + " each account was given in its place, up to that credit. Compare it with your records:"
+                            + " an account keeps what it was given for other blocks only if you raise its part.");
+        }
+        long income = coin.ledger()
+                .ask(accounting -> period.income.lines().stream()
+                        .filter(line -> accounting.reconciliations().mayBeCoveredByEarlierRestore(line.height()))
+                        .mapToLong(Reconciliation.Income::amount)
+                        .sum());
+        if (income > 0) {
+            findings.note(coin.format(income) + " of the income is older than an earlier restore. If the pool bore a"
+                    + " deficit then, that income may have been paid out already: lower the parts of its payees.");
+        }
+    }
+
+    boolean canBeApproved() {
+        return !findings.blocksApproval();
+    }
+
+    SheetApproval approval() {
+        return new SheetApproval(
+                ledger.boundaryMillis,
+                ledger.revision,
+                fromMillis(),
+                period.income.rewards(),
+                period.income.receipts(),
+                rows.lines,
+                payments.bookings);
+    }
+
+    /** A backup whose end was removed shows its gap only by the transactions that it lacks. */
+    private long fromMillis() {
+        LongStream sent = period.sends.stream().mapToLong(lost -> lost.send().epochMillis());
+        return ledger.fromMillis < ledger.boundaryMillis
+                ? ledger.fromMillis
+                : sent.reduce(ledger.boundaryMillis, Math::min);
+    }
+
+    Reconciliation report() {
+        return new Reconciliation(
+                canBeApproved() ? approval().id(ledger.approvals) : "",
+                ledger.sheetName(),
+                ledger.approvals + 1,
+                fromMillis(),
+                ledger.boundaryMillis,
+                findings.waits(),
+                findings.problems(),
+                findings.notes(),
+                period.income.lines(),
+                payments.transactions,
+                addresses.listed(),
+                rows.rows,
+                wallet,
+                stated);
+    }
+}
