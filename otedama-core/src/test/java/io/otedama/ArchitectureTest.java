@@ -65,7 +65,7 @@ class ArchitectureTest {
             Set.of("pow", "spi", "event", "traits"),
             Set.of("job", "security", "ledger", "metrics", "plugin", "activity"),
             Set.of("share", "block", "payout"),
-            Set.of("recovery.frozen.accounting"),
+            Set.of("recovery.frozen.accounting", "registry"),
             Set.of("accounting", "session", "merged"),
             Set.of("pipeline", "family", "simulator"),
             Set.of("snapshot", "history", "watch", "watch.fleet", "upstream"),
@@ -85,7 +85,7 @@ class ArchitectureTest {
 
     /** The domain logic packages: they receive time and randomness as parameters, and do no I/O. */
     private static final Set<String> DOMAIN_PACKAGES =
-            Set.of("chain", "pow", "share", "ledger", "payout", "accounting", "recovery.frozen.accounting");
+            Set.of("chain", "pow", "share", "ledger", "payout", "accounting", "registry", "recovery.frozen.accounting");
 
     /** Packages that handle money, targets and credited work, and so must not use floating point. */
     private static final Set<String> NO_FLOATING_POINT = Set.of(
@@ -99,6 +99,7 @@ class ArchitectureTest {
             "payout",
             "accounting",
             "recovery.frozen.accounting",
+            "registry",
             "merged",
             "payment",
             "payment.context",
@@ -176,6 +177,7 @@ class ArchitectureTest {
                         "payment.context",
                         "payment.repair",
                         "recovery.frozen.payment",
+                        "registry",
                         "history",
                         "host",
                         "watch.outcome",

@@ -9,6 +9,12 @@ import io.otedama.ledger.PaymentBook;
 import io.otedama.ledger.PostingListener;
 import io.otedama.ledger.StateReader;
 import io.otedama.ledger.StateWriter;
+import io.otedama.registry.BackupStatus;
+import io.otedama.registry.BanDecisions;
+import io.otedama.registry.BestShareBook;
+import io.otedama.registry.CredentialBook;
+import io.otedama.registry.DifficultyPins;
+import io.otedama.registry.WorkerMarks;
 import io.otedama.spi.JournalSource;
 
 /**

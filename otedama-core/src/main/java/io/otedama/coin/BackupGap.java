@@ -1,8 +1,8 @@
 package io.otedama.coin;
 
-import io.otedama.accounting.BackupStatus.CutRun;
 import io.otedama.internal.Log;
 import io.otedama.pipeline.BooksGate;
+import io.otedama.registry.BackupStatus.CutRun;
 import io.otedama.spi.FundsRecord;
 import io.otedama.spi.JournalCursor;
 import io.otedama.spi.JournalSource;

@@ -1,7 +1,6 @@
 package io.otedama.coin;
 
 import io.otedama.accounting.Accounting;
-import io.otedama.accounting.BackupStatus.CutRun;
 import io.otedama.accounting.LastJob;
 import io.otedama.accounting.PendingWeights;
 import io.otedama.block.BlockClaim;
@@ -19,6 +18,7 @@ import io.otedama.payment.PayoutRun;
 import io.otedama.payment.WalletAccess;
 import io.otedama.payout.PayoutTerms;
 import io.otedama.pipeline.BooksGate;
+import io.otedama.registry.BackupStatus.CutRun;
 import io.otedama.spi.CoinNode;
 import io.otedama.spi.CoinbaseSplitSource;
 import io.otedama.spi.ComponentHealth;

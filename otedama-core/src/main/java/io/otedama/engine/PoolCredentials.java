@@ -1,10 +1,10 @@
 package io.otedama.engine;
 
 import io.otedama.accounting.Accounting;
-import io.otedama.accounting.CredentialBook;
 import io.otedama.error.PoolException;
 import io.otedama.internal.FutureResults;
 import io.otedama.pipeline.BooksGate;
+import io.otedama.registry.CredentialBook;
 import io.otedama.spi.CredentialRecord;
 import io.otedama.spi.PoolClock;
 import io.otedama.spi.ShareJournal;

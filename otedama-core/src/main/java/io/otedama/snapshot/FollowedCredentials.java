@@ -1,9 +1,9 @@
 package io.otedama.snapshot;
 
-import io.otedama.accounting.CredentialBook;
 import io.otedama.accounting.JournalScan;
 import io.otedama.accounting.LedgerReplay;
 import io.otedama.annotation.Internal;
+import io.otedama.registry.CredentialBook;
 import io.otedama.spi.CredentialRecord;
 import io.otedama.spi.LedgerSnapshot;
 import io.otedama.spi.LedgerStore;

@@ -29,7 +29,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
-/** Gives {@code payment.restore} its access to the payout run. Confined to the payment thread. */
+/** Gives {@code recovery.frozen.payment} its access to the payout run. Confined to the payment thread. */
 final class PayoutRestoreAdapter implements PayoutAccess {
     private final Wallet wallet;
     private final PaymentLedger ledger;

@@ -3,11 +3,11 @@ package io.otedama.gateway.auth;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.otedama.accounting.CredentialBook;
 import io.otedama.error.PoolException;
 import io.otedama.gateway.auth.ApiKeys.CreatedKey;
 import io.otedama.gateway.auth.Tokens.IssuedToken;
 import io.otedama.internal.Directories;
+import io.otedama.registry.CredentialBook;
 import io.otedama.spi.CredentialRecord;
 import io.otedama.spi.PoolClock;
 import io.otedama.spi.SharedCredentials;

@@ -1,4 +1,4 @@
-package io.otedama.accounting;
+package io.otedama.registry;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,4 +1,4 @@
-package io.otedama.accounting;
+package io.otedama.registry;
 
 import io.otedama.ledger.StateReader;
 import io.otedama.ledger.StateWriter;
@@ -18,17 +18,15 @@ public final class BackupStatus {
     private final List<CutRun> unchecked = new ArrayList<>();
     private String location = "";
 
-    BackupStatus() {}
-
-    void onTarget(String newLocation) {
+    public void onTarget(String newLocation) {
         location = newLocation;
     }
 
-    void onResumed(CutRun run) {
+    public void onResumed(CutRun run) {
         unchecked.add(run);
     }
 
-    void onChecked() {
+    public void onChecked() {
         unchecked.clear();
     }
 
@@ -42,12 +40,12 @@ public final class BackupStatus {
         return List.copyOf(unchecked);
     }
 
-    void write(StateWriter out) {
+    public void write(StateWriter out) {
         out.putBytes(location.getBytes(StandardCharsets.UTF_8));
         out.putAll(unchecked, run -> out.putLong(run.boot).putLong(run.sequence));
     }
 
-    void read(StateReader in) {
+    public void read(StateReader in) {
         location = new String(in.getBytes(), StandardCharsets.UTF_8);
         unchecked.addAll(in.getList(() -> new CutRun(in.getLong(), in.getLong())));
     }

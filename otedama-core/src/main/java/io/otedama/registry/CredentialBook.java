@@ -1,4 +1,4 @@
-package io.otedama.accounting;
+package io.otedama.registry;
 
 import io.otedama.internal.RecentMap;
 import io.otedama.ledger.StateReader;
@@ -69,7 +69,7 @@ public final class CredentialBook {
         return view;
     }
 
-    void write(StateWriter out) {
+    public void write(StateWriter out) {
         out.putAll(
                 entries().values(),
                 entry -> out.putBytes(entry.id().getBytes(StandardCharsets.UTF_8))
@@ -77,7 +77,7 @@ public final class CredentialBook {
                         .putLong(entry.untilMillis()));
     }
 
-    synchronized void read(StateReader in) {
+    public synchronized void read(StateReader in) {
         in.getList(() -> new Entry(
                         new String(in.getBytes(), StandardCharsets.UTF_8),
                         new String(in.getBytes(), StandardCharsets.UTF_8),

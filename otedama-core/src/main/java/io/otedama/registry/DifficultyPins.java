@@ -1,4 +1,4 @@
-package io.otedama.accounting;
+package io.otedama.registry;
 
 import io.otedama.chain.Difficulty;
 import io.otedama.internal.RecentMap;
@@ -17,9 +17,7 @@ public final class DifficultyPins {
 
     private final Map<String, Difficulty> byWorker = RecentMap.byAge(MAX_PINS);
 
-    DifficultyPins() {}
-
-    void apply(DifficultyPinRecord record) {
+    public void apply(DifficultyPinRecord record) {
         byWorker.remove(record.worker());
         record.difficulty().ifPresent(difficulty -> byWorker.put(record.worker(), difficulty));
     }
@@ -29,12 +27,12 @@ public final class DifficultyPins {
         return Map.copyOf(byWorker);
     }
 
-    void write(StateWriter out) {
+    public void write(StateWriter out) {
         out.putInt(byWorker.size());
         byWorker.forEach((worker, difficulty) -> out.putText(worker).putText(difficulty.toString()));
     }
 
-    void read(StateReader in) {
+    public void read(StateReader in) {
         for (int i = in.getInt(); i > 0; i--) {
             byWorker.put(in.getText(), Difficulty.of(in.getText()));
         }

@@ -1,4 +1,4 @@
-package io.otedama.accounting;
+package io.otedama.registry;
 
 import io.otedama.chain.Difficulty;
 import io.otedama.ledger.StateReader;
@@ -29,7 +29,7 @@ public final class BestShareBook {
         }
     }
 
-    void add(RecordView view) {
+    public void add(RecordView view) {
         record.wrap(view);
         Share newest = new Share(record.difficulty(), record.epochMillis());
         List<Share> previous = of(record.workerId());
@@ -45,14 +45,14 @@ public final class BestShareBook {
         return byWorker.getOrDefault(workerId, List.of());
     }
 
-    void write(StateWriter out) {
+    public void write(StateWriter out) {
         out.putAll(byWorker, (id, shares) -> {
             out.putInt(id);
             shares.forEach(share -> share.write(out));
         });
     }
 
-    void read(StateReader in) {
+    public void read(StateReader in) {
         byWorker.putAll(in.getMap(in::getInt, () -> List.of(Share.read(in), Share.read(in))));
     }
 }

@@ -1,4 +1,4 @@
-package io.otedama.accounting;
+package io.otedama.registry;
 
 import io.otedama.internal.RecentMap;
 import io.otedama.ledger.StateReader;
@@ -27,9 +27,7 @@ public final class BanDecisions {
     public record Decision(
             long sequence, String network, @Nullable Ban ban) {}
 
-    BanDecisions() {}
-
-    void apply(BanDecisionRecord record) {
+    public void apply(BanDecisionRecord record) {
         add(new Decision(record.sequence(), record.network(), record.ban().orElse(null)));
     }
 
@@ -45,7 +43,7 @@ public final class BanDecisions {
                 .toList();
     }
 
-    void write(StateWriter out) {
+    public void write(StateWriter out) {
         out.putInt(byNetwork.size());
         for (Decision decision : byNetwork.values()) {
             Ban ban = decision.ban();
@@ -58,7 +56,7 @@ public final class BanDecisions {
         }
     }
 
-    void read(StateReader in) {
+    public void read(StateReader in) {
         for (int i = in.getInt(); i > 0; i--) {
             long sequence = in.getLong();
             String network = readText(in);

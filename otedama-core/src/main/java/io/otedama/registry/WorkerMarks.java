@@ -1,4 +1,4 @@
-package io.otedama.accounting;
+package io.otedama.registry;
 
 import io.otedama.internal.RecentMap;
 import io.otedama.ledger.StateReader;
@@ -24,9 +24,7 @@ public final class WorkerMarks {
     /** Kept apart, so that they displace no dismissal. */
     private final Map<String, WorkerMark> healthy = RecentMap.byAge(MAX_HEALTHY);
 
-    WorkerMarks() {}
-
-    void apply(WorkerMark mark) {
+    public void apply(WorkerMark mark) {
         byWorker.remove(mark.worker());
         healthy.remove(mark.worker());
         if (!mark.isClear()) {
@@ -40,7 +38,7 @@ public final class WorkerMarks {
                 .toList();
     }
 
-    void write(StateWriter out) {
+    public void write(StateWriter out) {
         out.putInt(byWorker.size() + healthy.size());
         for (WorkerMark mark : all()) {
             out.putText(mark.worker()).putBoolean(mark.offline()).putBoolean(mark.dismissed());
@@ -50,7 +48,7 @@ public final class WorkerMarks {
         }
     }
 
-    void read(StateReader in) {
+    public void read(StateReader in) {
         for (int i = in.getInt(); i > 0; i--) {
             apply(new WorkerMark(
                     in.getText(), in.getBoolean(), in.getBoolean(), in.getLong(), in.getLong(), in.getLong()));
