@@ -51,6 +51,15 @@ module io.otedama.core {
             io.otedama.pool;
     exports io.otedama.funds to
             io.otedama.pool;
+    exports io.otedama.health to
+            io.otedama.gateway,
+            io.otedama.kafka,
+            io.otedama.monero,
+            io.otedama.node,
+            io.otedama.p2p,
+            io.otedama.pool,
+            io.otedama.storage,
+            io.otedama.stratum;
     exports io.otedama.host to
             io.otedama.pool;
     exports io.otedama.traits to

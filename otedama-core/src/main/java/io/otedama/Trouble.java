@@ -1,5 +1,6 @@
 package io.otedama;
 
+import io.otedama.health.HealthCode;
 import io.otedama.spi.ComponentHealth;
 import io.otedama.spi.ComponentHealth.Status;
 import java.util.ArrayList;
@@ -40,7 +41,7 @@ public record Trouble(
     }
 
     private static String defaultCode(Status status) {
-        return status == Status.DOWN ? "COMPONENT_DOWN" : "COMPONENT_DEGRADED";
+        return status == Status.DOWN ? HealthCode.COMPONENT_DOWN.name() : HealthCode.COMPONENT_DEGRADED.name();
     }
 
     /** Groups the components' problems by cause, most severe first. */

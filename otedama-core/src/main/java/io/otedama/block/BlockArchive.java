@@ -3,6 +3,7 @@ package io.otedama.block;
 import io.otedama.chain.BlockHeader;
 import io.otedama.chain.Hash256;
 import io.otedama.error.ErrorHandler;
+import io.otedama.health.HealthCode;
 import io.otedama.internal.Directories;
 import io.otedama.internal.Log;
 import io.otedama.internal.WholeFile;
@@ -303,17 +304,15 @@ final class BlockArchive {
         String error = writeError;
         if (error != null) {
             return ComponentHealth.degraded(NAME, error)
-                    .because(
-                            "BLOCK_ARCHIVE_UNWRITABLE",
-                            "found blocks cannot be saved to disk",
+                    .dueTo(
+                            HealthCode.BLOCK_ARCHIVE_UNWRITABLE,
                             "Free space in the data directory, and make all of it writable for the pool.");
         }
         return unreadable.values().stream()
                 .findFirst()
                 .map(file -> ComponentHealth.degraded(NAME, file)
-                        .because(
-                                "BLOCK_FILE_UNREADABLE",
-                                "the file of a found block cannot be read",
+                        .dueTo(
+                                HealthCode.BLOCK_FILE_UNREADABLE,
                                 "Repair the file and restart, or move it away if the ledger already has that block."))
                 .orElse(null);
     }

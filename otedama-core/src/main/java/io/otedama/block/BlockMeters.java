@@ -1,6 +1,7 @@
 package io.otedama.block;
 
 import io.otedama.annotation.Internal;
+import io.otedama.health.HealthCode;
 import io.otedama.job.Solution;
 import io.otedama.metrics.BlockSubmissionEvent;
 import io.otedama.metrics.FlightEvents;
@@ -52,9 +53,8 @@ public final class BlockMeters {
         return last == null || clock.nanoTime() - last.atNs > REJECTION_REPORT_NS
                 ? null
                 : ComponentHealth.degraded("found blocks", last.message)
-                        .because(
-                                "BLOCK_REJECTED",
-                                "every node rejected a found block",
+                        .dueTo(
+                                HealthCode.BLOCK_REJECTED,
                                 "Search the log for REJECTED and its reason, run 'check', and keep the block's file.");
     }
 

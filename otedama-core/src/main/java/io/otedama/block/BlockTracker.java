@@ -6,6 +6,7 @@ import io.otedama.chain.Hash256;
 import io.otedama.error.ErrorHandler;
 import io.otedama.error.NodeException;
 import io.otedama.error.PoolException;
+import io.otedama.health.HealthCode;
 import io.otedama.internal.FailureStreak;
 import io.otedama.internal.Log;
 import io.otedama.internal.Threads;
@@ -248,9 +249,8 @@ public final class BlockTracker implements AutoCloseable {
                                 NAME,
                                 unresolved.size() + " mature blocks left the chain, first " + unresolved.get(0) + ": "
                                         + LOSS_CONSEQUENCE)
-                        .because(
-                                "BLOCKS_LOST",
-                                "mature blocks were lost to a chain reorganisation",
+                        .dueTo(
+                                HealthCode.BLOCKS_LOST,
                                 "Check that the node is on the right chain. Then take back the unpaid credits with"
                                         + " 'ledger reverse BLOCK', or pay them at the pool's expense with"
                                         + " 'payout ignore BLOCK'.");
@@ -264,9 +264,8 @@ public final class BlockTracker implements AutoCloseable {
                     .findFirst()
                     .map(
                             reason -> ComponentHealth.degraded(NAME, reason)
-                                    .because(
-                                            "BLOCK_STATUS_UNKNOWN",
-                                            "the confirmations of a found block cannot be determined",
+                                    .dueTo(
+                                            HealthCode.BLOCK_STATUS_UNKNOWN,
                                             "Restore the connection to a node of that chain, and check that it is synced and allows the call in the detail."));
         }
     }

@@ -1,6 +1,7 @@
 package io.otedama.block;
 
 import io.otedama.chain.Hash256;
+import io.otedama.health.HealthCode;
 import io.otedama.internal.RecentMap;
 import io.otedama.spi.ComponentHealth;
 import java.util.Map;
@@ -58,9 +59,8 @@ final class UnsubmittedBlocks {
         }
         String others = blocks.size() > 1 ? " (and " + (blocks.size() - 1) + " more)" : "";
         return ComponentHealth.degraded("block submission", latest.detail + others)
-                .because(
-                        "BLOCK_UNSUBMITTED",
-                        "a found block could not be submitted",
+                .dueTo(
+                        HealthCode.BLOCK_UNSUBMITTED,
                         latest.isRetried
                                 ? "Search the log for the block's hash, and fix the error shown there, usually at the node or a"
                                         + " proxy in front of it. The pool then resubmits the block by itself."

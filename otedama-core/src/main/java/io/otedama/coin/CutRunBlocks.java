@@ -10,6 +10,7 @@ import io.otedama.block.ChainCoinbase;
 import io.otedama.block.ChainCoinbase.Tip;
 import io.otedama.chain.Hash256;
 import io.otedama.error.PoolException;
+import io.otedama.health.HealthCode;
 import io.otedama.internal.FutureResults;
 import io.otedama.internal.Log;
 import io.otedama.internal.Threads;
@@ -273,9 +274,8 @@ final class CutRunBlocks implements AutoCloseable {
         String problem = failure;
         if (problem != null) {
             return ComponentHealth.degraded(NAME, "the search for the last blocks before the restore fails: " + problem)
-                    .because(
-                            "RESTORE_BLOCKS_UNCHECKED",
-                            "the chain cannot be searched for the blocks that the restored backup lacks",
+                    .dueTo(
+                            HealthCode.RESTORE_BLOCKS_UNCHECKED,
                             "Connect the wallet, and a synchronized node that has not pruned those blocks; the search is"
                                     + " retried automatically.");
         }
@@ -283,9 +283,8 @@ final class CutRunBlocks implements AutoCloseable {
                 ? null
                 : ComponentHealth.degraded(
                                 NAME, "nobody is credited the pool's part of block " + String.join(", ", uncredited))
-                        .because(
-                                "RESTORE_BLOCK_UNCREDITED",
-                                "a block that was found after the last upload of the backup is not credited",
+                        .dueTo(
+                                HealthCode.RESTORE_BLOCK_UNCREDITED,
                                 "Once it is mature, credit what miners are owed of that part with ledger correct. If the pool lists"
                                         + " the block, the part is in pool:rounding; otherwise book it with ledger deposit first."
                                         + " A restart clears this notice.");

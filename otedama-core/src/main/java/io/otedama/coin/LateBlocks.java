@@ -9,6 +9,7 @@ import io.otedama.block.BlockClaim.Payee;
 import io.otedama.block.BlockListener.TrackedBlock;
 import io.otedama.chain.Hash256;
 import io.otedama.error.PoolException;
+import io.otedama.health.HealthCode;
 import io.otedama.internal.Log;
 import io.otedama.internal.Threads;
 import io.otedama.payout.PayoutBook.DirectPayment;
@@ -124,8 +125,7 @@ final class LateBlocks implements AutoCloseable {
                 reportProblem(
                         hash,
                         "could not be recorded yet and will be retried: " + e.getMessage(),
-                        "BLOCK_UNRECORDED",
-                        "a previously found block cannot be recorded in the journal",
+                        HealthCode.BLOCK_UNRECORDED,
                         "Check that the journal is writable, and run 'ledger verify'.");
             }
         }
@@ -144,8 +144,7 @@ final class LateBlocks implements AutoCloseable {
             reportProblem(
                     hash,
                     "cannot be recorded yet: a cluster node runs a version that cannot read its records",
-                    "BLOCK_AWAITS_UPGRADE",
-                    "a previously found block cannot be recorded until the cluster is upgraded",
+                    HealthCode.BLOCK_AWAITS_UPGRADE,
                     "Upgrade every cluster node, then restart the leader.");
             return null;
         }
@@ -181,8 +180,7 @@ final class LateBlocks implements AutoCloseable {
                     hash,
                     "is not credited to miners, because the ledger as of that block cannot be recomputed. "
                             + "Any part of the reward that its coinbase is not known to have paid goes to pool:rounding",
-                    "BLOCK_UNCREDITED",
-                    "a previously found block was not credited to any miner",
+                    HealthCode.BLOCK_UNCREDITED,
                     "Once it is mature, move its reward from pool:rounding to the miners with 'ledger "
                             + "correct'. A restart clears this notice.");
         } else if (isTimeUnknown) {
@@ -194,9 +192,9 @@ final class LateBlocks implements AutoCloseable {
         }
     }
 
-    private void reportProblem(Hash256 hash, String detail, String code, String cause, String remedy) {
+    private void reportProblem(Hash256 hash, String detail, HealthCode code, String remedy) {
         ComponentHealth problem =
-                ComponentHealth.degraded(NAME, "block " + hash + " " + detail).because(code, cause, remedy);
+                ComponentHealth.degraded(NAME, "block " + hash + " " + detail).dueTo(code, remedy);
         if (!problem.equals(problems.put(hash, problem))) {
             context.coin().warn(LOG, problem.detail() + ". " + remedy);
         }

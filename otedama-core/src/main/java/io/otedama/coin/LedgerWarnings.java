@@ -6,6 +6,7 @@ import io.otedama.chain.Address;
 import io.otedama.chain.Amount;
 import io.otedama.chain.CoinUnit;
 import io.otedama.chain.Network;
+import io.otedama.health.HealthCode;
 import io.otedama.internal.Log;
 import io.otedama.ledger.AccountTable;
 import io.otedama.ledger.Bucket;
@@ -83,9 +84,8 @@ public final class LedgerWarnings {
                 + " they are confirmed, or stop the pool and use payout run";
         return () -> clock.epochMillis() - sinceMillis > MEMPOOL_EXPIRY_MILLIS
                 ? ComponentHealth.degraded("payments", detail)
-                        .because(
-                                "PAYMENTS_UNTRACKED",
-                                "pending payments are not being tracked",
+                        .dueTo(
+                                HealthCode.PAYMENTS_UNTRACKED,
                                 "Configure the wallet that made them until they are confirmed, or stop the pool and use"
                                         + " payout run.")
                 : ComponentHealth.up("payments", detail);
@@ -109,6 +109,6 @@ public final class LedgerWarnings {
                 + " payout paid with --coin.";
         LOG.warn("{}. {}", detail, remedy);
         return ComponentHealth.degraded("payments " + coin.ticker(), detail)
-                .because("COIN_REMOVED_WITH_BALANCES", "miners are owed a coin that is no longer merge-mined", remedy);
+                .dueTo(HealthCode.COIN_REMOVED_WITH_BALANCES, remedy);
     }
 }

@@ -3,6 +3,7 @@ package io.otedama.coin;
 import io.otedama.accounting.Accounting;
 import io.otedama.chain.Address;
 import io.otedama.chain.CoinUnit;
+import io.otedama.health.HealthCode;
 import io.otedama.ledger.AccountTable;
 import io.otedama.ledger.Bucket;
 import io.otedama.payment.context.Remedies;
@@ -67,10 +68,7 @@ record NamedBalances(List<Balance> due, boolean isPaidByCoinbase) {
                 + (named.size() > LedgerWarnings.MAX_SHOWN ? ", …" : "");
         ComponentHealth health = isPaidByCoinbase && !coin.manualPayments()
                 ? ComponentHealth.degraded(COMPONENT, detail)
-                        .because(
-                                "NAMED_BALANCES_UNPAID",
-                                "named accounts have balances that no coinbase has paid",
-                                Remedies.REGISTER_OWNER)
+                        .dueTo(HealthCode.NAMED_BALANCES_UNPAID, Remedies.REGISTER_OWNER)
                 : ComponentHealth.up(COMPONENT, detail);
         return health.with("unpayable", named.size());
     }

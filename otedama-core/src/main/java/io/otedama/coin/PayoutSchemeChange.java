@@ -10,6 +10,7 @@ import io.otedama.chain.Hash256;
 import io.otedama.chain.Network;
 import io.otedama.error.ConfigProblem;
 import io.otedama.error.ConfigurationException;
+import io.otedama.health.HealthCode;
 import io.otedama.internal.LittleEndian;
 import io.otedama.internal.Log;
 import io.otedama.payout.PayoutTerms;
@@ -165,9 +166,8 @@ public final class PayoutSchemeChange {
                         "payout scheme",
                         "no payout scheme is set, so the pool keeps every block reward, but the ledger has work that an"
                                 + " earlier scheme has not paid for")
-                .because(
-                        "SCHEME_REMOVED",
-                        "the payout scheme was removed while miners have unpaid work",
+                .dueTo(
+                        HealthCode.SCHEME_REMOVED,
                         "Set payout again and restart the pool. To end payouts on purpose, set payout to none (in Java,"
                                 + " PoolBuilder.noPayout).");
     }

@@ -8,6 +8,7 @@ import io.otedama.chain.BlockHeader;
 import io.otedama.chain.Hash256;
 import io.otedama.error.NodeException;
 import io.otedama.error.PoolException;
+import io.otedama.health.HealthCode;
 import io.otedama.internal.FutureResults;
 import io.otedama.internal.Log;
 import io.otedama.ledger.BlockBook;
@@ -233,9 +234,8 @@ final class RemoteCoinbases implements ChainView {
                                         NAME,
                                         "block " + block.getKey()
                                                 + " is not credited: its coinbase pays the pool less than a regional server claimed")
-                                .because(
-                                        "REGION_BLOCK_UNDERPAYS",
-                                        "a regional server's block does not pay the pool",
+                                .dueTo(
+                                        HealthCode.REGION_BLOCK_UNDERPAYS,
                                         "If it pays an earlier address of the pool, start the pool once with that address. Otherwise the"
                                                 + " log names the server that reported the block. Check that host and its nodes, and"
                                                 + " replace its key if it was compromised. Then run 'regions accept-loss NAME'."))
@@ -248,9 +248,8 @@ final class RemoteCoinbases implements ChainView {
                                                         "block " + block
                                                                 + " is not credited yet: no node supplies its coinbase, and no wallet shows its reward."
                                                                 + " Under a scheme with rounds, later blocks do not mature meanwhile")
-                                                .because(
-                                                        "REGION_BLOCK_UNVERIFIED",
-                                                        "a regional server's block cannot be verified",
+                                                .dueTo(
+                                                        HealthCode.REGION_BLOCK_UNVERIFIED,
                                                         "If the nodes have an rpcwhitelist, add getblock to it. If they have pruned the block, add a node that has it, or check its coinbase in a block explorer and run 'regions accept-loss NAME' on the running pool, which credits it as claimed.")))
                 .orElse(null);
     }

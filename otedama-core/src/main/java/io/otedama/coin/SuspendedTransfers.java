@@ -3,6 +3,7 @@ package io.otedama.coin;
 import io.otedama.accounting.Accounting;
 import io.otedama.chain.CoinUnit;
 import io.otedama.chain.Network;
+import io.otedama.health.HealthCode;
 import io.otedama.payment.Payables;
 import io.otedama.payment.PaymentPlanner;
 import io.otedama.payment.PaymentPolicy;
@@ -14,8 +15,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Reports the accounts that are due while transfers are suspended after a restore. */
 public final class SuspendedTransfers {
-    public static final String CODE = "TRANSFERS_SUSPENDED";
-    public static final String CAUSE = "payouts to named accounts are suspended after a restore";
     public static final String REMEDY =
             "Repeat the account changes that the backup lacks, then run account resume (POST admin/accounts/resume).";
 
@@ -41,10 +40,12 @@ public final class SuspendedTransfers {
                 .mapToLong(Payables.Payable::amount)
                 .summaryStatistics();
         if (due.getCount() == 0) {
-            return ComponentHealth.up(component, CAUSE + "; none is due").withRemedy(REMEDY);
+            return ComponentHealth.up(component, HealthCode.TRANSFERS_SUSPENDED.cause() + "; none is due")
+                    .withRemedy(REMEDY);
         }
-        String detail = CAUSE + "; " + CoinUnit.of(chain).format(due.getSum()) + " "
-                + chain.rules().ticker() + " is due to " + due.getCount() + " account(s)";
-        return ComponentHealth.degraded(component, detail).because(CODE, CAUSE, REMEDY);
+        String detail = HealthCode.TRANSFERS_SUSPENDED.cause() + "; "
+                + CoinUnit.of(chain).format(due.getSum()) + " " + chain.rules().ticker() + " is due to "
+                + due.getCount() + " account(s)";
+        return ComponentHealth.degraded(component, detail).dueTo(HealthCode.TRANSFERS_SUSPENDED, REMEDY);
     }
 }

@@ -2,6 +2,7 @@ package io.otedama.coin;
 
 import io.otedama.accounting.Accounting;
 import io.otedama.chain.CoinUnit;
+import io.otedama.health.HealthCode;
 import io.otedama.internal.Log;
 import io.otedama.internal.Threads;
 import io.otedama.ledger.Bucket;
@@ -158,9 +159,8 @@ final class UnpaidBalances implements AutoCloseable {
             return ComponentHealth.up(COMPONENT, owed + ", which the operator pays manually");
         }
         return ComponentHealth.degraded(COMPONENT, owed + ", and no wallet is set to pay them")
-                .because(
-                        "WALLET_NOT_SET",
-                        "miners have mature balances, but the pool has no wallet",
+                .dueTo(
+                        HealthCode.WALLET_NOT_SET,
                         (coin.terms() == null ? "Set payout and wallet" : "Set wallet")
                                 + ", fund that wallet with what the pool's address has received for them, and restart the"
                                 + " pool. If you pay miners yourself, with payout plan and payout paid, set manualPayments"

@@ -6,6 +6,7 @@ import io.otedama.chain.Address;
 import io.otedama.chain.CoinUnit;
 import io.otedama.coin.CoinAccounting;
 import io.otedama.error.ConfigurationException;
+import io.otedama.health.HealthCode;
 import io.otedama.host.PoolMeters;
 import io.otedama.internal.StoredTimes;
 import io.otedama.ledger.AccountTable;
@@ -127,9 +128,8 @@ final class PoolEarnings {
         List<String> misdated = misdatedWork(current);
         if (!misdated.isEmpty()) {
             return ComponentHealth.degraded(NAME, String.join("; ", misdated))
-                    .because(
-                            "EARNINGS_DATED_IN_FUTURE",
-                            "work for an upstream pool is dated in the future, so no payment can match it",
+                    .dueTo(
+                            HealthCode.EARNINGS_DATED_IN_FUTURE,
                             "Check the host's clock. If it is right, share the payment for that work with ledger assign, over"
                                     + " a range that includes the date in the detail. If that payment has already been"
                                     + " shared, close the day with ledger write-off.");
@@ -139,9 +139,8 @@ final class PoolEarnings {
             String detail = formatAmount(current.unassigned()) + " from upstream pools matches no work";
             alarms.raise(AlarmKind.EARNINGS_UNASSIGNED, AccountTable.UNASSIGNED, detail);
             return ComponentHealth.degraded(NAME, detail)
-                    .because(
-                            "EARNINGS_UNASSIGNED",
-                            "payments from upstream pools are unassigned",
+                    .dueTo(
+                            HealthCode.EARNINGS_UNASSIGNED,
                             "List them with ledger earnings. Share the oldest with ledger assign, or close days that"
                                     + " will never be paid with ledger write-off. Later payments are then matched"
                                     + " automatically. While a restore is open, follow ledger reconcile instead.");
@@ -168,7 +167,6 @@ final class PoolEarnings {
 
     /** A short payment may be too small for an alarm of its own. Writing its days off would keep it from the miners. */
     private ComponentHealth overdueHealth(EarningsReport current, List<EarningsReport.Account> overdue) {
-        String cause = "a payment from an upstream pool is overdue";
         String detail = overdue.stream().map(this::describe).collect(Collectors.joining("; "));
         String remedy = "Check the payout address and threshold at that pool, or raise overdue in its pays setting."
                 + " Close days that will never be paid with ledger write-off.";
@@ -183,7 +181,7 @@ final class PoolEarnings {
             remedy = "List the unassigned payments with ledger earnings. Share the oldest with ledger assign if it pays"
                     + " for these days. Otherwise: " + remedy;
         }
-        return ComponentHealth.degraded(NAME, detail).because("EARNINGS_OVERDUE", cause, remedy);
+        return ComponentHealth.degraded(NAME, detail).dueTo(HealthCode.EARNINGS_OVERDUE, remedy);
     }
 
     /** An account that has left the settings is not overdue: an upstream may never pay a balance below its threshold. */

@@ -3,6 +3,7 @@ package io.otedama.engine;
 import io.otedama.PoolHealth;
 import io.otedama.PoolState;
 import io.otedama.error.ErrorHandler;
+import io.otedama.health.HealthCode;
 import io.otedama.internal.Threads;
 import io.otedama.metrics.FreeSpace;
 import io.otedama.pipeline.PipelineIngress;
@@ -187,9 +188,8 @@ final class PoolHealthCheck implements AutoCloseable {
             return reported;
         }
         return reported.saying(Status.DOWN, "the last write to the journal failed")
-                .because(
-                        "JOURNAL_UNWRITABLE",
-                        "the journal cannot write shares to disk",
+                .dueTo(
+                        HealthCode.JOURNAL_UNWRITABLE,
                         "Look for the journal's error in the log, and repair its storage; the pool resumes with the next record.");
     }
 
@@ -239,9 +239,8 @@ final class PoolHealthCheck implements AutoCloseable {
     }
 
     private static ComponentHealth stalledWrites(ComponentHealth health) {
-        return health.because(
-                "JOURNAL_STALLED",
-                "journal disk writes are stalled",
+        return health.dueTo(
+                HealthCode.JOURNAL_STALLED,
                 "Check the disk or volume that holds the data directory. Shares are delayed until it responds.");
     }
 
@@ -256,10 +255,7 @@ final class PoolHealthCheck implements AutoCloseable {
         if (reserve != null && reserve.status() == Status.DOWN && upstreams != null && upstreams.isMiningUpstream()) {
             return reserve.saying(
                             Status.DEGRADED, "the payout reserve is exhausted; the pool mines at its upstreams only")
-                    .because(
-                            "RESERVE_EXHAUSTED",
-                            "the payout reserve is exhausted",
-                            pipeline.refusals().reserveRemedy());
+                    .dueTo(HealthCode.RESERVE_EXHAUSTED, pipeline.refusals().reserveRemedy());
         }
         return reserve;
     }
@@ -277,16 +273,15 @@ final class PoolHealthCheck implements AutoCloseable {
             health = stalledWrites(ComponentHealth.degraded(PIPELINE, "blocked by a stalled journal write"));
         } else if (pipeline.isFull()) {
             health = ComponentHealth.degraded(PIPELINE, "the share queue is full; responses to miners are delayed")
-                    .because(
-                            "PIPELINE_FULL",
-                            "shares arrive faster than the pool can record them",
+                    .dueTo(
+                            HealthCode.PIPELINE_FULL,
                             "Raise the share difficulty, or give the pool a faster disk or more CPU cores.");
         } else if (pipeline.refusals().isFilterFull()) {
             health = ComponentHealth.degraded(
                             PIPELINE,
                             "too many shares on this block: the duplicate filter is full, so all shares are rejected "
                                     + "until the next block")
-                    .because("DUPLICATE_FILTER_FULL", "too many shares on this block", "Raise the share difficulty.");
+                    .dueTo(HealthCode.DUPLICATE_FILTER_FULL, "Raise the share difficulty.");
         } else {
             health = overload.orElseGet(() -> ComponentHealth.up(PIPELINE, "accepting shares"));
         }

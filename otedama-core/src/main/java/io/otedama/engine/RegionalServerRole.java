@@ -1,6 +1,7 @@
 package io.otedama.engine;
 
 import io.otedama.chain.Hash256;
+import io.otedama.health.HealthCode;
 import io.otedama.job.Job;
 import io.otedama.job.JobFactory;
 import io.otedama.metrics.HashrateWindow;
@@ -94,9 +95,8 @@ final class RegionalServerRole implements RegionRole {
                 ? Optional.empty()
                 : Optional.of(ComponentHealth.degraded(
                                 "regional coins", "this server finds no blocks of " + String.join(", ", missing))
-                        .because(
-                                "REGION_COIN_MISSING",
-                                "a regional server does not mine all coins of its main pool",
+                        .dueTo(
+                                HealthCode.REGION_COIN_MISSING,
                                 "Add the coin with its nodes to merged on this server, and restart it."));
     }
 

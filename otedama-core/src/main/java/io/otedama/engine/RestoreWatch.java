@@ -4,6 +4,7 @@ import io.otedama.OpenRestore;
 import io.otedama.accounting.RestoreHistory;
 import io.otedama.coin.BackupGap;
 import io.otedama.coin.CoinAccounting;
+import io.otedama.health.HealthCode;
 import io.otedama.internal.FutureResults;
 import io.otedama.internal.Log;
 import io.otedama.ledger.HistoryGap;
@@ -97,9 +98,8 @@ final class RestoreWatch {
                 .labelled(ComponentHealth.degraded("restore", detail)
                         .with("fromMillis", gap.fromMillis())
                         .with("toMillis", gap.toMillis())
-                        .because(
-                                "RESTORE_OPEN",
-                                "the ledger was restored from an old copy, and the restore is not closed",
+                        .dueTo(
+                                HealthCode.RESTORE_OPEN,
                                 coin.reconciliations().hasGap() ? Obstacle.RECONCILE : DEPRECATED_REMEDY));
     }
 

@@ -1,6 +1,7 @@
 package io.otedama.engine;
 
 import io.otedama.chain.Network;
+import io.otedama.health.HealthCode;
 import io.otedama.internal.Log;
 import io.otedama.payout.PayoutTerms;
 import io.otedama.spi.ComponentHealth;
@@ -33,8 +34,7 @@ final class VolatileLedger {
         }
         boolean hasBalances = terms != null && (!terms.paysFinderInCoinbase() || !setup.merged.isEmpty());
         if ((hasBalances || hasCustomers) && !isThrowaway(setup, chain)) {
-            return Optional.of(ComponentHealth.degraded(NAME, DETAIL)
-                    .because("LEDGER_NOT_PERSISTENT", "the ledger is lost when the pool stops", REMEDY));
+            return Optional.of(ComponentHealth.degraded(NAME, DETAIL).dueTo(HealthCode.LEDGER_NOT_PERSISTENT, REMEDY));
         }
         return Optional.of(ComponentHealth.up(NAME, DETAIL + ". Set data, or give Pool.builder() a FileJournal"));
     }

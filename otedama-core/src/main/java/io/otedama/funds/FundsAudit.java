@@ -6,6 +6,7 @@ import io.otedama.accounting.SafetyHold;
 import io.otedama.chain.Hash256;
 import io.otedama.error.PoolException;
 import io.otedama.funds.FundsReading.Scan;
+import io.otedama.health.HealthCode;
 import io.otedama.internal.FutureResults;
 import io.otedama.internal.Log;
 import io.otedama.ledger.PaymentBook.Payment;
@@ -102,9 +103,8 @@ public final class FundsAudit implements SurplusSource {
         } else if (addressHealth == null) {
             ComponentHealth issue = ComponentHealth.degraded(
                             "address", address + " does not belong to the payout wallet")
-                    .because(
-                            "FUNDS_ADDRESS_FOREIGN",
-                            "block rewards go to an address outside the wallet that pays the miners",
+                    .dueTo(
+                            HealthCode.FUNDS_ADDRESS_FOREIGN,
                             "Set address to one of that wallet, and restart the pool. If you fund the wallet yourself, set payments.externalAddress to true.");
             LOG.warn("{}: {}. {}", coin.chain().rules().ticker(), issue.detail(), issue.remedy());
             addressHealth = issue;

@@ -2,6 +2,7 @@ package io.otedama.funds;
 
 import io.otedama.accounting.LedgerOrigin;
 import io.otedama.chain.Hash256;
+import io.otedama.health.HealthCode;
 import io.otedama.internal.Log;
 import io.otedama.payment.context.EarlierLedger;
 import io.otedama.spi.ComponentHealth;
@@ -65,9 +66,6 @@ public final class NewLedgerCheck {
         return evidence.isEmpty()
                 ? null
                 : ComponentHealth.degraded("ledger", describe(evidence))
-                        .because(
-                                "LEDGER_NEW_BESIDE_USED_WALLET",
-                                "the ledger is new, but a pool has used its wallet before",
-                                REMEDY);
+                        .dueTo(HealthCode.LEDGER_NEW_BESIDE_USED_WALLET, REMEDY);
     }
 }

@@ -2,6 +2,7 @@ package io.otedama.history;
 
 import io.otedama.error.JournalException;
 import io.otedama.error.StoreException;
+import io.otedama.health.HealthCode;
 import io.otedama.internal.BackgroundPause;
 import io.otedama.internal.FutureResults;
 import io.otedama.internal.LedgerThreads;
@@ -208,20 +209,14 @@ public final class StoreFollower implements AutoCloseable {
 
     private static ComponentHealth catchingUp(String detail) {
         return ComponentHealth.degraded(NAME, detail)
-                .because(
-                        "STORE_CATCHING_UP",
-                        "the query store is catching up with the journal",
-                        "Wait for it to finish; mining is not affected.");
+                .dueTo(HealthCode.STORE_CATCHING_UP, "Wait for it to finish; mining is not affected.");
     }
 
     private static ComponentHealth failed(Throwable e) {
         ComponentHealth stale = ComponentHealth.degraded(NAME, "query results are stale: " + e.getMessage());
         return e instanceof StoreFailure failure
-                ? stale.because("STORE_FAILING", failure.problem(), failure.remedy())
-                : stale.because(
-                        "STORE_FAILING",
-                        "the query store cannot be updated from the journal",
-                        "Check the log for the cause; mining is not affected.");
+                ? stale.dueTo(HealthCode.STORE_FAILING, failure.problem(), failure.remedy())
+                : stale.dueTo(HealthCode.STORE_FAILING, "Check the log for the cause; mining is not affected.");
     }
 
     /** Checks the store's position, so that a store that was cleared is rebuilt even if no record arrives. */

@@ -1,6 +1,7 @@
 package io.otedama.host;
 
 import io.otedama.account.AccountDirectory;
+import io.otedama.health.HealthCode;
 import io.otedama.spi.Admission;
 import io.otedama.spi.ComponentHealth;
 import io.otedama.spi.MinerAuthenticator;
@@ -65,6 +66,6 @@ public final class AddressOnlyLogins implements MinerAuthenticator {
                         "logins",
                         "a miner of the account " + attempt.account
                                 + " was rejected, because accounts.logins is addresses")
-                .because("NAME_LOGINS_DISABLED", "miners of a named account cannot log in", REMEDY);
+                .dueTo(HealthCode.NAME_LOGINS_DISABLED, REMEDY);
     }
 }

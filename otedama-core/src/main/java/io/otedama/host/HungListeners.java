@@ -1,6 +1,7 @@
 package io.otedama.host;
 
 import io.otedama.event.EventBus;
+import io.otedama.health.HealthCode;
 import io.otedama.spi.ComponentHealth;
 import org.jspecify.annotations.Nullable;
 
@@ -13,9 +14,8 @@ public final class HungListeners {
         return events.listenerBusyFor(EventBus.HUNG_AFTER)
                 .map(
                         detail -> ComponentHealth.degraded("listeners", detail)
-                                .because(
-                                        "LISTENER_HUNG",
-                                        "a listener does not return, so later events are delayed and may be dropped",
+                                .dueTo(
+                                        HealthCode.LISTENER_HUNG,
                                         "Check the service that the listener calls, and give its calls a timeout. A thread dump shows where the events thread waits."))
                 .orElse(null);
     }

@@ -4,6 +4,7 @@ import io.otedama.annotation.Internal;
 import io.otedama.chain.BlockTemplate;
 import io.otedama.chain.TemplateTransaction;
 import io.otedama.error.MemoryShortage;
+import io.otedama.health.HealthCode;
 import io.otedama.internal.Log;
 import io.otedama.spi.ComponentHealth;
 import io.otedama.spi.PoolClock;
@@ -150,9 +151,6 @@ public final class JobRetention {
                                 "jobs were dropped within " + MINER_DELAY.toMinutes()
                                         + " minutes of being superseded, because their transactions exceed "
                                         + (limitBytes >> 20) + " MB of heap")
-                        .because(
-                                "JOBS_DROPPED_EARLY",
-                                "the heap is too small for the recent jobs, so a block on one of them could be lost",
-                                MemoryShortage.advice());
+                        .dueTo(HealthCode.JOBS_DROPPED_EARLY, MemoryShortage.advice());
     }
 }

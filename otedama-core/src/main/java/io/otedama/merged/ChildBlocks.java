@@ -4,6 +4,7 @@ import io.otedama.block.BlockClaim;
 import io.otedama.block.BlockSender;
 import io.otedama.chain.Hash256;
 import io.otedama.error.ErrorHandler;
+import io.otedama.health.HealthCode;
 import io.otedama.internal.Directories;
 import io.otedama.internal.Log;
 import io.otedama.spi.BlockSubmitter;
@@ -179,9 +180,8 @@ final class ChildBlocks {
             combined = health.saying(
                             Status.DEGRADED,
                             "the last " + unaccepted + " blocks were not accepted: " + lastBlockStatus.strip())
-                    .because(
-                            "MERGED_BLOCKS_REJECTED",
-                            "a merge-mined chain is not accepting the pool's blocks",
+                    .dueTo(
+                            HealthCode.MERGED_BLOCKS_REJECTED,
                             "Check that no other program requests merged-mining work from that daemon, and that it "
                                     + "allows submitauxblock.");
         } else if (health.status() == Status.UP && sending != null) {

@@ -3,6 +3,7 @@ package io.otedama.merged;
 import io.otedama.chain.Hash256;
 import io.otedama.chain.Network;
 import io.otedama.chain.Target;
+import io.otedama.health.HealthCode;
 import io.otedama.internal.ChainIds;
 import io.otedama.internal.Log;
 import io.otedama.internal.Threads;
@@ -134,9 +135,8 @@ final class ChildWatch implements AutoCloseable {
         MergedWork current = work;
         if (current == null) {
             return ComponentHealth.down(chain.name(), "merged mining is suspended: " + problem)
-                    .because(
-                            "MERGED_NO_WORK",
-                            "a merge-mined chain has no work",
+                    .dueTo(
+                            HealthCode.MERGED_NO_WORK,
                             "Start its daemon, and check that the pool can reach it and that it has peers and is "
                                     + "fully synced.");
         }
@@ -149,10 +149,7 @@ final class ChildWatch implements AutoCloseable {
                 ? ComponentHealth.up(
                         chain.name(), "merge-mined through " + chain.node().name())
                 : ComponentHealth.degraded(chain.name(), chain.node().name() + " " + warning)
-                        .because(
-                                "MERGED_NODE_ISOLATED",
-                                "a merge-mined chain's daemon may be disconnected from its network",
-                                "Update that daemon, and check that it has peers.");
+                        .dueTo(HealthCode.MERGED_NODE_ISOLATED, "Update that daemon, and check that it has peers.");
         return (tipAgeMs < staleTipMs && !warning.isEmpty() ? chain.node().explain(health) : health)
                 .with("height", current.height())
                 .with("templateAgeSeconds", TimeUnit.NANOSECONDS.toSeconds(clock.nanoTime() - lastResponseNs));

@@ -1,6 +1,7 @@
 package io.otedama.metrics;
 
 import io.otedama.annotation.Internal;
+import io.otedama.health.HealthCode;
 import io.otedama.internal.Threads;
 import io.otedama.spi.ComponentHealth;
 import io.otedama.spi.PoolClock;
@@ -83,10 +84,7 @@ public final class FreeSpace {
     /** Returns the degraded health of a component whose disk {@linkplain #isLow is low on space}. */
     public static ComponentHealth nearlyFull(String component, String detail) {
         return ComponentHealth.degraded(component, detail)
-                .because(
-                        "DISK_NEARLY_FULL",
-                        "the disk is nearly full",
-                        "Free space or enlarge the disk. Never delete journal segments.");
+                .dueTo(HealthCode.DISK_NEARLY_FULL, "Free space or enlarge the disk. Never delete journal segments.");
     }
 
     /**
@@ -98,9 +96,8 @@ public final class FreeSpace {
         long free = bytes();
         if (free < 0) {
             return ComponentHealth.degraded(component, "free space is unknown")
-                    .because(
-                            "DISK_SPACE_UNKNOWN",
-                            "the free disk space cannot be determined",
+                    .dueTo(
+                            HealthCode.DISK_SPACE_UNKNOWN,
                             "Check that the data directory still exists and is readable.");
         }
         ComponentHealth health = free < LOW_BYTES

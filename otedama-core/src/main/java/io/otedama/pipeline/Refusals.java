@@ -2,6 +2,7 @@ package io.otedama.pipeline;
 
 import io.otedama.accounting.Accounting;
 import io.otedama.annotation.Internal;
+import io.otedama.health.HealthCode;
 import io.otedama.internal.Log;
 import io.otedama.ledger.AccountTable;
 import io.otedama.ledger.Bucket;
@@ -109,8 +110,8 @@ public final class Refusals {
                 + accounting.ledger().balance(AccountTable.RESERVE, Bucket.IMMATURE);
         if (spent) {
             return ComponentHealth.down(RESERVE, exhaustedMessage())
-                    .because(
-                            "RESERVE_EXHAUSTED",
+                    .dueTo(
+                            HealthCode.RESERVE_EXHAUSTED,
                             "the payout reserve is exhausted, so all shares are rejected",
                             reserveRemedy() + " A block also refills the reserve.")
                     // Shares are debited from the reserve later, so the ledger may still show a positive balance.
@@ -123,7 +124,7 @@ public final class Refusals {
         String low = LOW_MESSAGE + (use.rejectsShares() ? "; once it is exhausted, all shares are rejected" : "");
         ComponentHealth health = balance - deficit < lowBalance && !isEmptyByDesign
                 ? ComponentHealth.degraded(RESERVE, balance < lowBalance ? low : DEFICIT_MESSAGE)
-                        .because("RESERVE_LOW", "the payout reserve is low", reserveRemedy())
+                        .dueTo(HealthCode.RESERVE_LOW, reserveRemedy())
                 : ComponentHealth.up(RESERVE, "the payout reserve is sufficient");
         return health.with("balance", balance);
     }
@@ -143,9 +144,8 @@ public final class Refusals {
         reserve = spent
                 ? ComponentHealth.down(
                                 RESERVE, "the main pool's payout reserve is exhausted, so all shares are rejected")
-                        .because(
-                                "MAIN_POOL_RESERVE_EXHAUSTED",
-                                "the main pool's payout reserve is exhausted",
+                        .dueTo(
+                                HealthCode.MAIN_POOL_RESERVE_EXHAUSTED,
                                 "Apply the remedy that the main pool's health gives.")
                 : null;
     }

@@ -1,5 +1,6 @@
 package io.otedama.pipeline;
 
+import io.otedama.health.HealthCode;
 import io.otedama.internal.Log;
 import io.otedama.spi.ComponentHealth;
 import java.util.Locale;
@@ -37,8 +38,6 @@ final class VerifierLoad {
     private static final double MAX_RELAXATION = 0.5;
     private static final int HASH_TIME_SMOOTHING = 16;
 
-    private static final String CODE = "VERIFICATION_OVERLOADED";
-    private static final String CAUSE = "shares arrive faster than the pool can verify them";
     private static final String REMEDY = "Raise difficulty.interval and any low fixed difficulty, or give the pool more"
             + " CPU cores and raise pipeline.validators.";
 
@@ -173,7 +172,7 @@ final class VerifierLoad {
         }
         String detail = limit.isEmpty() || loss.isEmpty() ? limit + loss : limit + "; " + loss;
         return Optional.of(ComponentHealth.degraded(component, "share verification is overloaded: " + detail)
-                .because(CODE, CAUSE, REMEDY));
+                .dueTo(HealthCode.VERIFICATION_OVERLOADED, REMEDY));
     }
 
     private String describeLimit() {

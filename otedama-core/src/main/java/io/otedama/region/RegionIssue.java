@@ -1,101 +1,71 @@
 package io.otedama.region;
 
+import io.otedama.health.HealthCode;
 import io.otedama.spi.ComponentHealth;
 import java.util.Optional;
 
 /** The health issues of regional servers and their main pool, each with its public cause and remedy. */
 enum RegionIssue {
     SERVER_LAGS(
-            "REGION_LAGGING",
-            "a regional server's shares reach the ledger late",
+            HealthCode.REGION_LAGGING,
             "Check that the server is running, that it and this pool reach the broker, and that both clocks are right. Its shares are booked when it is back. If it is retired and fully booked, remove it from regions.servers."),
-    OTHER_TIP(
-            "REGION_ON_OTHER_TIP",
-            "a regional server mines on another tip than the main pool",
-            "Compare the nodes of both, and restart the daemon that is behind."),
+    OTHER_TIP(HealthCode.REGION_ON_OTHER_TIP, "Compare the nodes of both, and restart the daemon that is behind."),
     STALE_WORK(
-            "REGION_STALE_WORK",
-            "a regional server learns of new blocks late, so part of its work cannot win",
+            HealthCode.REGION_STALE_WORK,
             "Check the peers, the network and the load of that server's node, and its block notifications. The figure covers the server's last ten tips."),
     CLOCK_DIFFERS(
-            "REGION_CLOCK_DIFFERS",
-            "the clocks of a regional server and its main pool differ",
+            HealthCode.REGION_CLOCK_DIFFERS,
             "Synchronise the clocks of both hosts and their nodes with NTP. The network rejects the blocks of a host whose clock is far ahead."),
     OTHER_LEDGER(
-            "REGION_OTHER_LEDGER",
-            "a regional server sends shares that it accepted for another ledger",
+            HealthCode.REGION_OTHER_LEDGER,
             "If that ledger is the right one, restore it, or point the server back at its own main pool. Otherwise upgrade and restart the server, and accept the gap that is then reported."),
-    SERVER_UNHEALTHY(
-            "REGION_UNHEALTHY",
-            "a regional server reports a health issue",
-            "Apply the remedy that the health of that server gives."),
+    SERVER_UNHEALTHY(HealthCode.REGION_UNHEALTHY, "Apply the remedy that the health of that server gives."),
     DUPLICATE_NAME(
-            "REGION_DUPLICATE_NAME",
-            "two regional servers run under one name",
+            HealthCode.REGION_DUPLICATE_NAME,
             "The shares of both are credited. Stop one of them, and give it its own name and an empty data directory."),
     GAP(
-            "REGION_GAP",
-            "the ledger lacks shares that a regional server cannot send again",
+            HealthCode.REGION_GAP,
             "Restore the main pool from a newer backup, or give that server its old journal segments back. To give up those shares and book its later ones, run 'regions accept-loss NAME'."),
     JOURNAL_REPLACED(
-            "REGION_JOURNAL_REPLACED",
-            "a regional server was restored or wiped, and may have lost shares",
+            HealthCode.REGION_JOURNAL_REPLACED,
             "If its previous data directory still exists, run the server on it until its lag is gone. Otherwise compensate its miners for that period with 'ledger correct' if you wish. Then run 'regions accept-loss NAME'."),
     REPRICED(
-            "REGION_REPRICED",
-            "a regional server's earlier work is credited under a later payout scheme or fee",
+            HealthCode.REGION_REPRICED,
             "Check the blocks of that period with 'ledger explain', and compensate miners with 'ledger correct' if you wish. Then run 'regions accept-loss NAME'."),
     RESTORE_UNREVIEWED(
-            "REGION_RESTORE_UNREVIEWED",
-            "after a restore, regional work may be missing or divided differently than before",
+            HealthCode.REGION_RESTORE_UNREVIEWED,
             "List and run every server that has worked since the backup, also a retired one, until none lags. Then book the lost payments, check the blocks since the backup with 'ledger explain', and correct balances if you wish. Finally run 'regions accept-loss NAME' for each server in the detail."),
     COIN_REMOVED(
-            "REGION_BLOCK_COIN_REMOVED",
-            "a regional server has found a block of a coin that is no longer merge-mined",
+            HealthCode.REGION_BLOCK_COIN_REMOVED,
             "To credit the block, add the coin to merged again until it is paid. To give it up, run 'regions accept-loss NAME' with any server's name."),
     REJECTED_MESSAGES(
-            "REGION_MESSAGES_REJECTED",
-            "messages from regional servers are rejected",
+            HealthCode.REGION_MESSAGES_REJECTED,
             "The detail gives the reason. Compare each name and key in regions.servers with what 'regions key' prints on that server. If the sender is not yours, restrict who may write to the topic."),
     BOOKING_FAILS(
-            "REGION_BOOKING_FAILING",
-            "the shares of regional servers cannot be booked",
+            HealthCode.REGION_BOOKING_FAILING,
             "If journal or pipeline reports an issue, apply its remedy. Otherwise restart the pool. The servers keep their shares meanwhile."),
     MAIN_LAGS(
-            "MAIN_POOL_LAGGING",
-            "the main pool has not booked this server's recent shares",
+            HealthCode.MAIN_POOL_LAGGING,
             "Check the broker and the main pool's health, and that regions.servers there lists this server's name and key. Keep the data directory, which holds the shares until they are booked."),
-    NO_CONTACT(
-            "MAIN_POOL_NO_CONTACT",
-            "the main pool has booked nothing for region.maxLag, so the mining ports are closed",
-            MAIN_LAGS.remedy),
+    NO_CONTACT(HealthCode.MAIN_POOL_NO_CONTACT, MAIN_LAGS.remedy),
     DUPLICATE_MAIN(
-            "MAIN_POOL_DUPLICATE",
-            "two main pools book this server's shares, and both may pay for them",
+            HealthCode.MAIN_POOL_DUPLICATE,
             "Stop the copy that should not run, such as an old host or a test copy. On the other, book what that copy has paid with 'payout paid', and run 'payout release'."),
     REJECTED_REPLIES(
-            "MAIN_POOL_REPLIES_REJECTED",
-            "replies from the main pool are rejected",
+            HealthCode.MAIN_POOL_REPLIES_REJECTED,
             "Set region.mainKey to what 'regions key' prints on the main pool, and restart this server."),
     EXPORT_FAILS(
-            "REGION_EXPORT_FAILING",
-            "the journal cannot be exported",
-            "Check the disk that holds the data directory, and restart this server."),
-    SETTINGS_CHANGED(
-            "MAIN_POOL_SETTINGS_CHANGED",
-            "the main pool's settings have changed, so the mining ports are closed",
-            "Restart this server, unless it restarts by itself.");
+            HealthCode.REGION_EXPORT_FAILING, "Check the disk that holds the data directory, and restart this server."),
+    SETTINGS_CHANGED(HealthCode.MAIN_POOL_SETTINGS_CHANGED, "Restart this server, unless it restarts by itself.");
 
     /** A longer lag, a longer time on another tip, or a larger difference between clocks is an issue. */
     static final long TOLERANCE_MS = 60_000;
 
-    private final String code;
-    private final String cause;
+    private final HealthCode code;
     private final String remedy;
 
-    RegionIssue(String code, String cause, String remedy) {
+    RegionIssue(HealthCode code, String remedy) {
         this.code = code;
-        this.cause = cause;
         this.remedy = remedy;
     }
 
@@ -110,10 +80,10 @@ enum RegionIssue {
     }
 
     ComponentHealth degraded(String component, String detail) {
-        return ComponentHealth.degraded(component, detail).because(code, cause, remedy);
+        return ComponentHealth.degraded(component, detail).dueTo(code, remedy);
     }
 
     ComponentHealth down(String component, String detail) {
-        return ComponentHealth.down(component, detail).because(code, cause, remedy);
+        return ComponentHealth.down(component, detail).dueTo(code, remedy);
     }
 }

@@ -1,6 +1,7 @@
 package io.otedama.security;
 
 import io.otedama.annotation.Internal;
+import io.otedama.health.HealthCode;
 import io.otedama.internal.Log;
 import io.otedama.internal.PeriodicSave;
 import io.otedama.spi.ComponentHealth;
@@ -95,9 +96,8 @@ public final class GuardKeeper implements AutoCloseable {
         return failure == null
                 ? ComponentHealth.up(NAME, "bans are being saved")
                 : ComponentHealth.degraded(NAME, "failed, will retry: " + failure)
-                        .because(
-                                "GUARD_STORE_UNWRITABLE",
-                                "bans cannot be saved",
+                        .dueTo(
+                                HealthCode.GUARD_STORE_UNWRITABLE,
                                 "Check that the data directory has free space and is writable.");
     }
 

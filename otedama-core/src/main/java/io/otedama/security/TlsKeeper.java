@@ -3,6 +3,7 @@ package io.otedama.security;
 import io.otedama.annotation.Internal;
 import io.otedama.error.ConfigurationException;
 import io.otedama.error.PoolException;
+import io.otedama.health.HealthCode;
 import io.otedama.internal.Log;
 import io.otedama.internal.Threads;
 import io.otedama.spi.ComponentHealth;
@@ -187,28 +188,21 @@ public final class TlsKeeper implements AutoCloseable {
         Instant now = now();
         String error = loadError;
         String detail = "valid until " + material.expiresAt();
-        String code = "";
-        String cause = "";
+        HealthCode code = null;
         if (error != null) {
             detail = "the old certificate remains in use, " + detail + ": " + error;
-            code = "TLS_RELOAD_FAILING";
-            cause = "the new TLS certificate cannot be used";
+            code = HealthCode.TLS_RELOAD_FAILING;
         } else if (!material.isValidAt(now)) {
             detail = "the certificate is outside its validity period: " + material;
-            code = "TLS_CERTIFICATE_INVALID";
-            cause = "the TLS certificate is not valid";
+            code = HealthCode.TLS_CERTIFICATE_INVALID;
         } else if (expiresSoon(material, now)) {
             detail = "the certificate expires soon, " + detail;
-            code = "TLS_CERTIFICATE_EXPIRING";
-            cause = "the TLS certificate expires soon";
+            code = HealthCode.TLS_CERTIFICATE_EXPIRING;
         }
-        ComponentHealth health = cause.isEmpty()
+        ComponentHealth health = code == null
                 ? ComponentHealth.up(NAME, detail)
                 : ComponentHealth.degraded(NAME, detail)
-                        .because(
-                                code,
-                                cause,
-                                "Replace the certificate and key files; they are reloaded without a restart.");
+                        .dueTo(code, "Replace the certificate and key files; they are reloaded without a restart.");
         return health.with(EXPIRES_FACT, material.expiresAt());
     }
 

@@ -1,6 +1,7 @@
 package io.otedama.session;
 
 import io.otedama.annotation.Internal;
+import io.otedama.health.HealthCode;
 import io.otedama.internal.Calls;
 import io.otedama.internal.Threads;
 import io.otedama.internal.Timeouts;
@@ -231,9 +232,8 @@ public final class LoginQueue implements MinerAuthenticator, AutoCloseable {
                             COMPONENT,
                             "authenticator " + name + " did not respond within " + CALL_TIMEOUT.toSeconds() + " s"
                                     + (stuck == 0 ? "" : "; " + stuck + " call(s) have not returned"))
-                    .because(
-                            "AUTHENTICATOR_HUNG",
-                            "the authenticator does not respond, so logins are told to try again",
+                    .dueTo(
+                            HealthCode.AUTHENTICATOR_HUNG,
                             "Check the database or service that it queries, and give its calls a timeout. A thread dump shows where the login threads wait. If they never return, restart the pool.");
         }
         if (failures != null
@@ -241,9 +241,8 @@ public final class LoginQueue implements MinerAuthenticator, AutoCloseable {
                 && failures.lastNs - failures.firstNs >= CALL_TIMEOUT.toNanos()) {
             return ComponentHealth.degraded(
                             COMPONENT, "authenticator " + name + " keeps failing, and has admitted nobody since")
-                    .because(
-                            "AUTHENTICATOR_FAILING",
-                            "the authenticator cannot check logins, so they are told to try again",
+                    .dueTo(
+                            HealthCode.AUTHENTICATOR_FAILING,
                             "Check the database or service that it queries. The log or the application's error handler has the cause.");
         }
         return isRecent(lastOverloadNs)
@@ -251,9 +250,8 @@ public final class LoginQueue implements MinerAuthenticator, AutoCloseable {
                                 COMPONENT,
                                 "authenticator " + name
                                         + " fell behind in the last minute, and logins were told to try again")
-                        .because(
-                                "AUTHENTICATOR_OVERLOADED",
-                                "logins arrive faster than the authenticator checks them",
+                        .dueTo(
+                                HealthCode.AUTHENTICATOR_OVERLOADED,
                                 "Make it faster, for example by caching verified passwords. If the log shows one address flooding it, ban that address.")
                 : null;
     }

@@ -1,6 +1,7 @@
 package io.otedama.session;
 
 import io.otedama.annotation.Internal;
+import io.otedama.health.HealthCode;
 import io.otedama.internal.Log;
 import io.otedama.internal.PeriodicSave;
 import io.otedama.spi.ComponentHealth;
@@ -123,16 +124,14 @@ public final class SessionKeeper implements AutoCloseable {
         String failure = periodicSave.lastError();
         if (failure != null) {
             return ComponentHealth.degraded(NAME, "saving failed and will be retried: " + failure)
-                    .because(
-                            "SESSION_STORE_UNWRITABLE",
-                            "worker difficulties cannot be saved to the session store",
+                    .dueTo(
+                            HealthCode.SESSION_STORE_UNWRITABLE,
                             "Check that the data directory is writable and has free space.");
         }
         return full
                 ? ComponentHealth.degraded(NAME, "is full: some workers are not saved across restarts")
-                        .because(
-                                "SESSION_STORE_FULL",
-                                "the session store is full",
+                        .dueTo(
+                                HealthCode.SESSION_STORE_FULL,
                                 "Check for a client that generates worker names, and ban its network. No share is lost.")
                 : ComponentHealth.up(NAME, "remembers workers");
     }

@@ -5,6 +5,7 @@ import io.otedama.annotation.Internal;
 import io.otedama.error.ErrorHandler;
 import io.otedama.error.LedgerStoreException;
 import io.otedama.error.PoolException;
+import io.otedama.health.HealthCode;
 import io.otedama.internal.BackgroundPause;
 import io.otedama.internal.JournalEndedException;
 import io.otedama.internal.Log;
@@ -130,10 +131,7 @@ public final class SnapshotKeeper implements AutoCloseable {
                             NAME,
                             "snapshots are suspended: the journal has a ledger for " + String.join(", ", unknown)
                                     + ", whose definition is missing; put it back")
-                    .because(
-                            "CHAIN_DEFINITION_MISSING",
-                            "the definition of a chain in the ledger is missing",
-                            "Restore the chain definition file and restart.");
+                    .dueTo(HealthCode.CHAIN_DEFINITION_MISSING, "Restore the chain definition file and restart.");
             LOG.warn("{}: {}", NAME, health.detail());
         }
     }
@@ -170,9 +168,8 @@ public final class SnapshotKeeper implements AutoCloseable {
                             NAME,
                             "the ledger differs from the journal, so snapshots and journal pruning have stopped; stop the"
                                     + " pool and run 'ledger verify': " + e.getMessage())
-                    .because(
-                            "LEDGER_DIVERGED",
-                            "the ledger differs from the journal",
+                    .dueTo(
+                            HealthCode.LEDGER_DIVERGED,
                             "Stop the pool and run 'ledger verify'. Release the payouts only when the difference is explained.");
             errors.onError(NAME, e, false);
             return true;
@@ -189,9 +186,8 @@ public final class SnapshotKeeper implements AutoCloseable {
                             NAME,
                             "the latest snapshot is at record " + lastSequence + "; the next one failed: "
                                     + e.getMessage())
-                    .because(
-                            "SNAPSHOTS_FAILING",
-                            "ledger snapshots are failing",
+                    .dueTo(
+                            HealthCode.SNAPSHOTS_FAILING,
                             "Check that the data directory is writable and has free space.");
             retryAtMillis = clock.epochMillis() + RETRY_MS;
             return false;

@@ -1,5 +1,7 @@
 package io.otedama.spi;
 
+import io.otedama.annotation.Internal;
+import io.otedama.health.HealthCode;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -124,6 +126,20 @@ public record ComponentHealth(
      */
     public ComponentHealth because(String code, String cause, String remedy) {
         return new ComponentHealth(component, status, detail, facts, parts, cause, remedy, code);
+    }
+
+    /** Returns a copy that reports one of Otedama's own issues, with the cause that its code declares. */
+    @Internal
+    @SuppressWarnings("exports") // for Otedama's own modules, to which that package is exported
+    public ComponentHealth dueTo(HealthCode issue, String remedy) {
+        return dueTo(issue, issue.cause(), remedy);
+    }
+
+    /** Like {@link #dueTo(HealthCode, String)}, for a component that can name the cause more precisely. */
+    @Internal
+    @SuppressWarnings("exports") // for Otedama's own modules, to which that package is exported
+    public ComponentHealth dueTo(HealthCode issue, String cause, String remedy) {
+        return because(issue.name(), cause, remedy);
     }
 
     /** Returns a copy with the code, cause and remedy of another component, whose problem explains this one's. */

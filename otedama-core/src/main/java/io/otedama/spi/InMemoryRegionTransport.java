@@ -1,6 +1,7 @@
 package io.otedama.spi;
 
 import io.otedama.error.PoolException;
+import io.otedama.health.HealthCode;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
@@ -126,10 +127,7 @@ public final class InMemoryRegionTransport implements RegionTransport {
             return isAvailable
                     ? ComponentHealth.up(NAME, "in memory")
                     : ComponentHealth.degraded(NAME, "the in-memory transport is switched off")
-                            .because(
-                                    "BROKER_UNREACHABLE",
-                                    "the broker is unreachable",
-                                    "Make the transport available again.");
+                            .dueTo(HealthCode.BROKER_UNREACHABLE, "Make the transport available again.");
         }
 
         @Override

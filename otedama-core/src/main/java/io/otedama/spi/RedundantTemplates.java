@@ -2,6 +2,7 @@ package io.otedama.spi;
 
 import io.otedama.annotation.Internal;
 import io.otedama.chain.BlockTemplate;
+import io.otedama.health.HealthCode;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -32,9 +33,8 @@ public interface RedundantTemplates {
 
     /** Adds the cause and remedy to the health of a node that avoids a source. */
     static ComponentHealth explainAvoided(ComponentHealth health) {
-        return health.because(
-                "NODE_TEMPLATES_REJECTED",
-                "a node's block templates fail their trials, so the pool prefers another node",
+        return health.dueTo(
+                HealthCode.NODE_TEMPLATES_REJECTED,
                 "Upgrade or repair that node, and any proxy in front of it. The pool returns to it once its templates"
                         + " have passed three trials in a row.");
     }

@@ -1,90 +1,102 @@
 package io.otedama.upstream;
 
+import io.otedama.health.HealthCode;
 import io.otedama.payout.ReserveUse;
 import io.otedama.pipeline.Refusals;
 
 /** The reasons why a source is down. The texts are fixed, because health checks and the dashboard publish them. */
 enum Fault {
     DISCONNECTED(
-            "UPSTREAM_DISCONNECTED",
+            HealthCode.UPSTREAM_DISCONNECTED,
             "not connected, or no job yet",
             "Check the upstream's host and port, and this host's network."),
     REDIRECTED(
-            "UPSTREAM_REDIRECTED",
+            HealthCode.UPSTREAM_REDIRECTED,
             "it has redirected the connection",
             "If this lasts, put the address that the upstream redirects to into its url."),
     TLS_FAILED(
-            "UPSTREAM_TLS_FAILING",
+            HealthCode.UPSTREAM_TLS_FAILING,
             "the TLS handshake fails",
             "Use the upstream's TLS port, or write stratum+tcp:// in its url if this port is not encrypted."),
     UNTRUSTED_CERTIFICATE(
-            "UPSTREAM_CERTIFICATE_UNTRUSTED",
+            HealthCode.UPSTREAM_CERTIFICATE_UNTRUSTED,
             "its TLS certificate is not trusted",
             "Use the host name that the certificate is for, and check this host's clock. For a private or self-signed"
                     + " certificate, import it with keytool and start Java with -Djavax.net.ssl.trustStore=FILE."),
     WRONG_AUTHORITY(
-            "UPSTREAM_WRONG_AUTHORITY",
+            HealthCode.UPSTREAM_WRONG_AUTHORITY,
             "it cannot be authenticated by the authority key",
             "Compare the key in its url with the one that the upstream publishes, and check this host's clock."),
     HANDSHAKE_FAILED(
-            "UPSTREAM_HANDSHAKE_FAILING",
+            HealthCode.UPSTREAM_HANDSHAKE_FAILING,
             "the Stratum handshake fails",
             "Check that the url suits the port: stratum+tcp:// for plain Stratum V1, stratum+ssl:// for TLS, and"
                     + " HOST:PORT/KEY for Stratum V2. If it does, the upstream may have banned this host."),
-    LOGIN_REJECTED("UPSTREAM_LOGIN_REJECTED", "it rejects the login", "Check the upstream's user and password."),
-    NO_TEMPLATE("NODE_NO_TEMPLATES", "the nodes supply no valid block template", "Check the nodes."),
+    LOGIN_REJECTED(
+            HealthCode.UPSTREAM_LOGIN_REJECTED, "it rejects the login", "Check the upstream's user and password."),
+    NO_TEMPLATE(HealthCode.NODE_NO_TEMPLATES, "the nodes supply no valid block template", "Check the nodes."),
     NODES_BEHIND(
-            "NODE_BEHIND_UPSTREAM",
-            "the nodes are at a lower block height than an upstream",
+            HealthCode.NODE_BEHIND_UPSTREAM,
             "Check that the nodes have peers and are synchronised, and that the upstreams mine the same chain."),
     RESERVE_EXHAUSTED(
-            "RESERVE_EXHAUSTED",
-            "the payout reserve is exhausted",
+            HealthCode.RESERVE_EXHAUSTED,
             Refusals.RESERVE_REMEDY + " If the scheme has no such parameter, use " + ReserveUse.DEPOSIT_COMMAND + "."),
-    UNRESPONSIVE("UPSTREAM_UNRESPONSIVE", "it does not respond to shares", "Check the network path to the upstream."),
+    UNRESPONSIVE(
+            HealthCode.UPSTREAM_UNRESPONSIVE,
+            "it does not respond to shares",
+            "Check the network path to the upstream."),
     REJECTING(
-            "UPSTREAM_REJECTING",
+            HealthCode.UPSTREAM_REJECTING,
             "it rejects too many shares",
             "Check the account at the upstream, and that it mines this algorithm."),
-    STALE_TIP("UPSTREAM_STALE_TIP", "it still mines on a replaced block", "Report it to the upstream's operator."),
+    STALE_TIP(
+            HealthCode.UPSTREAM_STALE_TIP,
+            "it still mines on a replaced block",
+            "Report it to the upstream's operator."),
     BEHIND(
-            "UPSTREAM_BEHIND",
+            HealthCode.UPSTREAM_BEHIND,
             "it is at a lower block height than another source",
             "Report it to the upstream's operator, unless the other source mines another chain; then remove that one."),
     SMALL_EXTRANONCE(
-            "UPSTREAM_EXTRANONCE_SMALL",
+            HealthCode.UPSTREAM_EXTRANONCE_SMALL,
             "it grants too small an extranonce2",
             "Lower upstreamExtranonce to what the upstream grants, which must be at least 4 bytes."),
     UNUSABLE_EXTRANONCE(
-            "UPSTREAM_EXTRANONCE_UNUSABLE",
+            HealthCode.UPSTREAM_EXTRANONCE_UNUSABLE,
             "it grants fewer than 4 bytes of extranonce2, which cannot be divided among miners",
             "This upstream cannot be used. Choose another one, or connect the miners to it directly."),
     NO_VERSION_ROLLING(
-            "UPSTREAM_NO_VERSION_ROLLING",
+            HealthCode.UPSTREAM_NO_VERSION_ROLLING,
             "it does not allow version rolling",
             "Use an upstream port that supports BIP 310."),
     UNEXPECTED_COINBASE(
-            "UPSTREAM_COINBASE_UNEXPECTED",
+            HealthCode.UPSTREAM_COINBASE_UNEXPECTED,
             "its coinbase does not pay the expected address",
             "Check the upstream's user and expect."),
     INVALID_JOB(
-            "UPSTREAM_JOB_INVALID",
+            HealthCode.UPSTREAM_JOB_INVALID,
             "its job is invalid",
             "Check that the upstream mines this chain, and this host's clock."),
     NO_NEW_WORK(
-            "UPSTREAM_NO_NEW_WORK", "it has sent no new work for too long", "Report it to the upstream's operator.");
+            HealthCode.UPSTREAM_NO_NEW_WORK,
+            "it has sent no new work for too long",
+            "Report it to the upstream's operator.");
 
-    private final String code;
+    private final HealthCode code;
     private final String cause;
     private final String remedy;
 
-    Fault(String code, String cause, String remedy) {
+    Fault(HealthCode code, String remedy) {
+        this(code, code.cause(), remedy);
+    }
+
+    Fault(HealthCode code, String cause, String remedy) {
         this.code = code;
         this.cause = cause;
         this.remedy = remedy;
     }
 
-    String code() {
+    HealthCode code() {
         return code;
     }
 

@@ -173,6 +173,6 @@ abstract class Source implements SourceRotation.Candidate {
         if (issue != null) {
             result = result.saying(result.status(), result.detail() + "; " + issue.detail());
         }
-        return result.because(problem.code(), problem.cause(), problem.remedy());
+        return result.dueTo(problem.code(), problem.cause(), problem.remedy());
     }
 }

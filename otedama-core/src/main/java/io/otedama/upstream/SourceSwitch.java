@@ -3,6 +3,7 @@ package io.otedama.upstream;
 import io.otedama.annotation.Internal;
 import io.otedama.chain.BlockTemplate;
 import io.otedama.chain.Hash256;
+import io.otedama.health.HealthCode;
 import io.otedama.internal.Log;
 import io.otedama.job.Job;
 import io.otedama.spi.ComponentHealth;
@@ -248,10 +249,7 @@ public final class SourceSwitch {
         ComponentHealth overall;
         if (snapshot.active() == null) {
             overall = ComponentHealth.down(COMPONENT, "no work source is usable; " + describe(snapshot.health()))
-                    .because(
-                            "UPSTREAMS_ALL_DOWN",
-                            "no work source is usable",
-                            "Check the upstream pools and this host's network.");
+                    .dueTo(HealthCode.UPSTREAMS_ALL_DOWN, "Check the upstream pools and this host's network.");
         } else if (failing.isEmpty()) {
             overall = ComponentHealth.up(COMPONENT, "mining for " + snapshot.active());
         } else {
@@ -260,7 +258,7 @@ public final class SourceSwitch {
             ComponentHealth degraded =
                     ComponentHealth.degraded(COMPONENT, "mining for " + snapshot.active() + "; " + describe(failing));
             overall = snapshot.issue() == null
-                    ? degraded.because("UPSTREAM_DOWN", "a work source is down", first.remedy())
+                    ? degraded.dueTo(HealthCode.UPSTREAM_DOWN, first.remedy())
                     : degraded.becauseOf(first);
         }
         return overall.withParts(snapshot.health());

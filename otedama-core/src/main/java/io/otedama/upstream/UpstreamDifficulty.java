@@ -2,6 +2,7 @@ package io.otedama.upstream;
 
 import io.otedama.chain.ShareTarget;
 import io.otedama.chain.Work;
+import io.otedama.health.HealthCode;
 import io.otedama.security.detect.AlarmKind;
 import io.otedama.spi.ComponentHealth;
 import io.otedama.spi.UpstreamPool;
@@ -17,8 +18,6 @@ import org.jspecify.annotations.Nullable;
  */
 final class UpstreamDifficulty {
 
-    private static final String CODE = "UPSTREAM_DIFFICULTY_TOO_LOW";
-    private static final String CAUSE = "an upstream's difficulty is below a miner's minimum, so work goes unpaid";
     private static final String REMEDY =
             "Raise the difficulty at the upstream to the miner's minimum, through its port,"
                     + " password or account settings, or lower that minimum.";
@@ -150,6 +149,6 @@ final class UpstreamDifficulty {
     ComponentHealth healthIssue() {
         return capDescription == null
                 ? null
-                : ComponentHealth.degraded(name, capDescription).because(CODE, CAUSE, REMEDY);
+                : ComponentHealth.degraded(name, capDescription).dueTo(HealthCode.UPSTREAM_DIFFICULTY_TOO_LOW, REMEDY);
     }
 }

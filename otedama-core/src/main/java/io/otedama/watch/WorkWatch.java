@@ -2,6 +2,7 @@ package io.otedama.watch;
 
 import io.otedama.chain.BlockTemplate;
 import io.otedama.chain.Hash256;
+import io.otedama.health.HealthCode;
 import io.otedama.job.Job;
 import io.otedama.job.JobTable;
 import io.otedama.spi.ClientClass;
@@ -159,9 +160,8 @@ public final class WorkWatch {
         }
         ComponentHealth health = miningHealth(job);
         if (health.status() != Status.UP && job instanceof Job issued && issued.upstream() != null) {
-            health = health.because(
-                    "UPSTREAM_COINBASE_TOO_LARGE",
-                    "the upstream's coinbase is larger than most miner firmware supports",
+            health = health.dueTo(
+                    HealthCode.UPSTREAM_COINBASE_TOO_LARGE,
                     "Use an upstream or port with a smaller coinbase, or lower coinbaseBytes for an Otedama upstream. If"
                             + " your miners support this size, list them in a file named by the firmware setting.");
         }
@@ -185,19 +185,15 @@ public final class WorkWatch {
         return smallest.compareTo(ClientClass.UNKNOWN) <= 0
                 ? ComponentHealth.up(WORK, detail)
                 : ComponentHealth.degraded(WORK, detail)
-                        .because(
-                                "COINBASE_TOO_LARGE",
-                                "this block needs a larger coinbase than most miner firmware supports",
+                        .dueTo(
+                                HealthCode.COINBASE_TOO_LARGE,
                                 "Wait for the next block. If your miners support a larger coinbase, list them in a file "
                                         + "named by the firmware setting.");
     }
 
     private static ComponentHealth withCause(ComponentHealth work, ComponentHealth node) {
         return node.cause().isEmpty()
-                ? work.because(
-                        "NO_WORK",
-                        "miners have no work",
-                        "Check the log for why no job can be built from the node's templates.")
+                ? work.dueTo(HealthCode.NO_WORK, "Check the log for why no job can be built from the node's templates.")
                 : work.becauseOf(node);
     }
 
@@ -211,10 +207,7 @@ public final class WorkWatch {
                 : ComponentHealth.degraded(
                                 CLOCK,
                                 "differs from the node's by " + Math.abs(skew) + " s: one of the two clocks is wrong")
-                        .because(
-                                "CLOCK_SKEW",
-                                "the clocks of the pool's host and the node differ",
-                                "Synchronise both hosts with NTP.");
+                        .dueTo(HealthCode.CLOCK_SKEW, "Synchronise both hosts with NTP.");
         return health.with("skewSeconds", skew);
     }
 }

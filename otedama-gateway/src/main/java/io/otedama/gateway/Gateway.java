@@ -16,6 +16,7 @@ import io.otedama.gateway.http.HttpLimits;
 import io.otedama.gateway.http.ProblemType;
 import io.otedama.gateway.http.ReplyWriter;
 import io.otedama.gateway.view.PoolSource;
+import io.otedama.health.HealthCode;
 import io.otedama.internal.HostPorts;
 import io.otedama.internal.Log;
 import io.otedama.internal.SafeClose;
@@ -430,9 +431,8 @@ public final class Gateway implements PoolComponent {
         if (address == null) {
             return mounted.isEmpty()
                     ? ComponentHealth.down(NAME, "not listening")
-                            .because(
-                                    "GATEWAY_NOT_LISTENING",
-                                    "the HTTP gateway is not listening",
+                            .dueTo(
+                                    HealthCode.GATEWAY_NOT_LISTENING,
                                     "Wait until the pool has started. If it has, see the log and restart it.")
                     : ComponentHealth.up(NAME, "mounted on the application's server");
         }

@@ -3,6 +3,7 @@ package io.otedama.node;
 import io.otedama.chain.Network;
 import io.otedama.error.ErrorHandler;
 import io.otedama.error.NodeException;
+import io.otedama.health.HealthCode;
 import io.otedama.internal.Backoff;
 import io.otedama.node.notify.LongPoll;
 import io.otedama.node.notify.ZmqBlockSubscriber;
@@ -141,8 +142,7 @@ public final class CoreNode implements CoinNode {
         }
         return currentStage == Stage.NEW
                 ? NodeHealth.beforeStart(daemons.guard().outage())
-                : ComponentHealth.down(NAME, "closed")
-                        .because("NODE_CLOSED", "the connection to the nodes is closed", "Start the pool again.");
+                : ComponentHealth.down(NAME, "closed").dueTo(HealthCode.NODE_CLOSED, "Start the pool again.");
     }
 
     /** Aborts all calls in progress, so it returns promptly even if a daemon hangs. */

@@ -5,6 +5,7 @@ import io.otedama.chain.ChainRules;
 import io.otedama.chain.DaemonNeeds.Upgrade;
 import io.otedama.chain.DaemonVersion;
 import io.otedama.chain.Network;
+import io.otedama.health.HealthCode;
 import io.otedama.node.rpc.CoinRpc;
 import io.otedama.spi.ComponentHealth;
 import io.otedama.spi.PoolClock;
@@ -38,24 +39,18 @@ public final class DaemonAge {
 
     /** The kinds of version problem, most severe first. */
     public enum Kind {
-        TOO_OLD("NODE_TOO_OLD", "a node is too old for its network", "Install a newer version of the coin daemon"),
-        SOON_TOO_OLD(
-                "NODE_SOON_TOO_OLD",
-                "a node will soon be too old for its network",
-                "Install a newer version of the coin daemon"),
+        TOO_OLD(HealthCode.NODE_TOO_OLD, "Install a newer version of the coin daemon"),
+        SOON_TOO_OLD(HealthCode.NODE_SOON_TOO_OLD, "Install a newer version of the coin daemon"),
         NOT_KNOWN(
-                "CHAIN_DEFINITION_OUTDATED",
-                "a chain definition file is too old",
+                HealthCode.CHAIN_DEFINITION_OUTDATED,
                 "Extract the chain definition file from the jar of the latest release, or copy it and update"
                         + " it from the daemon's release notes; put it beside pool.yaml and restart the pool");
 
-        private final String code;
-        private final String cause;
+        private final HealthCode code;
         private final String remedy;
 
-        Kind(String code, String cause, String remedy) {
+        Kind(HealthCode code, String remedy) {
             this.code = code;
-            this.cause = cause;
             this.remedy = remedy;
         }
 
@@ -65,7 +60,7 @@ public final class DaemonAge {
 
         /** Returns {@code health} with this problem as its cause. */
         public ComponentHealth explain(ComponentHealth health) {
-            return health.because(code, cause, remedy + ".");
+            return health.dueTo(code, remedy + ".");
         }
     }
 

@@ -2,6 +2,7 @@ package io.otedama.node;
 
 import static io.otedama.node.CoreNode.NAME;
 
+import io.otedama.health.HealthCode;
 import io.otedama.spi.ComponentHealth;
 import io.otedama.spi.RedundantTemplates;
 import java.util.Comparator;
@@ -28,35 +29,29 @@ final class NodeHealth {
     /** Why the node is not healthy, and what the operator can do about it. */
     private enum Cause {
         NO_TEMPLATES(
-                "NODE_NO_TEMPLATES",
-                "no node provides block templates",
+                HealthCode.NODE_NO_TEMPLATES,
                 "Start the coin daemon, and check that the pool can reach it, that it has peers and that it"
                         + " is fully synchronized."),
         STALE_TEMPLATES(
-                "NODE_STALE_TEMPLATES",
-                "the node provides no new block templates",
+                HealthCode.NODE_STALE_TEMPLATES,
                 "Check that the coin daemon is not overloaded, has peers and is fully synchronized."),
         DAEMON_UNAVAILABLE(
-                "NODE_UNAVAILABLE",
-                "one of the nodes is unavailable",
+                HealthCode.NODE_UNAVAILABLE,
                 "Start that coin daemon or let it catch up; another one provides block templates meanwhile."),
         CHAIN_SPLIT(
-                "NODE_CHAIN_SPLIT",
-                "a node may be on another chain",
+                HealthCode.NODE_CHAIN_SPLIT,
                 "Compare its best block with a block explorer, and upgrade or repair the daemon that differs.");
 
-        private final String code;
-        private final String text;
+        private final HealthCode code;
         private final String remedy;
 
-        Cause(String code, String text, String remedy) {
+        Cause(HealthCode code, String remedy) {
             this.code = code;
-            this.text = text;
             this.remedy = remedy;
         }
 
         ComponentHealth explain(ComponentHealth health) {
-            return health.because(code, text, remedy);
+            return health.dueTo(code, remedy);
         }
     }
 
@@ -87,10 +82,7 @@ final class NodeHealth {
     static ComponentHealth beforeStart(String outage) {
         return outage.isEmpty()
                 ? ComponentHealth.down(NAME, "not started")
-                        .because(
-                                "POOL_STARTING",
-                                "the pool is still starting",
-                                "Wait until it has replayed its journal.")
+                        .dueTo(HealthCode.POOL_STARTING, "Wait until it has replayed its journal.")
                 : Cause.NO_TEMPLATES.explain(ComponentHealth.down(NAME, outage));
     }
 

@@ -1,6 +1,7 @@
 package io.otedama.p2p;
 
 import io.otedama.annotation.Internal;
+import io.otedama.health.HealthCode;
 import io.otedama.p2p.link.Links;
 import io.otedama.p2p.link.Member;
 import io.otedama.p2p.link.PeerKey;
@@ -73,14 +74,12 @@ public record MemberState(
                 ? ComponentHealth.up(componentName, "linked, " + detail)
                 : linked
                         ? ComponentHealth.degraded(componentName, detail)
-                                .because(
-                                        "PEER_ON_OTHER_CHAIN",
-                                        "a peer pool builds on a different chain",
+                                .dueTo(
+                                        HealthCode.PEER_ON_OTHER_CHAIN,
                                         "Compare the best blocks of both nodes with a block explorer, and upgrade the daemon that differs.")
                         : ComponentHealth.degraded(componentName, "no link with " + componentName + ": " + detail)
-                                .because(
-                                        "PEER_DISCONNECTED",
-                                        "a peer pool is not connected",
+                                .dueTo(
+                                        HealthCode.PEER_DISCONNECTED,
                                         "Check that it is running, and that each pool has the other's address and key.");
         health = height < 0 ? health : health.with("height", height);
         return block.isEmpty() ? health : health.with("block", block);

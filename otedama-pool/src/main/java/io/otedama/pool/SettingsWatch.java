@@ -2,6 +2,7 @@ package io.otedama.pool;
 
 import io.otedama.chain.Chains;
 import io.otedama.error.PoolException;
+import io.otedama.health.HealthCode;
 import io.otedama.internal.Log;
 import io.otedama.pool.check.StartCheck;
 import io.otedama.pool.settings.PoolOptions;
@@ -68,16 +69,12 @@ final class SettingsWatch {
         }
         if (problem != null) {
             health = ComponentHealth.degraded(COMPONENT, problem)
-                    .because(
-                            "SETTINGS_INVALID",
-                            "the settings file, or a file that it names, was changed and fails the checks, so the pool may not start again",
+                    .dueTo(
+                            HealthCode.SETTINGS_INVALID,
                             "Run 'check' and correct what it reports, or undo the change. If it passes, reload or restart the pool.");
         } else if (failure.isPresent() && !isFailureOfFile) {
             health = ComponentHealth.degraded(COMPONENT, failure.get().replaceFirst("^\\d+ ", ""))
-                    .because(
-                            "RELOAD_FAILED",
-                            "the last reload or upgrade failed, so the pool may not start again",
-                            "Correct the cause that the log gives, and reload again.");
+                    .dueTo(HealthCode.RELOAD_FAILED, "Correct the cause that the log gives, and reload again.");
         } else {
             health = null;
         }

@@ -5,6 +5,7 @@ import io.otedama.chain.CoinUnit;
 import io.otedama.chain.Difficulty;
 import io.otedama.chain.Network;
 import io.otedama.error.ConfigProblem;
+import io.otedama.health.HealthCode;
 import io.otedama.internal.Log;
 import io.otedama.payment.PaymentPolicy;
 import io.otedama.pool.check.StartCheck;
@@ -88,9 +89,8 @@ public final class StartReport {
         } catch (RuntimeException e) {
             LOG.warn("Post-startup checks failed to run; the pool is still running. Run `check` for details", e);
             return Optional.of(ComponentHealth.degraded("startup checks", "the log has the error")
-                    .because(
-                            "STARTUP_CHECKS_FAILED",
-                            "the post-startup checks could not run",
+                    .dueTo(
+                            HealthCode.STARTUP_CHECKS_FAILED,
                             "Run 'check', fix what it reports, and restart the pool."));
         }
     }

@@ -13,9 +13,7 @@ import org.junit.jupiter.api.Test;
 
 /** Every health issue has a code, and the manual lists exactly the codes that the product reports. */
 class HealthCodesTest {
-    private static final Pattern REPORTS_ISSUES =
-            Pattern.compile("\\.because\\(|String code\\b.*String remedy|defaultCode");
-    private static final Pattern CODE_LITERAL = Pattern.compile("\"([A-Z]+(?:_[A-Z]+)+)\"");
+    private static final Pattern CODE_LITERAL = Pattern.compile("HealthCode[.]([A-Z_]+)");
     private static final Pattern CODE_ROW = Pattern.compile("(?m)^\\| `([A-Z_]+)` \\|");
     private static final SourceTree TREE = SourceTree.ofRepository();
 
@@ -23,7 +21,6 @@ class HealthCodesTest {
     void manualListsEveryCodeOnce() {
         Set<String> reported = TREE.main().stream()
                 .filter(file -> file.path().toString().startsWith("otedama-"))
-                .filter(file -> REPORTS_ISSUES.matcher(file.text()).find())
                 .flatMap(file -> CODE_LITERAL.matcher(file.text()).results())
                 .map(code -> code.group(1))
                 .collect(Collectors.toSet());

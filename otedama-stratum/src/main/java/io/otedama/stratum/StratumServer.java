@@ -1,6 +1,7 @@
 package io.otedama.stratum;
 
 import io.otedama.annotation.Internal;
+import io.otedama.health.HealthCode;
 import io.otedama.internal.Libraries;
 import io.otedama.internal.Log;
 import io.otedama.internal.SafeClose;
@@ -249,9 +250,8 @@ public final class StratumServer implements FrontEnd {
         Running current = running;
         if (current == null) {
             return ComponentHealth.down(name(), "not running")
-                    .because(
-                            "STRATUM_NOT_RUNNING",
-                            "the Stratum server is not running",
+                    .dueTo(
+                            HealthCode.STRATUM_NOT_RUNNING,
                             "Wait until the pool has started. If it has, see the log and restart it.");
         }
         int open = connections();
@@ -262,16 +262,12 @@ public final class StratumServer implements FrontEnd {
         ComponentHealth state;
         if (suspended) {
             state = ComponentHealth.down(name(), "closed until the pool has work, " + detail)
-                    .because(
-                            "STRATUM_PORTS_CLOSED",
-                            "the Stratum ports are closed",
+                    .dueTo(
+                            HealthCode.STRATUM_PORTS_CLOSED,
                             "If the pool has work, check the log for why they cannot be opened; another process may be using them.");
         } else if (draining) {
             state = ComponentHealth.degraded(name(), detail + ", draining")
-                    .because(
-                            "STRATUM_DRAINED",
-                            "the pool accepts no more miners",
-                            "The pool was drained. Restart it to accept miners again.");
+                    .dueTo(HealthCode.STRATUM_DRAINED, "The pool was drained. Restart it to accept miners again.");
         } else {
             state = ComponentHealth.up(name(), detail);
         }

@@ -1,5 +1,6 @@
 package io.otedama.watch.outcome;
 
+import io.otedama.health.HealthCode;
 import io.otedama.spi.AccountIssue;
 import io.otedama.spi.ComponentHealth;
 import java.util.ArrayList;
@@ -66,10 +67,7 @@ public record OutcomeReport(
     OutcomeReport outdatedBy(Throwable failure) {
         ComponentHealth failed = health.saying(
                         ComponentHealth.Status.DEGRADED, "the last evaluation failed: " + failure)
-                .because(
-                        "OUTCOME_CHECKS_FAILING",
-                        "the outcome checks cannot run",
-                        "Look up the error in the log, and restart the pool.");
+                .dueTo(HealthCode.OUTCOME_CHECKS_FAILING, "Look up the error in the log, and restart the pool.");
         return new OutcomeReport(failed, issuesByTicker, atStake);
     }
 }

@@ -6,6 +6,7 @@ import io.otedama.chain.Network;
 import io.otedama.error.PoolException;
 import io.otedama.event.BuiltInListener;
 import io.otedama.event.PoolEvent;
+import io.otedama.health.HealthCode;
 import io.otedama.internal.Log;
 import io.otedama.internal.Threads;
 import io.otedama.spi.AccountRecord;
@@ -205,9 +206,8 @@ public final class CustomerAlerts implements BuiltInListener, AutoCloseable {
         if (failure != null || !incomplete.isEmpty()) {
             return ComponentHealth.degraded(
                             NAME, failure != null ? failure : "This host lacks contacts of " + names(incomplete))
-                    .because(
-                            "CONTACTS_UNAVAILABLE",
-                            "customers' contacts or alerts cannot be read or saved, so they may miss a warning",
+                    .dueTo(
+                            HealthCode.CONTACTS_UNAVAILABLE,
                             "Check that the data directory is writable, and copy contacts.json into it from the previous leader or a backup."
                                     + " If there is no copy, delete a damaged file, and erase missing contacts on their accounts' pages so that the customers can add them again.");
         }
@@ -218,9 +218,8 @@ public final class CustomerAlerts implements BuiltInListener, AutoCloseable {
         return unreached.isEmpty()
                 ? ComponentHealth.up(NAME, "no alert is overdue")
                 : ComponentHealth.degraded(NAME, "Alerts cannot be delivered for " + names(unreached))
-                        .because(
-                                "ALERTS_UNDELIVERED",
-                                "a customer's alerts cannot be delivered",
+                        .dueTo(
+                                HealthCode.ALERTS_UNDELIVERED,
                                 "Run 'notify test', and check that the server may send to other domains. If a contact no longer"
                                         + " exists, erase it on its account's page.");
     }

@@ -7,6 +7,7 @@ import io.otedama.error.PoolException;
 import io.otedama.gateway.alert.Channel;
 import io.otedama.gateway.alert.CustomerAlerts;
 import io.otedama.gateway.alert.Subscriptions;
+import io.otedama.health.HealthCode;
 import io.otedama.internal.Log;
 import io.otedama.internal.SafeClose;
 import io.otedama.internal.Threads;
@@ -159,9 +160,8 @@ public final class Notifier implements AutoCloseable {
         String failure = failures.values().stream().findFirst().orElseGet(activeOutbox::failure);
         if (failure != null) {
             parts.add(ComponentHealth.degraded("outbox", failure)
-                    .because(
-                            "NOTIFICATIONS_UNSAVED",
-                            "notifications cannot be collected or saved",
+                    .dueTo(
+                            HealthCode.NOTIFICATIONS_UNSAVED,
                             "Check that the data directory has free space and is readable and writable."));
         }
         return ComponentHealth.of(

@@ -4,6 +4,7 @@ import io.otedama.gateway.notify.Delivery.DeliveryRejectedException;
 import io.otedama.gateway.notify.Delivery.DeliveryRejectedException.Scope;
 import io.otedama.gateway.notify.Notification.Kind;
 import io.otedama.gateway.notify.NotifyTarget.Form;
+import io.otedama.health.HealthCode;
 import io.otedama.internal.Backoff;
 import io.otedama.internal.Log;
 import io.otedama.internal.Threads;
@@ -207,9 +208,8 @@ final class TargetQueue implements AutoCloseable {
 
     private static ComponentHealth degraded(String message) {
         return ComponentHealth.degraded(NAME, message)
-                .because(
-                        "NOTIFICATIONS_UNDELIVERED",
-                        "a recipient is not accepting notifications",
+                .dueTo(
+                        HealthCode.NOTIFICATIONS_UNDELIVERED,
                         "Check its server, and its address and secret under notify; run 'notify test' to try each recipient.");
     }
 

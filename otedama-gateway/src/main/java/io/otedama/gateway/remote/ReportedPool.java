@@ -16,6 +16,7 @@ import io.otedama.gateway.view.KnownAccounts;
 import io.otedama.gateway.view.PoolCard;
 import io.otedama.gateway.view.PoolSource;
 import io.otedama.gateway.view.SourceView;
+import io.otedama.health.HealthCode;
 import io.otedama.internal.Log;
 import io.otedama.internal.Threads;
 import io.otedama.security.RepeatLog;
@@ -190,9 +191,8 @@ public final class ReportedPool implements PoolSource, AutoCloseable {
 
     private static ComponentHealth reportMissing(String detail) {
         return ComponentHealth.down(REPORT, detail)
-                .because(
-                        "GATEWAY_NO_REPORTS",
-                        "this gateway receives no reports from the pool",
+                .dueTo(
+                        HealthCode.GATEWAY_NO_REPORTS,
                         "Check that the pool and the database are running, and that pool and gateway use the same store.");
     }
 

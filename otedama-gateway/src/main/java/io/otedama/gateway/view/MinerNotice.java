@@ -2,6 +2,7 @@ package io.otedama.gateway.view;
 
 import io.otedama.PoolHealth;
 import io.otedama.Trouble;
+import io.otedama.health.HealthCode;
 import io.otedama.ledger.HistoryGap;
 import io.otedama.spi.ComponentHealth;
 import java.util.Comparator;
@@ -22,9 +23,11 @@ public record MinerNotice(
         ComponentHealth.Status status,
         String text,
         @Nullable Long sinceAt) {
-    private static final String RESTORE_OPEN = "RESTORE_OPEN";
-    private static final Set<String> FAILED_TRIAL_CODES =
-            Set.of("TRIAL_BLOCK_REJECTED", "TRIAL_OUTPUTS_DIFFER", "TRIAL_REWARD_UNCLAIMED");
+    private static final String RESTORE_OPEN = HealthCode.RESTORE_OPEN.name();
+    private static final Set<String> FAILED_TRIAL_CODES = Set.of(
+            HealthCode.TRIAL_BLOCK_REJECTED.name(),
+            HealthCode.TRIAL_OUTPUTS_DIFFER.name(),
+            HealthCode.TRIAL_REWARD_UNCLAIMED.name());
 
     private static final String NO_WORK =
             "The pool has no work for miners at the moment. Miners with a backup pool switch to it automatically.";

@@ -5,6 +5,7 @@ import io.otedama.chain.Hash256;
 import io.otedama.chain.Network;
 import io.otedama.error.ConfigurationException;
 import io.otedama.error.NodeException;
+import io.otedama.health.HealthCode;
 import io.otedama.internal.Log;
 import io.otedama.internal.Threads;
 import io.otedama.monero.chain.MoneroAddresses;
@@ -233,19 +234,12 @@ public final class MoneroNode implements CoinNode {
                 .findFirst()
                 .orElse(null);
         if (fork != null) {
-            return ComponentHealth.down(NAME, fork.problem())
-                    .because(
-                            "MONERO_HARD_FORK",
-                            "Monero has hard-forked to rules that this pool does not support",
-                            "Upgrade Otedama.");
+            return ComponentHealth.down(NAME, fork.problem()).dueTo(HealthCode.MONERO_HARD_FORK, "Upgrade Otedama.");
         }
         Throwable failed = failure;
         if (failed != null) {
             return ComponentHealth.down(NAME, String.valueOf(failed.getMessage()))
-                    .because(
-                            "TEMPLATES_UNPUBLISHED",
-                            "block templates cannot be published",
-                            "See the log for the error.");
+                    .dueTo(HealthCode.TEMPLATES_UNPUBLISHED, "See the log for the error.");
         }
         String detail = usable + " of " + daemons.size() + " daemons are usable" + problems;
         if (usable == daemons.size()) {
@@ -253,9 +247,10 @@ public final class MoneroNode implements CoinNode {
         }
         String remedy = "Check that monerod is running, synchronized and connected to peers.";
         return usable == 0
-                ? ComponentHealth.down(NAME, detail).because("NODE_NO_TEMPLATES", "no Monero daemon is usable", remedy)
+                ? ComponentHealth.down(NAME, detail)
+                        .dueTo(HealthCode.NODE_NO_TEMPLATES, "no Monero daemon is usable", remedy)
                 : ComponentHealth.degraded(NAME, detail)
-                        .because("NODE_UNAVAILABLE", "a Monero daemon is not usable", remedy);
+                        .dueTo(HealthCode.NODE_UNAVAILABLE, "a Monero daemon is not usable", remedy);
     }
 
     @Override

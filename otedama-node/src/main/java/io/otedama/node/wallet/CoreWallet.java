@@ -9,6 +9,7 @@ import io.otedama.chain.Hash256;
 import io.otedama.chain.Network;
 import io.otedama.error.WalletException;
 import io.otedama.error.WalletException.Reason;
+import io.otedama.health.HealthCode;
 import io.otedama.node.DaemonAge;
 import io.otedama.node.rpc.CallCircuit;
 import io.otedama.node.rpc.CallGate.Kind;
@@ -429,9 +430,8 @@ public final class CoreWallet implements Wallet, AutoCloseable {
     private ComponentHealth slowHistory(Duration waited) {
         return ComponentHealth.degraded(
                         NAME, rpc.name() + " has not responded to listtransactions for " + waited.toSeconds() + " s")
-                .because(
-                        "WALLET_HISTORY_SLOW",
-                        "the wallet is slow to list its history",
+                .dueTo(
+                        HealthCode.WALLET_HISTORY_SLOW,
                         "If a large payment is unconfirmed, restart the daemon with spendzeroconfchange=0. Otherwise"
                                 + " check that the daemon responds.");
     }

@@ -1,6 +1,7 @@
 package io.otedama.pool.backup;
 
 import io.otedama.error.PoolException;
+import io.otedama.health.HealthCode;
 import io.otedama.internal.Log;
 import io.otedama.spi.ComponentHealth;
 import io.otedama.spi.PoolClock;
@@ -168,9 +169,8 @@ final class BackupProgress {
         boolean isLate = lag.compareTo(toleratedLag) >= 0;
         if (logFailure == null && !incompleteness.isEmpty() && (isLate || wasDamaged)) {
             return ComponentHealth.degraded(NAME, describeIncomplete())
-                    .because(
-                            "BACKUP_INCOMPLETE",
-                            "the continuous backup lacks objects that a restore needs, and payouts wait for it",
+                    .dueTo(
+                            HealthCode.BACKUP_INCOMPLETE,
                             "Wait while the pool uploads a new base, and fix any failure that the detail names. Make"
                                     + " sure that nothing else deletes objects, such as a bucket's lifecycle rule.");
         }
@@ -179,17 +179,15 @@ final class BackupProgress {
                             NAME,
                             "the backup is " + lag.toSeconds() + " s behind: "
                                     + (logFailure == null ? location + " is slow or does not respond" : logFailure))
-                    .because(
-                            "BACKUP_BEHIND",
-                            "the continuous backup is behind, and payouts wait for it",
+                    .dueTo(
+                            HealthCode.BACKUP_BEHIND,
                             "Make the backup's target available; the pool catches up by itself. To pay meanwhile, set"
                                     + " another backup.to, or backup: none, and restart.");
         }
         if (proofs.isProblem()) {
             return ComponentHealth.degraded(NAME, location + ": " + proofs.describe())
-                    .because(
-                            "BACKUP_UNVERIFIED",
-                            "the pool could not restore its ledger from the continuous backup",
+                    .dueTo(
+                            HealthCode.BACKUP_UNVERIFIED,
                             "Make sure that the pool can download from the target, and fix any failure that the detail"
                                     + " names. The pool replaces damaged objects and tests again by itself; if the damage"
                                     + " recurs, set another backup.to.");

@@ -1,5 +1,6 @@
 package io.otedama.pool.backup;
 
+import io.otedama.health.HealthCode;
 import io.otedama.internal.Log;
 import io.otedama.internal.WholeFile;
 import io.otedama.pool.settings.DataDirectory;
@@ -66,9 +67,8 @@ final class KeyFileWatch {
             return backup.saying(backup.status(), backup.detail() + "; " + detail);
         }
         return backup.saying(ComponentHealth.Status.DEGRADED, detail)
-                .because(
-                        "KEY_FILE_LOST",
-                        "a key file in the data directory was lost",
+                .dueTo(
+                        HealthCode.KEY_FILE_LOST,
                         "Copy the file back from key-copies in the data directory, or from a restore into another"
                                 + " directory, and restart. To give the key up instead, delete it from key-copies and"
                                 + " restart.");

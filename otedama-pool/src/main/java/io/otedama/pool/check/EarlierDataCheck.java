@@ -5,6 +5,7 @@ import io.otedama.chain.Network;
 import io.otedama.error.JournalException;
 import io.otedama.error.PoolException;
 import io.otedama.funds.NewLedgerCheck;
+import io.otedama.health.HealthCode;
 import io.otedama.internal.DetachedCall;
 import io.otedama.internal.Log;
 import io.otedama.internal.SafeClose;
@@ -93,9 +94,8 @@ public final class EarlierDataCheck {
                                         "data directory",
                                         "the pool has started a new ledger in " + data.toAbsolutePath()
                                                 + ", and ignores the one in " + other + ", where miners may be unpaid")
-                                .because(
-                                        "LEDGER_NEW_BESIDE_UNPAID",
-                                        "the pool has started a new ledger beside one with unpaid miners",
+                                .dueTo(
+                                        HealthCode.LEDGER_NEW_BESIDE_UNPAID,
                                         "Set data to the absolute path of this pool's ledger, and restart the pool."));
     }
 

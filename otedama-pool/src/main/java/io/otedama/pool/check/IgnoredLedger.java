@@ -3,6 +3,7 @@ package io.otedama.pool.check;
 import io.otedama.OfflineLedger;
 import io.otedama.chain.Address;
 import io.otedama.error.PoolException;
+import io.otedama.health.HealthCode;
 import io.otedama.internal.Log;
 import io.otedama.pool.input.Problems;
 import io.otedama.pool.settings.DataDirectory;
@@ -50,7 +51,7 @@ public final class IgnoredLedger {
                         "no payout scheme is set, so the pool keeps every block reward and ignores the ledger in "
                                 + DataDirectory.DEFAULT_PATH.toAbsolutePath()
                                 + ", where miners have unpaid work or balances")
-                .because("LEDGER_IGNORED", "the payout scheme was removed while miners are unpaid", REMEDY + "."));
+                .dueTo(HealthCode.LEDGER_IGNORED, REMEDY + "."));
     }
 
     private static boolean ignoresDefaultLedger(PoolSettings settings) {

@@ -1,6 +1,7 @@
 package io.otedama.pool.run;
 
 import io.otedama.chain.Network;
+import io.otedama.health.HealthCode;
 import io.otedama.pool.backup.ContinuousBackup;
 import io.otedama.pool.settings.PoolSettings;
 import io.otedama.spi.ComponentHealth;
@@ -18,9 +19,8 @@ final class MissingBackup {
         }
         if (settings.lacksBackup()) {
             return ComponentHealth.degraded("backup", "the miners' balances are not backed up continuously")
-                    .because(
-                            "BACKUP_NOT_CONFIGURED",
-                            "the ledger has no continuous backup",
+                    .dueTo(
+                            HealthCode.BACKUP_NOT_CONFIGURED,
                             "Set backup.to to a directory on another disk or an S3 bucket, or accept the risk with"
                                     + " backup: none.");
         }
@@ -29,9 +29,8 @@ final class MissingBackup {
                 && !settings.backup().acceptsSameDevice()) {
             return ComponentHealth.degraded(
                             "backup-device", backup.location() + " is on the same device as the data directory")
-                    .because(
-                            "BACKUP_ON_SAME_DEVICE",
-                            "one disk failure would destroy both the ledger and its backup",
+                    .dueTo(
+                            HealthCode.BACKUP_ON_SAME_DEVICE,
                             "Mount another disk, set backup.to to a new folder on it, and restart. To accept the risk,"
                                     + " set backup.sameDevice: true.");
         }

@@ -6,6 +6,7 @@ import io.otedama.chain.Network;
 import io.otedama.error.ErrorHandler;
 import io.otedama.error.PoolException;
 import io.otedama.event.PoolListener;
+import io.otedama.health.HealthCode;
 import io.otedama.host.HostMetrics;
 import io.otedama.host.LoggedErrors;
 import io.otedama.internal.Log;
@@ -204,9 +205,8 @@ public final class OpenPlugins implements AutoCloseable {
             return reported.saying(reported.status(), choice.parameters().hide(reported.detail()));
         } catch (RuntimeException | Error e) {
             return ComponentHealth.degraded(choice.key(), choice.describeFailure("failed to report its health", e))
-                    .because(
-                            "PLUGIN_HEALTH_FAILING",
-                            "a plug-in fails to report its health",
+                    .dueTo(
+                            HealthCode.PLUGIN_HEALTH_FAILING,
                             "Send the error in the detail to the author of the plug-in.");
         }
     }

@@ -2,6 +2,7 @@ package io.otedama.storage.journal;
 
 import io.otedama.annotation.Internal;
 import io.otedama.error.JournalException;
+import io.otedama.health.HealthCode;
 import io.otedama.internal.Log;
 import io.otedama.internal.SafeClose;
 import io.otedama.internal.Threads;
@@ -233,9 +234,8 @@ public final class FileJournal implements ShareJournal {
         ComponentHealth health;
         if (failure != null) {
             health = ComponentHealth.down("journal", failure)
-                    .because(
-                            "JOURNAL_UNWRITABLE",
-                            "the journal cannot write shares to disk",
+                    .dueTo(
+                            HealthCode.JOURNAL_UNWRITABLE,
                             "Free disk space or repair the disk; the pool resumes automatically.");
         } else if (freeSpace.isLow()) {
             health = FreeSpace.nearlyFull("journal", detail + "; the disk is nearly full");

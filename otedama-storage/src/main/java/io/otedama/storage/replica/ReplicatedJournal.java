@@ -2,6 +2,7 @@ package io.otedama.storage.replica;
 
 import io.otedama.annotation.Internal;
 import io.otedama.error.JournalException;
+import io.otedama.health.HealthCode;
 import io.otedama.internal.JournalEndedException;
 import io.otedama.spi.ComponentHealth;
 import io.otedama.spi.JournalCursor;
@@ -202,9 +203,8 @@ public final class ReplicatedJournal implements ShareJournal {
     public ComponentHealth health() {
         return ended.isDone()
                 ? ComponentHealth.down("journal", notLeaderMessage())
-                        .because(
-                                "CLUSTER_LEADERSHIP_LOST",
-                                "this node is no longer the leader",
+                        .dueTo(
+                                HealthCode.CLUSTER_LEADERSHIP_LOST,
                                 "Check with `replica status` that another node is the leader, and see the log for why this"
                                         + " one stepped down.")
                 : local.health();

@@ -4,6 +4,7 @@ import io.otedama.annotation.Internal;
 import io.otedama.chain.Network;
 import io.otedama.error.ConfigurationException;
 import io.otedama.error.ErrorHandler;
+import io.otedama.health.HealthCode;
 import io.otedama.internal.GuardedErrors;
 import io.otedama.internal.Libraries;
 import io.otedama.internal.Log;
@@ -185,9 +186,8 @@ public final class TemplateProviderNode implements CoinNode {
                 ? nodeHealth.saying(nodeHealth.status(), detail)
                 : nodeHealth
                         .saying(Status.DEGRADED, detail)
-                        .because(
-                                "TEMPLATE_PROVIDER_DOWN",
-                                "the Template Provider is not delivering templates",
+                        .dueTo(
+                                HealthCode.TEMPLATE_PROVIDER_DOWN,
                                 "Check that it is running, and its address and key. The node supplies templates meanwhile.");
     }
 

@@ -3,6 +3,7 @@ package io.otedama.recovery.frozen.coin;
 import io.otedama.accounting.CoinbaseClaims.Payment;
 import io.otedama.chain.CoinUnit;
 import io.otedama.chain.Hash256;
+import io.otedama.health.HealthCode;
 import io.otedama.internal.Log;
 import io.otedama.spi.ComponentHealth;
 import java.time.Duration;
@@ -54,9 +55,8 @@ final class EstimatedDeductions {
                         "miners may be owed up to " + format(sum) + " more than the ledger shows, because of "
                                 + byBlock.size() + " coinbase(s) that the backup lacks, starting with block "
                                 + byBlock.keySet().iterator().next())
-                .because(
-                        "RESTORE_COINBASES_ESTIMATED",
-                        "coinbases that the backup lacks may have been deducted from balances that they did not pay",
+                .dueTo(
+                        HealthCode.RESTORE_COINBASES_ESTIMATED,
                         "Compare the deductions that the log lists with those miners' usual part of a block, and credit what"
                                 + " they are still owed with ledger correct --additional. This report ends after a day.");
     }

@@ -7,6 +7,7 @@ import io.otedama.block.ChainCoinbase;
 import io.otedama.block.ChainCoinbase.Tip;
 import io.otedama.chain.Hash256;
 import io.otedama.error.PoolException;
+import io.otedama.health.HealthCode;
 import io.otedama.internal.Log;
 import io.otedama.internal.Threads;
 import io.otedama.ledger.BlockBook;
@@ -182,9 +183,8 @@ public final class MissingCoinbases implements AutoCloseable {
                         NAME,
                         "coinbases pay no older balances until the blocks since the restored backup have been checked: "
                                 + failure.getMessage())
-                .because(
-                        "RESTORE_COINBASES_UNVERIFIED",
-                        "the blocks since the restored backup cannot be checked for payments to miners",
+                .dueTo(
+                        HealthCode.RESTORE_COINBASES_UNVERIFIED,
                         "Connect a synchronized node that has not pruned those blocks; the check is retried"
                                 + " automatically. Setting a wallet skips the check, so first book what those coinbases"
                                 + " paid with payout paid.");

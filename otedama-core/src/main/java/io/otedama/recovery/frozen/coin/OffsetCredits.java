@@ -3,6 +3,7 @@ package io.otedama.recovery.frozen.coin;
 import io.otedama.accounting.RestoreOffsets;
 import io.otedama.chain.CoinUnit;
 import io.otedama.chain.Network;
+import io.otedama.health.HealthCode;
 import io.otedama.internal.Log;
 import io.otedama.spi.ComponentHealth;
 import java.util.Map;
@@ -14,9 +15,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class OffsetCredits {
     private static final String COMPONENT = "offset credits";
-    private static final String CODE = "CREDITS_OFFSET";
-    private static final String CAUSE =
-            "credits to named accounts were not paid, because their addresses were overpaid before a restore";
     private static final String REMEDY = "Check the accounts that the log names. If a credit was new, and no repeat of"
             + " one that the backup lacks, credit that amount again with ledger correct --additional. Otherwise this"
             + " report ends after a day.";
@@ -98,9 +96,8 @@ public final class OffsetCredits {
                         COMPONENT,
                         "the credits to " + lacking.size() + " unpaid account(s) are reduced by " + formatSum(lacking)
                                 + ", because " + REDUCED_CAUSE)
-                .because(
-                        "CREDITS_REDUCED",
-                        "credits to unpaid miners are reduced, because " + REDUCED_CAUSE,
+                .dueTo(
+                        HealthCode.CREDITS_REDUCED,
                         "First share or assign all that is in pool:unassigned, which may refund them. To have the pool bear"
                                 + " what is left, credit the base units that the log names with ledger correct --additional,"
                                 + " after a ledger deposit if pool:fee is too low. Otherwise this report ends after a day.");
@@ -110,9 +107,8 @@ public final class OffsetCredits {
         return ComponentHealth.degraded(
                         COMPONENT,
                         twice.size() + " account(s) may have been credited up to " + formatSum(twice) + " twice")
-                .because(
-                        "CREDITS_DOUBLED",
-                        "a cancellation refunded offset credits to accounts that have also had an additional credit",
+                .dueTo(
+                        HealthCode.CREDITS_DOUBLED,
                         "Hold the accounts that the log names. If the additional credit made up for the offset, take it"
                                 + " back with ledger correct. Otherwise this report ends after a day.");
     }
@@ -124,7 +120,7 @@ public final class OffsetCredits {
         }
         String detail = formatSum(current) + " of the credits to " + current.size()
                 + " named account(s) went to pool:fee, because their addresses were overpaid before a restore";
-        return ComponentHealth.degraded(COMPONENT, detail).because(CODE, CAUSE, REMEDY);
+        return ComponentHealth.degraded(COMPONENT, detail).dueTo(HealthCode.CREDITS_OFFSET, REMEDY);
     }
 
     private String formatSum(Map<String, Long> byAccount) {
