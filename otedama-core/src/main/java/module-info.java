@@ -68,6 +68,18 @@ module io.otedama.core {
     exports io.otedama.offline to
             com.fasterxml.jackson.databind, // otedama-pool prints a replay as JSON
             io.otedama.pool;
+    exports io.otedama.operation to
+            io.otedama.gateway,
+            io.otedama.kafka,
+            io.otedama.monero,
+            io.otedama.node,
+            io.otedama.p2p,
+            io.otedama.pool,
+            io.otedama.s3,
+            io.otedama.signer,
+            io.otedama.spring,
+            io.otedama.storage,
+            io.otedama.stratum;
     exports io.otedama.operator to
             com.fasterxml.jackson.databind, // otedama-pool sends actions to a running pool as JSON
             io.otedama.gateway,

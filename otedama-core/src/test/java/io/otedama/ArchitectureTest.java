@@ -61,6 +61,7 @@ class ArchitectureTest {
             Set.of("annotation"),
             Set.of("error"),
             Set.of("internal"),
+            Set.of("operation"),
             Set.of("chain", "account", "health"),
             Set.of("pow", "spi", "event", "traits"),
             Set.of("job", "security", "ledger", "metrics", "plugin", "activity"),
