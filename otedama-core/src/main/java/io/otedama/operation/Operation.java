@@ -2,55 +2,69 @@ package io.otedama.operation;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Everything that an operator can do: each command, and each admin route that changes something. An entry gives its title in
  * the activity log, its command and its route; an empty string means that it has none.
+ *
+ * <p>A command is written as messages print it: its words, its arguments, then its options, with placeholders in capitals. It has
+ * everything that the command requires, and {@code --coin COIN} if each coin needs a command of its own.
  */
 public enum Operation {
     // The ledger
-    LEDGER_ASSIGN("Assign an upstream payment", "ledger assign", "POST /ledger/assign"),
-    LEDGER_CLOSE_RESTORE("Close a restore", "ledger close-restore", "POST /ledger/close-restore"),
-    LEDGER_CONFIRM_NEW("Confirm a new ledger", "ledger confirm-new", "POST /ledger/confirm-new"),
-    LEDGER_CORRECT("Correction", "ledger correct", "POST /ledger/correct"),
-    LEDGER_DEPOSIT("Deposit", "ledger deposit", "POST /ledger/deposit"),
-    LEDGER_RECONCILE("Reconcile", "ledger reconcile", "POST /ledger/reconcile"),
-    LEDGER_REVERSE("Reversal", "ledger reverse", "POST /ledger/reverse"),
-    LEDGER_SHARE("Share recovered rewards", "ledger share", "POST /ledger/share"),
-    LEDGER_WITHDRAW("Withdrawal", "ledger withdraw", "POST /ledger/withdraw"),
-    LEDGER_WRITE_OFF("Write off", "ledger write-off", "POST /ledger/write-off"),
-    REGIONS_ACCEPT_LOSS("Accept a region's loss", "regions accept-loss", "POST /regions/{server}/accept-loss"),
+    LEDGER_ASSIGN(
+            "Assign an upstream payment",
+            "ledger assign TXID --from FIRST_DAY --to LAST_DAY --reason REASON",
+            "POST /ledger/assign"),
+    LEDGER_CLOSE_RESTORE("Close a restore", "ledger close-restore --coin COIN", "POST /ledger/close-restore"),
+    LEDGER_CONFIRM_NEW("Confirm a new ledger", "ledger confirm-new --coin COIN", "POST /ledger/confirm-new"),
+    LEDGER_CORRECT(
+            "Correction",
+            "ledger correct --from SOURCE --to ACCOUNT --amount BASE_UNITS --reason REASON --coin COIN",
+            "POST /ledger/correct"),
+    LEDGER_DEPOSIT("Deposit", "ledger deposit --amount BASE_UNITS --reason REASON --coin COIN", "POST /ledger/deposit"),
+    LEDGER_RECONCILE("Reconcile", "ledger reconcile --coin COIN", "POST /ledger/reconcile"),
+    LEDGER_REVERSE("Reversal", "ledger reverse BLOCK --reason REASON --coin COIN", "POST /ledger/reverse"),
+    LEDGER_SHARE(
+            "Share recovered rewards", "ledger share --by-scheme --reason REASON --coin COIN", "POST /ledger/share"),
+    LEDGER_WITHDRAW(
+            "Withdrawal", "ledger withdraw --amount BASE_UNITS --reason REASON --coin COIN", "POST /ledger/withdraw"),
+    LEDGER_WRITE_OFF(
+            "Write off", "ledger write-off --from FIRST_DAY --to LAST_DAY --reason REASON", "POST /ledger/write-off"),
+    REGIONS_ACCEPT_LOSS("Accept a region's loss", "regions accept-loss NAME", "POST /regions/{server}/accept-loss"),
 
     // Payouts
     PAYOUT_APPROVE("Approve a payout run", "", "POST /payout/approve"),
     PAYOUT_APPROVE_PREVIEW("Approve a previewed payout", "", "POST /payout/preview/{id}/approve"),
-    PAYOUT_BOOK("Book wallet transactions", "payout book", "POST /payout/book"),
-    PAYOUT_CANCEL("Cancel a payment", "payout cancel", "POST /payout/cancel"),
-    PAYOUT_HOLD("Pause payouts", "payout hold", "POST /payout/hold"),
-    PAYOUT_IGNORE("Ignore wallet transactions", "payout ignore", "POST /payout/ignore"),
-    PAYOUT_PAID("Book a manual payment", "payout paid", "POST /payout/paid"),
-    PAYOUT_RAISE("Bump a fee", "payout raise", "POST /payout/raise"),
-    PAYOUT_RELEASE("Resume payouts", "payout release", "POST /payout/release"),
-    PAYOUT_RUN("Make a payout run due", "payout run", "POST /payout/run"),
+    PAYOUT_BOOK("Book wallet transactions", "payout book TXID --coin COIN", "POST /payout/book"),
+    PAYOUT_CANCEL("Cancel a payment", "payout cancel PAYMENT --coin COIN", "POST /payout/cancel"),
+    PAYOUT_HOLD("Pause payouts", "payout hold --coin COIN", "POST /payout/hold"),
+    PAYOUT_IGNORE(
+            "Ignore wallet transactions", "payout ignore TXID --reason REASON --coin COIN", "POST /payout/ignore"),
+    PAYOUT_PAID("Book a manual payment", "payout paid TXID ADDRESS=AMOUNT --coin COIN", "POST /payout/paid"),
+    PAYOUT_RAISE("Bump a fee", "payout raise PAYMENT --coin COIN", "POST /payout/raise"),
+    PAYOUT_RELEASE("Resume payouts", "payout release --coin COIN", "POST /payout/release"),
+    PAYOUT_RUN("Make a payout run due", "payout run --coin COIN", "POST /payout/run"),
 
     // Customer accounts
-    ACCOUNT_APPROVE("Approve an address", "account approve", "POST /accounts/{name}/approve"),
-    ACCOUNT_CREATE("Save an account", "account create", "PUT /accounts/{name}"),
+    ACCOUNT_APPROVE("Approve an address", "account approve NAME ADDRESS --coin COIN", "POST /accounts/{name}/approve"),
+    ACCOUNT_CREATE("Save an account", "account create NAME --coin COIN", "PUT /accounts/{name}"),
     ACCOUNT_ERASE_CONTACT("Erase a contact", "", "DELETE /accounts/{name}/contacts/{id}"),
-    ACCOUNT_IMPORT("Import accounts", "account import", "POST /accounts/import"),
-    ACCOUNT_LINKS("Issue or revoke links", "account links", "POST /accounts/links"),
+    ACCOUNT_IMPORT("Import accounts", "account import FILE", "POST /accounts/import"),
+    ACCOUNT_LINKS("Issue or revoke links", "account links KIND", "POST /accounts/links"),
     ACCOUNT_OWNER_CHANGE("Owner change", "", ""),
     ACCOUNT_RESUME("Resume transfers", "account resume", "POST /accounts/resume"),
-    ACCOUNT_SET("Save an account", "account set", "PUT /accounts/{name}"),
-    ACCOUNT_SETTLE("Settlement", "account settle", "POST /accounts/{name}/settle"),
-    ACCOUNT_WATCHER("Issue a watcher link", "account watcher", "POST /accounts/{name}/watcher"),
-    ACCOUNT_WATCHER_REVOKE("Revoke a watcher link", "account watcher", "DELETE /accounts/{name}/watcher"),
+    ACCOUNT_SET("Save an account", "account set NAME --pay-to ADDRESS --coin COIN", "PUT /accounts/{name}"),
+    ACCOUNT_SETTLE("Settlement", "account settle NAME --total BASE_UNITS --coin COIN", "POST /accounts/{name}/settle"),
+    ACCOUNT_WATCHER("Issue a watcher link", "account watcher NAME", "POST /accounts/{name}/watcher"),
+    ACCOUNT_WATCHER_REVOKE("Revoke a watcher link", "account watcher NAME --revoke", "DELETE /accounts/{name}/watcher"),
 
     // Miners
     DRAIN("Stop accepting miners", "", "POST /drain"),
     FLEET_DISMISS("Dismiss workers", "", "POST /fleet/dismiss"),
     GUARD_BAN("Ban", "", "POST /bans"),
-    GUARD_UNBAN("Lift a ban", "guard unban", "DELETE /bans/{network}"),
+    GUARD_UNBAN("Lift a ban", "guard unban NETWORK", "DELETE /bans/{network}"),
     WORKER_PIN("Pin a difficulty", "", "PUT /workers/{name}/difficulty"),
     WORKER_UNPIN("Return to vardiff", "", "DELETE /workers/{name}/difficulty"),
 
@@ -63,46 +77,46 @@ public enum Operation {
     // Commands that read, run a process, or manage files and hosts
     ACCOUNT_EXPORT("account export"),
     ACCOUNT_LIST("account list"),
-    ACCOUNT_SHOW("account show"),
-    BACKUP("backup"),
+    ACCOUNT_SHOW("account show NAME"),
+    BACKUP("backup DIR"),
     CHECK("check"),
     DEMO("demo"),
     DRILL("drill"),
     FEDERATION_KEY("federation key"),
     FEDERATION_SHOW("federation show"),
-    GATEWAY("gateway"),
+    GATEWAY("gateway --store URL"),
     GUARD_LIST("guard list"),
-    GUARD_WHY("guard why"),
+    GUARD_WHY("guard why NAME"),
     INIT("init"),
     JOURNAL_INSPECT("journal inspect"),
     JOURNAL_TAIL("journal tail"),
     LEDGER_EARNINGS("ledger earnings"),
-    LEDGER_EXPLAIN("ledger explain"),
+    LEDGER_EXPLAIN("ledger explain BLOCK --coin COIN"),
     LEDGER_REPORT("ledger report"),
-    LEDGER_REWARDS("ledger rewards"),
-    LEDGER_SHOW("ledger show"),
-    LEDGER_STATEMENT("ledger statement"),
-    LEDGER_SUMMARY("ledger summary"),
+    LEDGER_REWARDS("ledger rewards --coin COIN"),
+    LEDGER_SHOW("ledger show --coin COIN"),
+    LEDGER_STATEMENT("ledger statement ACCOUNT --coin COIN"),
+    LEDGER_SUMMARY("ledger summary --coin COIN"),
     LEDGER_VERIFY("ledger verify"),
-    MINE("mine"),
+    MINE("mine --address ADDRESS"),
     NOTIFY_TEST("notify test"),
-    PAYOUT_PLAN("payout plan"),
-    PAYOUT_SIMULATE("payout simulate"),
-    PAYOUT_STATUS("payout status"),
+    PAYOUT_PLAN("payout plan --coin COIN"),
+    PAYOUT_SIMULATE("payout simulate --payout SCHEME"),
+    PAYOUT_STATUS("payout status --coin COIN"),
     PROFILE("profile"),
-    PROXY("proxy"),
+    PROXY("proxy --upstream HOST:PORT/KEY"),
     REGIONS_KEY("regions key"),
     REPLICA_FOUND("replica found"),
-    REPLICA_JOIN("replica join"),
-    REPLICA_PROMOTE("replica promote"),
-    REPLICA_REMOVE("replica remove"),
+    REPLICA_JOIN("replica join KEY"),
+    REPLICA_PROMOTE("replica promote NAME"),
+    REPLICA_REMOVE("replica remove NAME"),
     REPLICA_STATUS("replica status"),
     REPLICA_TAKE_OVER("replica take-over"),
-    REPLICA_WITNESS("replica witness"),
+    REPLICA_WITNESS("replica witness NAME@HOST:PORT --ask NAME@HOST:PORT"),
     RESTORE("restore"),
     RUN("run"),
     SERVICE_IMPORT("service import"),
-    SIGNER_ALLOW("signer allow"),
+    SIGNER_ALLOW("signer allow ADDRESS=BASE_UNITS --reference REFERENCE"),
     SIGNER_INIT("signer init"),
     SIGNER_RUN("signer run"),
     SIGNER_STATUS("signer status"),
@@ -127,7 +141,7 @@ public enum Operation {
     }
 
     Operation(String command) {
-        this(command, command, "");
+        this(String.join(" ", wordsOf(command)), command, "");
     }
 
     Operation(String title, String command, String route) {
@@ -143,7 +157,30 @@ public enum Operation {
 
     /** Returns the words that select its command, such as {@code payout} and {@code release}; none if it has no command. */
     public List<String> commandWords() {
-        return command.isEmpty() ? List.of() : List.of(command.split(" "));
+        return wordsOf(command);
+    }
+
+    private static List<String> wordsOf(String command) {
+        return Stream.of(command.split(" "))
+                .takeWhile(word -> !word.isEmpty() && Character.isLowerCase(word.charAt(0)))
+                .toList();
+    }
+
+    /**
+     * Returns its command, for a message that asks the operator to run it.
+     *
+     * @param arguments the values of its first arguments; the others keep their placeholders
+     */
+    public PrintedCommand command(Object... arguments) {
+        if (command.isEmpty()) {
+            throw new IllegalStateException(this + " has no command");
+        }
+        return PrintedCommand.of(commandWords(), List.of(command.split(" ")), List.of(arguments));
+    }
+
+    /** Names its command in a message that does not ask for it to be run: "the payout book command". */
+    public String mention() {
+        return "the " + String.join(" ", commandWords()) + " command";
     }
 
     public Optional<Route> route() {

@@ -1,0 +1,139 @@
+package io.otedama.operation;
+
+import io.otedama.chain.Network;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * A command that the operator can paste into a shell. {@link Operation#command} returns it complete, with a placeholder for each
+ * value; replace those that the pool knows. Concatenating it with a message puts it in backticks. Immutable.
+ */
+public final class PrintedCommand {
+    private static final String COIN = "--coin";
+    private static final String ANY_COIN = COIN + " COIN";
+    private static final Pattern PLAIN = Pattern.compile("[\\w@%+:,./-][\\w@%+=:,./-]*");
+    private static final Pattern SPECIAL_IN_DOUBLE_QUOTES = Pattern.compile("[$`\"!]|\\\\(\\\\|\\R|$)");
+
+    private final String program;
+    private final List<String> words;
+    private final List<String> arguments;
+
+    /** Each option as it is printed, by its name. */
+    private final Map<String, String> options;
+
+    private PrintedCommand(String program, List<String> words, List<String> arguments, Map<String, String> options) {
+        this.program = program;
+        this.words = words;
+        this.arguments = arguments;
+        this.options = options;
+    }
+
+    static PrintedCommand of(List<String> words, List<String> synopsis, List<Object> values) {
+        List<String> placeholders = new ArrayList<>();
+        Map<String, String> options = new LinkedHashMap<>();
+        String option = null;
+        for (String word : synopsis.subList(words.size(), synopsis.size())) {
+            if (word.startsWith("--")) {
+                option = word;
+                options.put(option, option);
+            } else if (option == null) {
+                placeholders.add(word);
+            } else {
+                options.put(option, option + " " + word);
+            }
+        }
+        List<String> arguments = new ArrayList<>();
+        values.forEach(value -> arguments.add(value.toString()));
+        placeholders.stream().skip(values.size()).forEach(arguments::add);
+        return new PrintedCommand("otedama", words, arguments, options);
+    }
+
+    /** Adds a switch. */
+    public PrintedCommand with(String option) {
+        return withOptions(all -> all.put(option, option));
+    }
+
+    /** Adds an option, or replaces its value. */
+    public PrintedCommand with(String option, Object value) {
+        String text = value.toString();
+        // As a word of its own, such a value would be read as an option or as an argument file.
+        String separator = text.startsWith("-") || text.startsWith("@") ? "=" : " ";
+        return withOptions(all -> all.put(option, option + separator + quote(text)));
+    }
+
+    public PrintedCommand without(String option) {
+        return withOptions(all -> all.remove(option));
+    }
+
+    /** Selects a coin, which may be the primary one. A command that covers all coins stays as it is. */
+    public PrintedCommand coin(Network chain) {
+        return coin(chain.rules().ticker());
+    }
+
+    public PrintedCommand coin(String ticker) {
+        return options.containsKey(COIN) ? with(COIN, ticker) : this;
+    }
+
+    public PrintedCommand primaryCoin() {
+        return without(COIN);
+    }
+
+    /** Selects the coin in the commands of a text that was written for any coin, such as a fixed remedy. */
+    public static String forCoin(Network chain, String text) {
+        return text.contains(ANY_COIN)
+                ? text.replaceAll(
+                        ANY_COIN + "\\b",
+                        Matcher.quoteReplacement(
+                                COIN + " " + quote(chain.rules().ticker())))
+                : text;
+    }
+
+    /** @param program what the operator types in place of {@code otedama}, already quoted */
+    public PrintedCommand startedAs(String program) {
+        return new PrintedCommand(program, words, arguments, options);
+    }
+
+    private PrintedCommand withOptions(Consumer<Map<String, String>> change) {
+        Map<String, String> changed = new LinkedHashMap<>(options);
+        change.accept(changed);
+        return new PrintedCommand(program, words, arguments, changed);
+    }
+
+    /** Returns the command without backticks, for the end of a line. */
+    public String line() {
+        List<String> line = new ArrayList<>(List.of(program));
+        line.addAll(words);
+        List<String> quoted = arguments.stream()
+                .map(argument -> quote(argument.startsWith("@") ? "@" + argument : argument))
+                .toList();
+        if (arguments.stream().anyMatch(argument -> argument.startsWith("-") && argument.length() > 1)) {
+            line.addAll(options.values());
+            line.add("--");
+            line.addAll(quoted);
+        } else {
+            line.addAll(quoted);
+            line.addAll(options.values());
+        }
+        return String.join(" ", line);
+    }
+
+    /** Quotes a word for a POSIX shell. Prefers double quotes, which Windows shells understand too. */
+    public static String quote(String word) {
+        if (PLAIN.matcher(word).matches()) {
+            return word;
+        }
+        return SPECIAL_IN_DOUBLE_QUOTES.matcher(word).find()
+                ? "'" + word.replace("'", "'\\''") + "'"
+                : '"' + word + '"';
+    }
+
+    @Override
+    public String toString() {
+        return "`" + line() + "`";
+    }
+}
