@@ -6,9 +6,11 @@ import static org.awaitility.Awaitility.await;
 
 import io.otedama.node.regtest.RegtestChain;
 import io.otedama.node.regtest.RegtestServer;
+import io.otedama.pool.ReplaySummary;
 import io.otedama.pool.testkit.PoolProcess;
 import io.otedama.test.TestMiner;
 import io.otedama.testkit.Tags;
+import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetSocketAddress;
@@ -26,6 +28,7 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -100,6 +103,16 @@ class SamplePluginsIT {
         try (PoolProcess verify = PoolProcess.startJar(jar, "ledger", "verify", "--data", data.toString())) {
             assertThat(verify.awaitExit()).as(verify.err()).isZero();
             assertThat(verify.out()).containsExactly(expected.replaceFirst(" store=.*", ""));
+        }
+        List<String> command = List.of(
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-cp",
+                System.getProperty("java.class.path") + File.pathSeparator + directory.resolve("plugins/plug-ins.jar"),
+                ReplaySummary.class.getName(),
+                data.toString());
+        try (PoolProcess replay = PoolProcess.startProgram(command)) {
+            assertThat(replay.awaitExit()).as(replay.err()).isZero();
+            assertThat(replay.out()).isEqualTo(Files.readAllLines(released.resolve("decay-replay.expected")));
         }
     }
 
