@@ -216,6 +216,10 @@ class PromisedApiTest {
                             + " give a new method of an interface a default; docs/project/compatibility.md says how"
                             + " something is retired")
                     .isEmpty();
+            assertThat(PromisedRecords.changed(Files.readString(module.signatures())))
+                    .as("A promised record gains no component; docs/project/compatibility.md says where a new"
+                            + " setting or value goes")
+                    .isEmpty();
         }
         // Every run makes the next release's list, so that a fault in it does not wait for that release.
         List<String> renewed = currentSignatures(module, scratch.resolve("signatures.txt"));
@@ -225,6 +229,16 @@ class PromisedApiTest {
         if (PromisedList.isRenewed()) {
             Files.write(module.signatures(), renewed);
         }
+    }
+
+    @Test
+    void aComponentThatTheReleaseLacksIsFoundAlthoughTheOldConstructorRemains() throws IOException {
+        String released = Files.readString(Module.CORE.signatures());
+        String withdrawal = "cons public init(java.lang.String,long,java.lang.String,java.lang.String)\n";
+
+        assertThat(PromisedRecords.changed(released.replace(withdrawal, ""))).contains("io.otedama.Withdrawal");
+        assertThat(PromisedRecords.changed(released.replace("meth public java.lang.String reference()\n", "")))
+                .contains("io.otedama.Withdrawal");
     }
 
     private static boolean isPublished(String type) {
