@@ -49,7 +49,7 @@ public final class OfflineLedger {
     /** Returns the {@linkplain io.otedama.spi.JournalBackup#location location} of the journal's continuous backup. */
     @Internal
     public String backupLocation() {
-        return accounting.backupStatus().location();
+        return accounting.registry().backupStatus().location();
     }
 
     /** Returns whether the journal's format has the records that tie a ledger to its wallet and its backup. */

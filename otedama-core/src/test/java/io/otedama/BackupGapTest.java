@@ -80,7 +80,7 @@ class BackupGapTest {
         start();
         awaitThat(() -> coin().accounting()
                 .gate()
-                .ask(ledger -> ledger.backupStatus().uncheckedRuns().isEmpty()));
+                .ask(ledger -> ledger.registry().backupStatus().uncheckedRuns().isEmpty()));
     }
 
     private byte[] header(int seconds) {

@@ -95,7 +95,8 @@ class BackupWaitsTest {
     void ledgerWithTargetStartsWithoutItOnlyOnRequest() {
         OutcomeRig.awaitThat(() -> coin().accounting()
                 .gate()
-                .ask(Accounting::backupStatus)
+                .ask(Accounting::registry)
+                .backupStatus()
                 .location()
                 .equals("/backup"));
 

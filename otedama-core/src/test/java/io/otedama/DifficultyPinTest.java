@@ -80,7 +80,7 @@ class DifficultyPinTest {
             }
             restored.restore(replayed.state());
 
-            assertThat(restored.difficultyPins().all()).isEqualTo(Map.of(WORKER, PINNED));
+            assertThat(restored.registry().difficultyPins().all()).isEqualTo(Map.of(WORKER, PINNED));
             assertThat(restored.state()).isEqualTo(replayed.state());
         }
     }

@@ -107,9 +107,9 @@ class OperatorBanTest {
             }
             restored.restore(replayed.state());
 
-            assertThat(restored.banDecisions().after(0))
+            assertThat(restored.registry().banDecisions().after(0))
                     .hasSize(2)
-                    .isEqualTo(replayed.banDecisions().after(0));
+                    .isEqualTo(replayed.registry().banDecisions().after(0));
         }
     }
 }

@@ -12,22 +12,14 @@ import io.otedama.payout.BlockWeights;
 import io.otedama.payout.CreditedShare;
 import io.otedama.payout.PayoutBook;
 import io.otedama.payout.PayoutTerms;
-import io.otedama.registry.BackupStatus;
-import io.otedama.registry.BanDecisions;
-import io.otedama.registry.BestShareBook;
-import io.otedama.registry.CredentialBook;
-import io.otedama.registry.DifficultyPins;
-import io.otedama.registry.WorkerMarks;
+import io.otedama.registry.Registry;
 import io.otedama.spi.AccountRecord;
 import io.otedama.spi.AssignmentRecord;
-import io.otedama.spi.BanDecisionRecord;
 import io.otedama.spi.BlockRecord;
 import io.otedama.spi.BlockRecord.Status;
 import io.otedama.spi.BootRecord;
 import io.otedama.spi.ConfigRecord;
 import io.otedama.spi.CorrectionRecord;
-import io.otedama.spi.CredentialRecord;
-import io.otedama.spi.DifficultyPinRecord;
 import io.otedama.spi.EarningsRecord;
 import io.otedama.spi.FundsRecord;
 import io.otedama.spi.JobRecord;
@@ -55,7 +47,6 @@ import io.otedama.spi.SplitRecord;
 import io.otedama.spi.TransferRecord;
 import io.otedama.spi.WeighingRecord;
 import io.otedama.spi.WithdrawalRecord;
-import io.otedama.spi.WorkerMarkRecord;
 import io.otedama.spi.WriteOffRecord;
 import java.util.List;
 import java.util.Objects;
@@ -134,55 +125,61 @@ public final class Accounting implements AutoCloseable {
         }
         state.ledger.begin(sequence);
         remoteCredits.before(record);
-        switch (record.type()) {
-            case SHARE -> applyShare(record);
-            case BLOCK -> applyBlock(record);
-            case WEIGHING -> state.lifecycle.onWeighing(WeighingRecord.of(record));
-            case BOOT -> applyBoot(BootRecord.of(record));
-            case WORKER -> state.workers.add(record);
-            case BEST_SHARE -> state.bestShares.add(record);
-            case JOB -> applyJob(record);
-            case EARNINGS -> state.earnings.onAccount(EarningsRecord.of(record));
-            case RECEIPT -> state.earnings.onReceipt(ReceiptRecord.of(record).receipt(), record.epochMillis());
-            case ASSIGNMENT -> applyAssignment(AssignmentRecord.of(record));
-            case WRITE_OFF -> applyWriteOff(WriteOffRecord.of(record));
-            case OVERPAYMENT -> applyOverpayment(OverpaymentRecord.of(record));
-            case PAYOUT_SCRIPT ->
-                state.scripts.set(PayoutScriptRecord.of(record).owner());
-            case SPLIT -> state.splits.add(SplitRecord.of(record));
-            case PAYMENT_INTENT -> state.decisions.apply(PaymentIntentRecord.of(record));
-            case PAYMENT_STATUS -> state.decisions.apply(PaymentStatusRecord.of(record));
-            case CONFIG -> applyConfig(ConfigRecord.of(record));
-            case CORRECTION -> applyCorrection(CorrectionRecord.of(record));
-            case WITHDRAWAL -> state.decisions.apply(WithdrawalRecord.of(record));
-            case REVERSAL -> applyReversal(ReversalRecord.of(record));
-            case SNAPSHOT -> checkSnapshot(SnapshotRecord.of(record));
-            case JOIN -> state.decisions.apply(JoinRecord.of(record));
-            case PAYMENT_NOTE -> applyNote(PaymentNoteRecord.of(record));
-            case ACCOUNT -> applyAccount(AccountRecord.of(record));
-            case TRANSFER -> state.decisions.apply(TransferRecord.of(record));
-            case SETTLEMENT -> state.decisions.apply(SettlementRecord.of(record));
-            case REGION_BATCH -> remoteCredits.onBatch(RegionBatchRecord.of(record));
-            case REGION_NOTE -> applyRegionNote(RegionNoteRecord.of(record));
-            case FUNDS -> applyFunds(FundsRecord.of(record));
-            case DIFFICULTY_PIN -> state.difficultyPins.apply(DifficultyPinRecord.of(record));
-            case WORKER_MARK ->
-                state.workerMarks.apply(WorkerMarkRecord.of(record).mark());
-            case BAN_DECISION -> state.banDecisions.apply(BanDecisionRecord.of(record));
-            case CREDENTIAL -> state.credentials.apply(CredentialRecord.of(record));
-            case RECONCILIATION -> state.reconciliations.onRecord(ReconciliationRecord.of(record));
-            case OPENING_BALANCES -> state.importedBalances.onRecord(OpeningBalancesRecord.of(record));
-            case MERGED, TARGET -> {} // These records serve the ledgers of other coins and the round statistics.
-        }
         if (record.type() == RecordType.SHARE) { // Shares cause no postings.
+            applyShare(record);
             state.ledger.commit();
         } else {
+            applyToLedger(record);
+            state.registry.apply(record, state.bootNumber);
             state.carriedDebts.settle();
             state.reconciliations.beforeCommit(record);
             state.ledger.commit();
             state.reconciliations.afterCommit(record);
         }
         state.lastSequence = sequence;
+    }
+
+    private void applyToLedger(RecordView record) {
+        switch (record.type().money()) {
+            case BLOCK -> applyBlock(record);
+            case WEIGHING -> state.lifecycle.onWeighing(WeighingRecord.of(record));
+            case EARNINGS -> state.earnings.onAccount(EarningsRecord.of(record));
+            case RECEIPT -> state.earnings.onReceipt(ReceiptRecord.of(record).receipt(), record.epochMillis());
+            case ASSIGNMENT -> applyAssignment(AssignmentRecord.of(record));
+            case WRITE_OFF -> applyWriteOff(WriteOffRecord.of(record));
+            case OVERPAYMENT -> applyOverpayment(OverpaymentRecord.of(record));
+            case PAYMENT_INTENT -> state.decisions.apply(PaymentIntentRecord.of(record));
+            case PAYMENT_STATUS -> state.decisions.apply(PaymentStatusRecord.of(record));
+            case CONFIG -> applyConfig(ConfigRecord.of(record));
+            case CORRECTION -> applyCorrection(CorrectionRecord.of(record));
+            case WITHDRAWAL -> state.decisions.apply(WithdrawalRecord.of(record));
+            case REVERSAL -> applyReversal(ReversalRecord.of(record));
+            case JOIN -> state.decisions.apply(JoinRecord.of(record));
+            case TRANSFER -> state.decisions.apply(TransferRecord.of(record));
+            case SETTLEMENT -> state.decisions.apply(SettlementRecord.of(record));
+            case FUNDS -> applyFunds(FundsRecord.of(record));
+            case RECONCILIATION -> state.reconciliations.onRecord(ReconciliationRecord.of(record));
+            case OPENING_BALANCES -> state.importedBalances.onRecord(OpeningBalancesRecord.of(record));
+            case NONE -> applyWithoutMoney(record);
+        }
+    }
+
+    /** Applies the records on which later postings depend. */
+    private void applyWithoutMoney(RecordView record) {
+        switch (record.type()) {
+            case BOOT -> applyBoot(BootRecord.of(record));
+            case WORKER -> state.workers.add(record);
+            case JOB -> applyJob(record);
+            case PAYOUT_SCRIPT ->
+                state.scripts.set(PayoutScriptRecord.of(record).owner());
+            case SPLIT -> state.splits.add(SplitRecord.of(record));
+            case SNAPSHOT -> checkSnapshot(SnapshotRecord.of(record));
+            case PAYMENT_NOTE -> applyNote(PaymentNoteRecord.of(record));
+            case ACCOUNT -> applyAccount(AccountRecord.of(record));
+            case REGION_BATCH -> remoteCredits.onBatch(RegionBatchRecord.of(record));
+            case REGION_NOTE -> applyRegionNote(RegionNoteRecord.of(record));
+            default -> {} // The others serve the registry, the ledgers of other coins or the round statistics.
+        }
     }
 
     /**
@@ -245,12 +242,8 @@ public final class Accounting implements AutoCloseable {
             case REWARDS_CHECKED -> state.recovered.onChecked(record.height());
             case EARLIER_LEDGER -> state.origin.onEarlierLedger(record.reason());
             case NEW_LEDGER_CONFIRMED -> state.origin.onConfirmed();
-            case BACKUP_TARGET -> state.backupStatus.onTarget(record.reason());
-            case RUN_CUT -> {
-                state.backupStatus.onResumed(new BackupStatus.CutRun(state.bootNumber, record.sequence()));
-                state.restoreStatus.onCoinbasesUnchecked(record.sequence());
-            }
-            case CUT_RUNS_CHECKED -> state.backupStatus.onChecked();
+            case BACKUP_TARGET, CUT_RUNS_CHECKED -> {} // These concern only the registry.
+            case RUN_CUT -> state.restoreStatus.onCoinbasesUnchecked(record.sequence());
             case RESTORE_OPENED -> {
                 state.restores.onOpened(record);
                 state.reconciliations.onRestored();
@@ -284,12 +277,9 @@ public final class Accounting implements AutoCloseable {
     }
 
     private void applyNote(PaymentNoteRecord note) {
-        if (note.isLogCut()) { // Its lost blocks may have been paid out already, so nobody searches for them.
-            state.backupStatus.onChecked();
-            // A ledger that never had a payout scheme, such as that of a coin added later, has lost nothing.
-            if (terms().isEmpty() && !state.schemes.hasModernTerms()) {
-                return;
-            }
+        // A ledger that never had a payout scheme, such as that of a coin added later, has lost nothing.
+        if (note.isLogCut() && terms().isEmpty() && !state.schemes.hasModernTerms()) {
+            return;
         }
         switch (note.kind()) {
             case RESTORED, RECONCILED, COINBASES_CHECKED -> state.restoreStatus.onNote(note);
@@ -507,8 +497,9 @@ public final class Accounting implements AutoCloseable {
         return state.origin;
     }
 
-    public BackupStatus backupStatus() {
-        return state.backupStatus;
+    /** Returns the journaled state that is not money. */
+    public Registry registry() {
+        return state.registry;
     }
 
     public RestoreHistory restores() {
@@ -611,10 +602,6 @@ public final class Accounting implements AutoCloseable {
         return state.credits;
     }
 
-    public BestShareBook bestShares() {
-        return state.bestShares;
-    }
-
     public BlockBook blocks() {
         return state.blocks;
     }
@@ -666,22 +653,6 @@ public final class Accounting implements AutoCloseable {
     /** Returns the current payout scheme and its parameters; empty if the pool keeps all rewards. */
     public Optional<PayoutTerms> terms() {
         return Optional.ofNullable(state.schemes.terms());
-    }
-
-    public DifficultyPins difficultyPins() {
-        return state.difficultyPins;
-    }
-
-    public WorkerMarks workerMarks() {
-        return state.workerMarks;
-    }
-
-    public CredentialBook credentials() {
-        return state.credentials;
-    }
-
-    public BanDecisions banDecisions() {
-        return state.banDecisions;
     }
 
     /** Returns the state of the current payout scheme, or null if the pool keeps all rewards. */

@@ -1,5 +1,17 @@
 package io.otedama.accounting;
 
+import static io.otedama.accounting.LedgerRules.ACCESS;
+import static io.otedama.accounting.LedgerRules.ACCOUNTS;
+import static io.otedama.accounting.LedgerRules.FUNDS;
+import static io.otedama.accounting.LedgerRules.HOSTING;
+import static io.otedama.accounting.LedgerRules.KEEP_HISTORY;
+import static io.otedama.accounting.LedgerRules.KEEP_WORK;
+import static io.otedama.accounting.LedgerRules.OLDEST;
+import static io.otedama.accounting.LedgerRules.RECONCILIATION;
+import static io.otedama.accounting.LedgerRules.REGIONS;
+import static io.otedama.accounting.LedgerRules.RESTORES;
+import static io.otedama.accounting.LedgerRules.REVERSALS;
+
 import io.otedama.chain.Hash256;
 import io.otedama.ledger.AccountTable;
 import io.otedama.ledger.BlockBook;
@@ -9,13 +21,10 @@ import io.otedama.ledger.PaymentBook;
 import io.otedama.ledger.PostingListener;
 import io.otedama.ledger.StateReader;
 import io.otedama.ledger.StateWriter;
-import io.otedama.registry.BackupStatus;
-import io.otedama.registry.BanDecisions;
-import io.otedama.registry.BestShareBook;
-import io.otedama.registry.CredentialBook;
-import io.otedama.registry.DifficultyPins;
-import io.otedama.registry.WorkerMarks;
+import io.otedama.registry.Registry;
 import io.otedama.spi.JournalSource;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /**
  * The parts that make up one coin's ledger, and their stored form. {@link Accounting} applies records to them. Not
@@ -23,18 +32,13 @@ import io.otedama.spi.JournalSource;
  */
 final class LedgerState {
     final CreditBook credits = new CreditBook();
-    final BestShareBook bestShares = new BestShareBook();
     final AccountTable accounts = new AccountTable();
     final WorkerAccounts workers = new WorkerAccounts(accounts);
     final Customers customers = new Customers(accounts);
     final CoinbaseSplits splits = new CoinbaseSplits();
     final PayoutScripts scripts = new PayoutScripts();
-    final DifficultyPins difficultyPins = new DifficultyPins();
-    final WorkerMarks workerMarks = new WorkerMarks();
-    final BanDecisions banDecisions = new BanDecisions();
-    final CredentialBook credentials = new CredentialBook();
+    final Registry registry = new Registry();
     final LedgerOrigin origin = new LedgerOrigin();
-    final BackupStatus backupStatus = new BackupStatus();
     final RestoreHistory restores = new RestoreHistory();
     final RecoveredRewards recovered = new RecoveredRewards(this);
     final Reconciliations reconciliations = new Reconciliations(this);
@@ -85,6 +89,49 @@ final class LedgerState {
         return LedgerRules.isKnown(format);
     }
 
+    /** @param since the first format that stores it */
+    private record Section(int since, Consumer<StateWriter> writer, Consumer<StateReader> reader) {}
+
+    /**
+     * Returns what a format stores between the workers and the optional earnings. Journals hold digests of these bytes, so the
+     * order is fixed, and a new section needs a new format.
+     */
+    private Stream<Section> sections(int format) {
+        boolean keepsWork = format >= KEEP_WORK;
+        return Stream.of(
+                        new Section(OLDEST, credits::write, credits::read),
+                        new Section(KEEP_HISTORY, registry.bestShares()::write, registry.bestShares()::read),
+                        new Section(OLDEST, blocks::write, blocks::read),
+                        new Section(OLDEST, ledger::write, ledger::read),
+                        new Section(KEEP_WORK, ledger::writeJoined, ledger::readJoined),
+                        new Section(OLDEST, splits::write, splits::read),
+                        new Section(OLDEST, carriedDebts::write, carriedDebts::read),
+                        new Section(OLDEST, payments::write, payments::read),
+                        new Section(OLDEST, out -> schemes.write(out, keepsWork), in -> schemes.read(in, keepsWork)),
+                        new Section(OLDEST, out -> lifecycle.write(out, format), in -> lifecycle.read(in, format)),
+                        new Section(REVERSALS, out -> reversals.write(out, format), in -> reversals.read(in, format)),
+                        new Section(RESTORES, restoreStatus::write, restoreStatus::read),
+                        new Section(RESTORES, restoreOffsets::writeOverpayments, restoreOffsets::readOverpayments),
+                        new Section(RESTORES, scripts::write, scripts::read),
+                        new Section(ACCOUNTS, customers::write, this::readCustomers),
+                        new Section(ACCOUNTS, transfers::write, transfers::read),
+                        new Section(ACCOUNTS, decisions::write, decisions::read),
+                        new Section(REGIONS, regions::write, regions::read),
+                        new Section(FUNDS, origin::write, origin::read),
+                        new Section(FUNDS, registry.backupStatus()::write, registry.backupStatus()::read),
+                        new Section(FUNDS, restores::write, restores::read),
+                        new Section(FUNDS, recovered::write, recovered::read),
+                        new Section(FUNDS, restoreOffsets::writeReports, restoreOffsets::readReports),
+                        new Section(FUNDS, registry.difficultyPins()::write, registry.difficultyPins()::read),
+                        new Section(FUNDS, registry.banDecisions()::write, registry.banDecisions()::read),
+                        new Section(ACCESS, registry.credentials()::write, registry.credentials()::read),
+                        new Section(RECONCILIATION, reconciliations::write, reconciliations::read),
+                        new Section(HOSTING, customers::writeLastRecords, customers::readLastRecords),
+                        new Section(HOSTING, registry.workerMarks()::write, registry.workerMarks()::read),
+                        new Section(HOSTING, importedBalances::write, importedBalances::read))
+                .filter(section -> section.since <= format);
+    }
+
     /** See {@link Accounting#state()}. */
     byte[] write() {
         int format = rules.version();
@@ -92,56 +139,7 @@ final class LedgerState {
         out.putLong(bootNumber).putText(poolName).putHash(genesis);
         accounts.write(out);
         workers.write(out);
-        credits.write(out);
-        if (format >= LedgerRules.KEEP_HISTORY) {
-            bestShares.write(out);
-        }
-        blocks.write(out);
-        ledger.write(out);
-        if (format >= LedgerRules.KEEP_WORK) {
-            ledger.writeJoined(out);
-        }
-        splits.write(out);
-        carriedDebts.write(out);
-        payments.write(out);
-        schemes.write(out, format >= LedgerRules.KEEP_WORK);
-        lifecycle.write(out, format);
-        if (format >= LedgerRules.REVERSALS) {
-            reversals.write(out, format);
-        }
-        if (format >= LedgerRules.RESTORES) {
-            restoreStatus.write(out);
-            restoreOffsets.writeOverpayments(out);
-            scripts.write(out);
-        }
-        if (format >= LedgerRules.ACCOUNTS) {
-            customers.write(out);
-            transfers.write(out);
-            decisions.write(out);
-        }
-        if (format >= LedgerRules.REGIONS) {
-            regions.write(out);
-        }
-        if (format >= LedgerRules.FUNDS) {
-            origin.write(out);
-            backupStatus.write(out);
-            restores.write(out);
-            recovered.write(out);
-            restoreOffsets.writeReports(out);
-            difficultyPins.write(out);
-            banDecisions.write(out);
-        }
-        if (format >= LedgerRules.ACCESS) {
-            credentials.write(out);
-        }
-        if (format >= LedgerRules.RECONCILIATION) {
-            reconciliations.write(out);
-        }
-        if (format >= LedgerRules.HOSTING) {
-            customers.writeLastRecords(out);
-            workerMarks.write(out);
-            importedBalances.write(out);
-        }
+        sections(format).forEach(section -> section.writer.accept(out));
         if (!earnings.isEmpty()) {
             earnings.write(out);
         }
@@ -152,58 +150,8 @@ final class LedgerState {
     void read(byte[] bytes) {
         StateReader in = readWorkers(bytes);
         int format = rules.version();
-        credits.read(in);
-        if (format >= LedgerRules.KEEP_HISTORY) {
-            bestShares.read(in);
-        }
-        blocks.read(in);
-        ledger.read(in);
-        if (format >= LedgerRules.KEEP_WORK) {
-            ledger.readJoined(in);
-        }
-        splits.read(in);
-        carriedDebts.read(in);
-        payments.read(in);
-        schemes.read(in, format >= LedgerRules.KEEP_WORK);
-        lifecycle.read(in, format);
-        if (format >= LedgerRules.REVERSALS) {
-            reversals.read(in, format);
-        }
-        if (format >= LedgerRules.RESTORES) {
-            restoreStatus.read(in);
-            restoreOffsets.readOverpayments(in);
-            scripts.read(in);
-        }
-        if (format >= LedgerRules.ACCOUNTS) {
-            customers.read(in);
-            ownFees.onRestored();
-            transfers.read(in);
-            decisions.read(in);
-        }
-        if (format >= LedgerRules.REGIONS) {
-            regions.read(in);
-        }
-        if (format >= LedgerRules.FUNDS) {
-            origin.read(in);
-            backupStatus.read(in);
-            restores.read(in);
-            recovered.read(in);
-            restoreOffsets.readReports(in);
-            difficultyPins.read(in);
-            banDecisions.read(in);
-        }
-        if (format >= LedgerRules.ACCESS) {
-            credentials.read(in);
-        }
-        if (format >= LedgerRules.RECONCILIATION) {
-            reconciliations.read(in);
-        }
-        if (format >= LedgerRules.HOSTING) {
-            customers.readLastRecords(in);
-            workerMarks.read(in);
-            importedBalances.read(in);
-        }
-        if (format >= LedgerRules.REVERSALS && in.hasMore()) {
+        sections(format).forEach(section -> section.reader.accept(in));
+        if (format >= REVERSALS && in.hasMore()) {
             earnings.read(in);
         }
         in.end();
@@ -224,6 +172,11 @@ final class LedgerState {
         accounts.read(in);
         workers.read(in);
         return in;
+    }
+
+    private void readCustomers(StateReader in) {
+        customers.read(in);
+        ownFees.onRestored();
     }
 
     private boolean hasOpenRounds() {

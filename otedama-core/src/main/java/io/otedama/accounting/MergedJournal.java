@@ -7,6 +7,7 @@ import io.otedama.spi.JournalSource;
 import io.otedama.spi.MergedName;
 import io.otedama.spi.MergedRecord;
 import io.otedama.spi.PaymentNoteRecord;
+import io.otedama.spi.RecordType.Coins;
 import io.otedama.spi.RecordView;
 import io.otedama.spi.ShareRecord;
 import io.otedama.spi.WorkerRecord;
@@ -17,12 +18,12 @@ import io.otedama.spi.WorkerRecord;
  * are not.
  *
  * <pre>
- *   BOOT, JOB        unchanged, so a payout window is as long as the pool's own
- *   ACCOUNT          unchanged, because an account spans all coins
  *   FUNDS, notes     unchanged if {@linkplain #concernsAllCoins they concern all coins}
  *   SHARE            unchanged, but never marked as a block
  *   WORKER           with its registered name, or else the address that it named for this chain, if any
  *   MERGED           the wrapped record, if it belongs to this chain
+ *   other types      unchanged if they are for {@linkplain Coins#ALL all coins}; with the same jobs, a
+ *                    payout window is as long as the pool's own
  *   everything else  a MERGED record, which the ledger skips
  * </pre>
  *
@@ -33,43 +34,13 @@ public record MergedJournal(JournalSource pool, String chain, String ticker) imp
     /** Translates a record of the pool's journal into its equivalent for this chain. */
     RecordView translate(RecordView record) {
         return switch (record.type()) {
-            case BOOT, JOB, ACCOUNT -> record;
             case SHARE -> share(record);
             case WORKER -> worker(record);
             case MERGED -> {
                 MergedRecord merged = MergedRecord.of(record);
                 yield merged.chain().equals(chain) ? merged.record() : record;
             }
-            case FUNDS, PAYMENT_NOTE -> concernsAllCoins(record) ? record : foreign(record);
-            case BLOCK,
-                    SPLIT,
-                    PAYMENT_INTENT,
-                    PAYMENT_STATUS,
-                    CONFIG,
-                    CORRECTION,
-                    SNAPSHOT,
-                    JOIN,
-                    TARGET,
-                    BEST_SHARE,
-                    WEIGHING,
-                    REVERSAL,
-                    WITHDRAWAL,
-                    EARNINGS,
-                    RECEIPT,
-                    ASSIGNMENT,
-                    OVERPAYMENT,
-                    WRITE_OFF,
-                    PAYOUT_SCRIPT,
-                    TRANSFER,
-                    SETTLEMENT,
-                    REGION_BATCH,
-                    REGION_NOTE,
-                    WORKER_MARK,
-                    DIFFICULTY_PIN,
-                    BAN_DECISION,
-                    CREDENTIAL,
-                    RECONCILIATION,
-                    OPENING_BALANCES -> foreign(record);
+            default -> record.type().coins() == Coins.ALL || concernsAllCoins(record) ? record : foreign(record);
         };
     }
 
@@ -78,41 +49,7 @@ public record MergedJournal(JournalSource pool, String chain, String ticker) imp
         return switch (record.type()) {
             case FUNDS -> FundsRecord.of(record).kind() == FundsRecord.Kind.RUN_CUT;
             case PAYMENT_NOTE -> PaymentNoteRecord.of(record).isLogCut();
-            case BOOT,
-                    WORKER,
-                    JOB,
-                    SHARE,
-                    BLOCK,
-                    SPLIT,
-                    PAYMENT_INTENT,
-                    PAYMENT_STATUS,
-                    CONFIG,
-                    CORRECTION,
-                    SNAPSHOT,
-                    JOIN,
-                    MERGED,
-                    TARGET,
-                    BEST_SHARE,
-                    WEIGHING,
-                    REVERSAL,
-                    WITHDRAWAL,
-                    EARNINGS,
-                    RECEIPT,
-                    ASSIGNMENT,
-                    OVERPAYMENT,
-                    WRITE_OFF,
-                    PAYOUT_SCRIPT,
-                    ACCOUNT,
-                    TRANSFER,
-                    SETTLEMENT,
-                    REGION_BATCH,
-                    REGION_NOTE,
-                    WORKER_MARK,
-                    DIFFICULTY_PIN,
-                    BAN_DECISION,
-                    CREDENTIAL,
-                    RECONCILIATION,
-                    OPENING_BALANCES -> false;
+            default -> false;
         };
     }
 

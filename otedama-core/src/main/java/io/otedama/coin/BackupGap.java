@@ -44,7 +44,7 @@ public final class BackupGap {
 
     /** Opens a restore if the backup is stale at its first use. Call it before the first job, and before any payment. */
     public void openIfStale() {
-        for (CutRun run : primary.ask(ledger -> ledger.backupStatus().uncheckedRuns())) {
+        for (CutRun run : primary.ask(ledger -> ledger.registry().backupStatus().uncheckedRuns())) {
             long endMillis = endOf(run);
             if (isStale(Duration.ofMillis(clock.epochMillis() - endMillis))
                     && !hasMinedSince(primary.journal(), run.sequence())) {

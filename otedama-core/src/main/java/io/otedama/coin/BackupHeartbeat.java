@@ -44,7 +44,8 @@ public final class BackupHeartbeat implements AutoCloseable {
         long sequence = journal.durableSequence();
         // A new target must not be recorded before it is claimed.
         if (sequence == lastSequence
-                && gate.ask(ledger -> ledger.backupStatus().location().equals(location))) {
+                && gate.ask(
+                        ledger -> ledger.registry().backupStatus().location().equals(location))) {
             gate.write(FundsRecord.backupTarget(clock.epochMillis(), location));
         }
         lastSequence = sequence;

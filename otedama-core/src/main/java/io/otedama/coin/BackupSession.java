@@ -32,7 +32,7 @@ public final class BackupSession {
      * @throws ConfigurationException if the settings lack the journal's backup, or the journal is out of date
      */
     public static BackupSession start(JournalBackup backup, Accounting ledger, boolean canRecord, ErrorHandler errors) {
-        String recorded = ledger.backupStatus().location();
+        String recorded = ledger.registry().backupStatus().location();
         String configured = backup.location();
         if (configured.isEmpty() && JournalBackup.isTarget(recorded)) {
             throw new ConfigurationException(

@@ -438,7 +438,7 @@ public final class CoinAccounting implements BlockStatusListener, AutoCloseable 
 
     /** After a restore from the continuous backup, prepares the check for its lost blocks; {@link #startPayments} starts it. */
     public void noteCutRuns(BackupGap gap) {
-        if (gate.ask(state -> !state.backupStatus().uncheckedRuns().isEmpty())) {
+        if (gate.ask(state -> !state.registry().backupStatus().uncheckedRuns().isEmpty())) {
             cutRunBlocks = new CutRunBlocks(context, gap, lateBlocks, payouts, this::lackedRewards);
         }
     }

@@ -84,7 +84,7 @@ final class CutRunBlocks implements AutoCloseable {
         this.context = context;
         this.gate = context.gate();
         this.gap = gap;
-        this.runs = gate.ask(ledger -> ledger.backupStatus().uncheckedRuns());
+        this.runs = gate.ask(ledger -> ledger.registry().backupStatus().uncheckedRuns());
         this.lackedRewards = lackedRewards;
         this.lateBlocks = lateBlocks;
         this.payouts = payouts;
@@ -129,7 +129,8 @@ final class CutRunBlocks implements AutoCloseable {
 
     /** Until this check ends, only the note that makes the ledger an old copy clears its runs. */
     private boolean isOldCopy() {
-        return gate.ask(ledger -> ledger.backupStatus().uncheckedRuns().isEmpty());
+        return gate.ask(
+                ledger -> ledger.registry().backupStatus().uncheckedRuns().isEmpty());
     }
 
     private boolean hasScheme() {

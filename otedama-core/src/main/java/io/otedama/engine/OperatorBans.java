@@ -37,7 +37,8 @@ final class OperatorBans {
         this.isJournaled = isCopied && gate.ask(Accounting::tracksFunds);
 
         long applied = guard.lastDecision();
-        for (var decision : gate.ask(accounting -> accounting.banDecisions().after(applied))) {
+        for (var decision :
+                gate.ask(accounting -> accounting.registry().banDecisions().after(applied))) {
             guard.applyDecision(decision.sequence(), decision.network(), decision.ban());
         }
     }

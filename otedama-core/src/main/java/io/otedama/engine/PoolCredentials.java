@@ -23,7 +23,7 @@ final class PoolCredentials implements SharedCredentials {
     PoolCredentials(ShareJournal journal, BooksGate gate, PoolClock clock) {
         this.gate = gate;
         this.clock = clock;
-        this.book = gate.ask(Accounting::credentials);
+        this.book = gate.ask(Accounting::registry).credentials();
         // A pool that has left its cluster may found another, which must know of the revocations in between.
         boolean isShared = !book.entries().values().stream().allMatch(Entry::listsContacts)
                 || (journal.isReplicated() && gate.ask(Accounting::tracksAccess));

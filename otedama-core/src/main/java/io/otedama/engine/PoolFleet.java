@@ -32,7 +32,7 @@ final class PoolFleet implements Fleet {
         }
         SharePipeline pipeline = accounting.pipeline();
         watch.allowForOverload(() -> pipeline.isFull() || pipeline.refusals().isFilterFull());
-        watch.recall(ledger.ask(state -> state.workerMarks().all()), accounting.previousRunMillis());
+        watch.recall(ledger.ask(state -> state.registry().workerMarks().all()), accounting.previousRunMillis());
     }
 
     /** Lets the journal flush the records together. */

@@ -27,7 +27,7 @@ final class WorkerPins {
         this.clock = clock;
         this.isJournaled = gate.ask(Accounting::tracksFunds);
         workers.fixDifficulties(
-                gate.ask(accounting -> accounting.difficultyPins().all()));
+                gate.ask(accounting -> accounting.registry().difficultyPins().all()));
     }
 
     Map<String, Difficulty> all() {

@@ -138,7 +138,7 @@ public final class FeedEntries implements PostingListener {
     }
 
     private static Kind kind(RecordView record) {
-        return switch (record.type()) {
+        return switch (record.type().money()) {
             case BLOCK ->
                 switch (BlockRecord.of(record).status()) {
                     case FOUND, IN_CHAIN -> Kind.BLOCK;
@@ -163,26 +163,7 @@ public final class FeedEntries implements PostingListener {
             case JOIN -> Kind.ACCOUNT_MERGE;
             case TRANSFER -> Kind.TRANSFER;
             case SETTLEMENT -> Kind.SETTLEMENT;
-            case CORRECTION, RECONCILIATION, OPENING_BALANCES -> Kind.CORRECTION;
-            // These have no kind of their own in the feed.
-            case BOOT,
-                    WORKER,
-                    JOB,
-                    SHARE,
-                    SPLIT,
-                    SNAPSHOT,
-                    PAYMENT_NOTE,
-                    MERGED,
-                    TARGET,
-                    BEST_SHARE,
-                    PAYOUT_SCRIPT,
-                    ACCOUNT,
-                    REGION_BATCH,
-                    REGION_NOTE,
-                    WORKER_MARK,
-                    DIFFICULTY_PIN,
-                    BAN_DECISION,
-                    CREDENTIAL -> Kind.CORRECTION;
+            case CORRECTION, RECONCILIATION, OPENING_BALANCES, NONE -> Kind.CORRECTION;
         };
     }
 
@@ -209,38 +190,7 @@ public final class FeedEntries implements PostingListener {
                         : funds.block().toString();
                 yield new RecordSubject(reference, 0, funds.reason());
             }
-            case BOOT,
-                    WORKER,
-                    JOB,
-                    SHARE,
-                    BLOCK,
-                    SPLIT,
-                    PAYMENT_STATUS,
-                    CONFIG,
-                    SNAPSHOT,
-                    JOIN,
-                    PAYMENT_NOTE,
-                    MERGED,
-                    TARGET,
-                    BEST_SHARE,
-                    WEIGHING,
-                    REVERSAL,
-                    EARNINGS,
-                    RECEIPT,
-                    ASSIGNMENT,
-                    OVERPAYMENT,
-                    WRITE_OFF,
-                    PAYOUT_SCRIPT,
-                    ACCOUNT,
-                    SETTLEMENT,
-                    REGION_BATCH,
-                    REGION_NOTE,
-                    WORKER_MARK,
-                    DIFFICULTY_PIN,
-                    BAN_DECISION,
-                    CREDENTIAL,
-                    RECONCILIATION,
-                    OPENING_BALANCES -> RecordSubject.of(record, accounting);
+            default -> RecordSubject.of(record, accounting);
         };
     }
 }

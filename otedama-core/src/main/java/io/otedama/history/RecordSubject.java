@@ -27,7 +27,7 @@ record RecordSubject(String reference, long number, String reason) {
 
     /** Describes a record that the ledger has just applied, and that caused postings. */
     static RecordSubject of(RecordView record, Accounting accounting) {
-        return switch (record.type()) {
+        return switch (record.type().money()) {
             case BLOCK -> {
                 BlockRecord block = BlockRecord.of(record);
                 yield new RecordSubject(block.hash().toString(), block.height(), "");
@@ -61,32 +61,7 @@ record RecordSubject(String reference, long number, String reason) {
             case FUNDS -> ofReason(FundsRecord.of(record).reason());
             case RECONCILIATION -> ofReason("reconciliation after a restore");
             case OPENING_BALANCES -> ofReason("imported opening balance");
-            case BOOT,
-                    WORKER,
-                    JOB,
-                    SHARE,
-                    SPLIT,
-                    PAYMENT_INTENT,
-                    CONFIG,
-                    SNAPSHOT,
-                    PAYMENT_NOTE,
-                    MERGED,
-                    TARGET,
-                    BEST_SHARE,
-                    WEIGHING,
-                    EARNINGS,
-                    OVERPAYMENT,
-                    WRITE_OFF,
-                    PAYOUT_SCRIPT,
-                    ACCOUNT,
-                    TRANSFER,
-                    SETTLEMENT,
-                    REGION_BATCH,
-                    REGION_NOTE,
-                    WORKER_MARK,
-                    DIFFICULTY_PIN,
-                    BAN_DECISION,
-                    CREDENTIAL -> NONE;
+            case PAYMENT_INTENT, CONFIG, WEIGHING, EARNINGS, OVERPAYMENT, WRITE_OFF, TRANSFER, SETTLEMENT, NONE -> NONE;
         };
     }
 

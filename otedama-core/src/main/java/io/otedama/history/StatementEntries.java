@@ -98,7 +98,7 @@ public final class StatementEntries implements PostingListener {
             case OVERPAYMENT -> Map.of(EntryKind.CORRECTION, change.unpaid);
             case LOST_INCOME -> Map.of(EntryKind.LOST_INCOME, change.unpaid);
             case RECORD ->
-                switch (record.type()) {
+                switch (record.type().money()) {
                     case BLOCK ->
                         Map.of(
                                 EntryKind.BLOCK,
@@ -126,30 +126,8 @@ public final class StatementEntries implements PostingListener {
                     case RECONCILIATION -> Map.of(EntryKind.CORRECTION, change.unpaid);
                     case OPENING_BALANCES -> Map.of(EntryKind.IMPORTED_BALANCE, change.unpaid);
                     // These have no kind of their own in a statement.
-                    case BOOT,
-                            WORKER,
-                            JOB,
-                            SHARE,
-                            SPLIT,
-                            PAYMENT_INTENT,
-                            SNAPSHOT,
-                            JOIN,
-                            PAYMENT_NOTE,
-                            MERGED,
-                            TARGET,
-                            BEST_SHARE,
-                            WEIGHING,
-                            EARNINGS,
-                            OVERPAYMENT,
-                            WRITE_OFF,
-                            PAYOUT_SCRIPT,
-                            ACCOUNT,
-                            REGION_BATCH,
-                            REGION_NOTE,
-                            WORKER_MARK,
-                            DIFFICULTY_PIN,
-                            BAN_DECISION,
-                            CREDENTIAL -> Map.of(EntryKind.CORRECTION, change.unpaid);
+                    case PAYMENT_INTENT, JOIN, WEIGHING, EARNINGS, OVERPAYMENT, WRITE_OFF, NONE ->
+                        Map.of(EntryKind.CORRECTION, change.unpaid);
                 };
         };
     }

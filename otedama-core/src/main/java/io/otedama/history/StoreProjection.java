@@ -117,38 +117,7 @@ public final class StoreProjection {
             case WORKER -> addWorker(record);
             case ACCOUNT -> addCustomer(record);
             case TRANSFER, CORRECTION -> transfers.addAll(TransferRows.of(record, accounting, caused));
-            case BOOT,
-                    JOB,
-                    BLOCK,
-                    SPLIT,
-                    PAYMENT_INTENT,
-                    PAYMENT_STATUS,
-                    CONFIG,
-                    SNAPSHOT,
-                    JOIN,
-                    PAYMENT_NOTE,
-                    MERGED,
-                    TARGET,
-                    BEST_SHARE,
-                    WEIGHING,
-                    REVERSAL,
-                    WITHDRAWAL,
-                    EARNINGS,
-                    RECEIPT,
-                    ASSIGNMENT,
-                    OVERPAYMENT,
-                    WRITE_OFF,
-                    PAYOUT_SCRIPT,
-                    SETTLEMENT,
-                    REGION_BATCH,
-                    REGION_NOTE,
-                    FUNDS,
-                    WORKER_MARK,
-                    DIFFICULTY_PIN,
-                    BAN_DECISION,
-                    CREDENTIAL,
-                    RECONCILIATION,
-                    OPENING_BALANCES -> {}
+            default -> {}
         }
         if (record.type() != RecordType.SHARE) {
             batchSize++;
@@ -163,22 +132,13 @@ public final class StoreProjection {
 
     /** Returns the statement entries that the record caused. */
     private List<StoredEntry> applyToLedger(RecordView record) {
-        switch (record.type()) {
+        switch (record.type().money()) {
             case BLOCK -> blocks.apply(record);
             case PAYMENT_INTENT, PAYMENT_STATUS -> payments.apply(record);
-            case BOOT,
-                    WORKER,
-                    JOB,
-                    SHARE,
-                    SPLIT,
-                    CONFIG,
+            // The rows of balances and statements follow from the postings.
+            case CONFIG,
                     CORRECTION,
-                    SNAPSHOT,
                     JOIN,
-                    PAYMENT_NOTE,
-                    MERGED,
-                    TARGET,
-                    BEST_SHARE,
                     WEIGHING,
                     REVERSAL,
                     WITHDRAWAL,
@@ -187,19 +147,12 @@ public final class StoreProjection {
                     ASSIGNMENT,
                     OVERPAYMENT,
                     WRITE_OFF,
-                    PAYOUT_SCRIPT,
-                    ACCOUNT,
                     TRANSFER,
                     SETTLEMENT,
-                    REGION_BATCH,
-                    REGION_NOTE,
                     FUNDS,
-                    WORKER_MARK,
-                    DIFFICULTY_PIN,
-                    BAN_DECISION,
-                    CREDENTIAL,
                     RECONCILIATION,
-                    OPENING_BALANCES -> accounting.apply(record);
+                    OPENING_BALANCES,
+                    NONE -> accounting.apply(record);
         }
         rounds.apply(record);
         uptime.apply(record, accounting);

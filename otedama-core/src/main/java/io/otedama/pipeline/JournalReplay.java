@@ -126,6 +126,7 @@ public final class JournalReplay {
                     && accounting.workers().account(worker.id())
                             == accounting.workers().account(id)) {
                 accounting
+                        .registry()
                         .bestShares()
                         .of(id)
                         .forEach(best -> worker.statistics().bestShare(best.difficulty(), best.epochMillis()));

@@ -2,6 +2,8 @@ package io.otedama.registry;
 
 import io.otedama.ledger.StateReader;
 import io.otedama.ledger.StateWriter;
+import io.otedama.spi.FundsRecord;
+import io.otedama.spi.PaymentNoteRecord;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,16 +20,19 @@ public final class BackupStatus {
     private final List<CutRun> unchecked = new ArrayList<>();
     private String location = "";
 
-    public void onTarget(String newLocation) {
-        location = newLocation;
+    void apply(FundsRecord record, long bootNumber) {
+        switch (record.kind()) {
+            case BACKUP_TARGET -> location = record.reason();
+            case RUN_CUT -> unchecked.add(new CutRun(bootNumber, record.sequence()));
+            case CUT_RUNS_CHECKED -> unchecked.clear();
+            default -> {}
+        }
     }
 
-    public void onResumed(CutRun run) {
-        unchecked.add(run);
-    }
-
-    public void onChecked() {
-        unchecked.clear();
+    void apply(PaymentNoteRecord note) {
+        if (note.isLogCut()) { // Its lost blocks may have been paid out already, so nobody searches for them.
+            unchecked.clear();
+        }
     }
 
     /** Returns the latest {@link io.otedama.spi.JournalBackup#location}; empty if none was ever set. */

@@ -27,7 +27,7 @@ public final class BanDecisions {
     public record Decision(
             long sequence, String network, @Nullable Ban ban) {}
 
-    public void apply(BanDecisionRecord record) {
+    void apply(BanDecisionRecord record) {
         add(new Decision(record.sequence(), record.network(), record.ban().orElse(null)));
     }
 

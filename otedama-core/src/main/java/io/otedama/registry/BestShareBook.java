@@ -29,7 +29,7 @@ public final class BestShareBook {
         }
     }
 
-    public void add(RecordView view) {
+    void add(RecordView view) {
         record.wrap(view);
         Share newest = new Share(record.difficulty(), record.epochMillis());
         List<Share> previous = of(record.workerId());

@@ -17,7 +17,7 @@ public final class DifficultyPins {
 
     private final Map<String, Difficulty> byWorker = RecentMap.byAge(MAX_PINS);
 
-    public void apply(DifficultyPinRecord record) {
+    void apply(DifficultyPinRecord record) {
         byWorker.remove(record.worker());
         record.difficulty().ifPresent(difficulty -> byWorker.put(record.worker(), difficulty));
     }

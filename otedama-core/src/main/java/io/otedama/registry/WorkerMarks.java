@@ -24,7 +24,7 @@ public final class WorkerMarks {
     /** Kept apart, so that they displace no dismissal. */
     private final Map<String, WorkerMark> healthy = RecentMap.byAge(MAX_HEALTHY);
 
-    public void apply(WorkerMark mark) {
+    void apply(WorkerMark mark) {
         byWorker.remove(mark.worker());
         healthy.remove(mark.worker());
         if (!mark.isClear()) {

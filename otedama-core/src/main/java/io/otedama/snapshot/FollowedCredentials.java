@@ -52,6 +52,7 @@ public final class FollowedCredentials implements SharedCredentials {
         nextSequence = newest.map(snapshot -> snapshot.sequence() + 1).orElseGet(journal::firstSequence);
         return newest.map(snapshot -> LedgerReplay.from(journal, snapshot.state())
                         .accounting()
+                        .registry()
                         .credentials())
                 .orElseGet(CredentialBook::new);
     }

@@ -194,7 +194,7 @@ class MergedNamedPayoutsTest {
 
             assertThat(SuspendedTransfers.isSuspended(added.books())).isFalse();
             assertThat(added.books().restoreStatus().isUnreconciled()).isFalse();
-            assertThat(added.books().backupStatus().uncheckedRuns()).isEmpty();
+            assertThat(added.books().registry().backupStatus().uncheckedRuns()).isEmpty();
         }
     }
 

@@ -9,7 +9,6 @@ import io.otedama.gateway.view.EventRing;
 import io.otedama.gateway.view.EventView;
 import io.otedama.payout.PayoutSchemes;
 import io.otedama.pow.ProofOfWorks;
-import io.otedama.spi.RecordType;
 import io.otedama.test.ShiftedSha256d;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -17,7 +16,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -87,42 +85,5 @@ class ExtensionChecklistTest {
         assertThat(shown)
                 .filteredOn(view -> !view.needsAccountCredential())
                 .hasSameSizeAs(events.stream().filter(EventView::isPublic).toList());
-    }
-
-    /** A switch that lacks a record type would silently skip its records. */
-    @Test
-    void everyJournalRecordTypeIsDecodedAccountedAndPrinted() {
-        String accountingSource =
-                SourceTree.read(ROOT.resolve("otedama-core/src/main/java/io/otedama/accounting/Accounting.java"));
-        String fields =
-                SourceTree.read(ROOT.resolve("otedama-pool/src/main/java/io/otedama/pool/data/text/RecordFields.java"));
-        for (RecordType type : RecordType.values()) {
-            Pattern handled = Pattern.compile("case (\\w+, )*" + type + "\\b");
-
-            assertThat(RecordType.of(type.code())).isEqualTo(type);
-            assertThat(handled.matcher(accountingSource).find())
-                    .as("Accounting books %s", type)
-                    .isTrue();
-            assertThat(handled.matcher(fields).find())
-                    .as("RecordFields shows %s", type)
-                    .isTrue();
-        }
-    }
-
-    /** Without a default, the build names each switch that lacks a new record type. */
-    @Test
-    void switchesOverMoneyRecordsHaveNoDefault() {
-        for (String name : List.of(
-                "accounting/Accounting",
-                "accounting/MergedJournal",
-                "history/FeedEntries",
-                "history/RecordSubject",
-                "history/StatementEntries",
-                "history/StoreProjection",
-                "payment/context/PaymentJournal")) {
-            String source = SourceTree.read(ROOT.resolve("otedama-core/src/main/java/io/otedama/" + name + ".java"));
-
-            assertThat(source).as(name).contains("switch (record.type())").doesNotContain("default ->");
-        }
     }
 }

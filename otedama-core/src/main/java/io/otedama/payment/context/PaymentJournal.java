@@ -22,6 +22,7 @@ import io.otedama.spi.RecordView;
 import io.otedama.spi.TxOutPoint;
 import io.otedama.spi.WorkerRecord;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -160,7 +161,6 @@ public final class PaymentJournal {
      */
     Map<String, Integer> firstPayableHeights() {
         Map<String, Integer> heights = new HashMap<>();
-        WorkerRecord worker = new WorkerRecord();
         int miningHeight = 0;
         int firstSheetHeight = Integer.MAX_VALUE;
         try (JournalCursor cursor = journal.readWithoutShares(journal.firstSequence())) {
@@ -168,57 +168,14 @@ public final class PaymentJournal {
                 RecordView record = cursor.record();
                 switch (record.type()) {
                     case JOB -> miningHeight = isJob(record) ? job.height() : miningHeight;
-                    case WORKER ->
-                        heights.merge(((WorkerRecord) worker.wrap(record)).account(), miningHeight + 1, Math::min);
-                    case CORRECTION -> heights.merge(CorrectionRecord.of(record).to(), miningHeight, Math::min);
-                    case CONFIG -> heights.merge(ConfigRecord.of(record).donationAccount(), miningHeight, Math::min);
-                    case ACCOUNT -> {
-                        for (String address :
-                                payoutAddresses(AccountRecord.of(record).account())) {
-                            heights.merge(address, miningHeight, Math::min);
-                        }
-                    }
-                    case FUNDS -> {
-                        for (String account : FundsRecord.of(record).amounts().keySet()) {
-                            heights.merge(account, miningHeight, Math::min);
-                        }
-                    }
-                    case OPENING_BALANCES -> {
-                        for (OpeningBalancesRecord.Credit credit :
-                                OpeningBalancesRecord.of(record).credits()) {
-                            heights.merge(credit.account(), miningHeight, Math::min);
-                        }
-                    }
+                    case WORKER -> heights.merge(WorkerRecord.of(record).account(), miningHeight + 1, Math::min);
                     case RECONCILIATION -> firstSheetHeight = Math.min(firstSheetHeight, miningHeight);
                     case JOIN -> heights.put(JoinRecord.of(record).to(), 0);
-                    case BOOT,
-                            SHARE,
-                            BLOCK,
-                            SPLIT,
-                            PAYMENT_INTENT,
-                            PAYMENT_STATUS,
-                            SNAPSHOT,
-                            PAYMENT_NOTE,
-                            MERGED,
-                            TARGET,
-                            BEST_SHARE,
-                            WEIGHING,
-                            REVERSAL,
-                            WITHDRAWAL,
-                            EARNINGS,
-                            RECEIPT,
-                            ASSIGNMENT,
-                            OVERPAYMENT,
-                            WRITE_OFF,
-                            PAYOUT_SCRIPT,
-                            TRANSFER,
-                            SETTLEMENT,
-                            REGION_BATCH,
-                            REGION_NOTE,
-                            WORKER_MARK,
-                            DIFFICULTY_PIN,
-                            BAN_DECISION,
-                            CREDENTIAL -> {}
+                    default -> {
+                        for (String payee : newPayees(record)) {
+                            heights.merge(payee, miningHeight, Math::min);
+                        }
+                    }
                 }
             }
         }
@@ -226,6 +183,29 @@ public final class PaymentJournal {
         int ceiling = firstSheetHeight;
         heights.replaceAll((name, height) -> Math.min(height, ceiling));
         return heights;
+    }
+
+    /** Returns the accounts and addresses that a record can make payable although they have never logged in. */
+    private static Collection<String> newPayees(RecordView record) {
+        return switch (record.type().money()) {
+            case CORRECTION -> List.of(CorrectionRecord.of(record).to());
+            case CONFIG -> List.of(ConfigRecord.of(record).donationAccount());
+            case FUNDS -> FundsRecord.of(record).amounts().keySet();
+            case OPENING_BALANCES ->
+                OpeningBalancesRecord.of(record).credits().stream()
+                        .map(OpeningBalancesRecord.Credit::account)
+                        .toList();
+            case NONE ->
+                record.type() == RecordType.ACCOUNT
+                        ? payoutAddresses(AccountRecord.of(record).account())
+                        : List.of();
+            // These divide income by work, which needs a login.
+            case BLOCK, WEIGHING, REVERSAL, EARNINGS, RECEIPT, ASSIGNMENT, WRITE_OFF -> List.of();
+            // These pay balances out.
+            case PAYMENT_INTENT, PAYMENT_STATUS, OVERPAYMENT, WITHDRAWAL, TRANSFER, SETTLEMENT -> List.of();
+            // These have their own rules in firstPayableHeights.
+            case RECONCILIATION, JOIN -> List.of();
+        };
     }
 
     private static List<String> payoutAddresses(RegisteredAccount account) {

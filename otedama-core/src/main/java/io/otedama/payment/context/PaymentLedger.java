@@ -351,7 +351,8 @@ public final class PaymentLedger {
 
     /** Whether the ledger was restored from its continuous backup, and still counts as complete without a check. */
     public boolean hasUncheckedRuns() {
-        return query(accounting -> !accounting.backupStatus().uncheckedRuns().isEmpty());
+        return query(accounting ->
+                !accounting.registry().backupStatus().uncheckedRuns().isEmpty());
     }
 
     /** Makes the ledgers of all coins old copies. */
