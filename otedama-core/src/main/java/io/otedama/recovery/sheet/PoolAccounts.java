@@ -1,6 +1,7 @@
 package io.otedama.recovery.sheet;
 
 import io.otedama.Withdrawal;
+import io.otedama.ledger.AccountTable;
 import java.util.List;
 
 /** The pool's own accounts that can have a row on a sheet. */
@@ -12,4 +13,9 @@ final class PoolAccounts {
     static final List<String> ALL = List.of(RESERVE, "pool:rounding", FEE);
 
     private PoolAccounts() {}
+
+    /** Includes {@code pool:settled}, which has no row, but from which a withdrawal can be booked. */
+    static boolean contains(String account) {
+        return ALL.contains(account) || account.equals(AccountTable.SETTLED);
+    }
 }

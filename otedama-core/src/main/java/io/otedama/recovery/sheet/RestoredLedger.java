@@ -144,11 +144,6 @@ final class RestoredLedger {
         return "R" + boundaryMillis + "-" + (approvals + 1);
     }
 
-    /** Returns what an account had from before the boundary, less what the earlier sheets found it paid. */
-    long position(String account) {
-        return positions.getOrDefault(account, 0L) + (approvals == 0 ? restored.getOrDefault(account, 0L) : 0);
-    }
-
     /** Returns whether an address has earnings of its own, and is not only where a named account is paid. */
     boolean earnsItself(String address) {
         return logins.contains(address) || own.getOrDefault(address, 0L) > 0;

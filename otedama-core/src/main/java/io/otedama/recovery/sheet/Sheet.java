@@ -55,8 +55,9 @@ final class Sheet {
         payments = new SheetPayments(period.sends, ledger, edits, addresses, findings);
         ExpectedParts expected = new ExpectedParts(coin, miners);
         Map<String, Long> alreadyPaid = BookedIncome.alreadyPaid(coin, period.income, expected, findings);
-        rows = new SheetRows(
-                ledger, edits, payments.paid, alreadyPaid, period.income.total(), expected.of(period.income));
+        Proposal.Expected parts = expected.of(period.income);
+        List<SheetAccount> accounts = SheetRows.accounts(ledger, edits, payments.paid, alreadyPaid, parts);
+        rows = new SheetRows(accounts, period.income.total(), parts, ledger.paysPerShare);
         wallet = period.wallet == null
                 ? null
                 : new WalletBalance(period.wallet.funds(), period.wallet.difference() + Proposal.sum(payments.paid));
@@ -75,11 +76,9 @@ final class Sheet {
                     + coin.format(income) + ". Correct them, or leave the difference to the pool: set the part of "
                     + PoolAccounts.FEE + " to " + coin.format(feePart + income - parts) + ".");
         }
-        for (Row row : rows.rows) {
-            if (!SheetRows.isPoolAccount(row.account()) && row.part() < rows.leastPart(row.account())) {
-                findings.problem("The part of " + row.account() + " would leave it a negative balance. Set it to at"
-                        + " least " + coin.format(rows.leastPart(row.account())) + ".");
-            }
+        for (SheetAccount account : rows.overdrawn) {
+            findings.problem("The part of " + account.name() + " would leave it a negative balance. Set it to at"
+                    + " least " + coin.format(account.leastPart()) + ".");
         }
         if (ledger.hasLateWork && !ledger.edited.isEmpty() && !edits.parts.containsKey(PoolAccounts.FEE)) {
             findings.problem("On an earlier sheet you changed the parts of " + ledger.edited.size()

@@ -12,7 +12,8 @@
  *     SheetEdits       what the operator knows
  *     SheetPayments    each transaction's kind, and whose money it paid
  *     Proposal         the pure function that divides the lost income
- *     Sheet            the rows, and the SheetApproval that books them
+ *     SheetRows        each SheetAccount's part of it, less what the earlier sheets gave
+ *     Sheet            the checks of the rows, and the SheetApproval that books them
  *
  *   SheetApproval -> ReconciliationRecord parts -> accounting.Reconciliations   credits, whole or not at all
  *                                               -> payment.repair.ApprovedBookings   then debits
