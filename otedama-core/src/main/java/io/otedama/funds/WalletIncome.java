@@ -1,0 +1,92 @@
+package io.otedama.funds;
+
+import io.otedama.accounting.Accounting;
+import io.otedama.accounting.EarningsAccount;
+import io.otedama.ledger.BlockBook;
+import io.otedama.payment.WalletFunds;
+import io.otedama.spi.BlockRecord;
+import io.otedama.spi.Wallet;
+import io.otedama.spi.WalletReceipt;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+
+/**
+ * The pool's recent income as its wallet lists it. The wallet and the ledger each count a receipt from a different moment on.
+ * Immutable.
+ *
+ * @param rewards the block rewards that the ledger has or is going to recover; empty if the wallet cannot list rewards
+ * @param earnings what upstream pools have paid
+ * @param walletMaturity the confirmations from which a coinbase is part of the wallet's funds
+ */
+record WalletIncome(Optional<List<WalletReceipt>> rewards, List<WalletReceipt> earnings, int walletMaturity) {
+    /** What identifies this ledger's receipts. It is copied, because the ledger's thread must not wait for a wallet. */
+    private record Scope(int checkedHeight, long firstBoot, long currentBoot, Set<String> earningsAddresses) {
+        static Scope of(Accounting accounting) {
+            return new Scope(
+                    accounting.recoveredRewards().checkedHeight(),
+                    accounting.origin().firstBoot(),
+                    accounting.bootNumber(),
+                    accounting.earnings().accounts().stream()
+                            .map(EarningsAccount::address)
+                            .collect(Collectors.toSet()));
+        }
+
+        /** Returns whether a reward whose block the ledger lacks is one for {@link RewardScan} to recover. */
+        boolean isRecoverable(WalletReceipt reward, AuditedCoin coin, Wallet wallet) {
+            return reward.height() >= checkedHeight
+                    && !earningsAddresses.contains(reward.address())
+                    && BootNumbers.find(coin, wallet, reward, currentBoot).orElse(-1) >= firstBoot;
+        }
+    }
+
+    static WalletIncome read(AuditedCoin coin, Wallet wallet) {
+        int tip = coin.tipHeight().getAsInt();
+        Scope scope = coin.ledger().ask(Scope::of);
+        int depth = tip == 0 ? Integer.MAX_VALUE : RewardScan.depth(tip, scope.checkedHeight);
+        return new WalletIncome(
+                wallet.rewards(depth).map(all -> ownRewards(all, scope, coin, wallet)),
+                scope.earningsAddresses.isEmpty() ? List.of() : wallet.receipts(scope.earningsAddresses, depth),
+                coin.walletMaturity());
+    }
+
+    private static List<WalletReceipt> ownRewards(
+            List<WalletReceipt> all, Scope scope, AuditedCoin coin, Wallet wallet) {
+        Set<WalletReceipt> inLedger = coin.ledger()
+                .ask(accounting -> all.stream()
+                        .filter(reward -> accounting.blocks().find(reward.block()) != null)
+                        .collect(Collectors.toSet()));
+        return all.stream()
+                .filter(reward -> inLedger.contains(reward) || scope.isRecoverable(reward, coin, wallet))
+                .toList();
+    }
+
+    /**
+     * Returns the base units that are in the wallet's funds but in no mature balance, less the rewards of which the reverse is
+     * true. Without a list of rewards, it relies on {@link Liabilities#early}. Call on the ledger's thread.
+     */
+    long uncredited(Accounting accounting, Liabilities owed) {
+        long ofRewards = rewards.map(
+                        own -> sum(own, this::isInFunds) - sum(own, reward -> isCredited(reward, accounting)))
+                .orElse(owed.early());
+        long ofEarnings = sum(earnings, paid -> isInFunds(paid) && WalletFunds.isUnbookedEarning(accounting, paid));
+        return ofRewards + ofEarnings;
+    }
+
+    private boolean isInFunds(WalletReceipt receipt) {
+        return !receipt.coinbase() || receipt.confirmations() >= walletMaturity;
+    }
+
+    private static boolean isCredited(WalletReceipt reward, Accounting accounting) {
+        BlockBook.Entry block = accounting.blocks().find(reward.block());
+        return block == null
+                ? accounting.recoveredRewards().isKnown(reward.block())
+                : block.status() == BlockRecord.Status.MATURE;
+    }
+
+    private static long sum(List<WalletReceipt> receipts, Predicate<WalletReceipt> filter) {
+        return receipts.stream().filter(filter).mapToLong(WalletReceipt::amount).sum();
+    }
+}
