@@ -3,6 +3,7 @@ package io.otedama.pool;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.otedama.gateway.Gateway;
+import io.otedama.health.HealthCode;
 import io.otedama.pool.console.CommandOutput;
 import io.otedama.pool.console.StopSignal;
 import io.otedama.pool.testkit.SettingsProbe;
@@ -100,6 +101,16 @@ class PromisedListsTest {
     /** The probe sets one key at a time, so it cannot see this. {@code NotifySettingsTest} holds the product to it. */
     private static String inheritance(String key) {
         return key.equals("notify[].workerSilence") ? ", or to accounts.workerSilence if that is set" : "";
+    }
+
+    @Test
+    void everyPromisedHealthCodeStillReachesItsTopics() {
+        SortedSet<String> facts = new TreeSet<>();
+        for (HealthCode code : HealthCode.values()) {
+            code.topics().forEach(topic -> facts.add(code + " notifies " + topic));
+        }
+        new PromisedList("health-codes.txt", "Health codes, and the notification topics that receive them")
+                .check(facts);
     }
 
     private static JsonNode openApiDocument() throws IOException {
