@@ -44,14 +44,15 @@ public record Trouble(
         return status == Status.DOWN ? HealthCode.COMPONENT_DOWN.name() : HealthCode.COMPONENT_DEGRADED.name();
     }
 
-    /** Groups the components' problems by cause, most severe first. */
+    /** Merges the components' reports of the same issue, most severe first. */
     static List<Trouble> of(List<ComponentHealth> components) {
-        Map<String, Trouble> byCause = new LinkedHashMap<>();
+        Map<String, Trouble> byIssue = new LinkedHashMap<>();
         for (ComponentHealth component : components) {
             problemsOf(component.component(), component)
-                    .forEach(problem -> byCause.merge(problem.cause, problem, Trouble::mergedWith));
+                    .forEach(problem -> byIssue.merge(
+                            HealthCode.identity(problem.code, problem.cause), problem, Trouble::mergedWith));
         }
-        return byCause.values().stream()
+        return byIssue.values().stream()
                 .sorted(Comparator.comparing(Trouble::status).reversed())
                 .toList();
     }

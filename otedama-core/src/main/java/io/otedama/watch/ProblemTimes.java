@@ -1,12 +1,13 @@
 package io.otedama.watch;
 
+import io.otedama.health.HealthCode;
 import io.otedama.spi.ComponentHealth;
 import io.otedama.spi.ComponentHealth.Status;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Tracks when each health problem began, per component and cause. Thread-safe. */
+/** Tracks when each health problem began, per component and issue. Thread-safe. */
 public final class ProblemTimes {
     private Map<String, Long> startTimes = Map.of();
 
@@ -33,7 +34,8 @@ public final class ProblemTimes {
                         return withStampedParts;
                     }
                     long startMillis = ongoing.computeIfAbsent(
-                            name + ": " + health.cause(), problem -> startTimes.getOrDefault(problem, nowMillis));
+                            name + ": " + HealthCode.identity(health.code(), health.cause()),
+                            problem -> startTimes.getOrDefault(problem, nowMillis));
                     return withStampedParts.with(ComponentHealth.SINCE, startMillis);
                 })
                 .toList();

@@ -161,7 +161,7 @@ public final class OutcomeChecks implements AutoCloseable {
         report = next;
         for (int i = 0; i < previous.size(); i++) {
             ComponentHealth check = next.health().parts().get(i);
-            if (check.cause().equals(previous.get(i).cause())) {
+            if (check.code().equals(previous.get(i).code())) {
                 continue;
             }
             if (check.status() == ComponentHealth.Status.UP) {

@@ -60,7 +60,7 @@ public record OutcomeReport(
     /** Returns the health of these checks together with one that runs on its own schedule. */
     public ComponentHealth healthWith(ComponentHealth check) {
         ComponentHealth combined = health.with(check);
-        return health.cause().isEmpty() ? healthOf(combined.parts()) : combined;
+        return health.code().isEmpty() ? healthOf(combined.parts()) : combined;
     }
 
     /** Returns a copy of this report, marked as outdated because a later evaluation failed. */

@@ -12,6 +12,8 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -28,9 +30,6 @@ final class HealthNotifications {
     /** After a start, the outcome checks need this long to gather the evidence for an issue again. */
     private static final Duration OUTCOME_GRACE_PERIOD = Duration.ofMinutes(20);
 
-    private static final String OUTCOMES = "outcomes";
-    private static final String REGION_PREFIX = "region ";
-
     private final Outbox outbox;
     private final long startMillis;
     private final Map<String, Long> unhealthySince = new HashMap<>();
@@ -38,68 +37,79 @@ final class HealthNotifications {
     /** Kept until the component recovers, so that alternating causes are not reported repeatedly. */
     private final List<ReportedIssue> reported = new ArrayList<>();
 
-    /** A health issue that recipients were already notified of. */
-    record ReportedIssue(String component, String cause, long atMillis) {}
-
     HealthNotifications(Outbox outbox, long nowMillis) {
         this.outbox = outbox;
         this.startMillis = nowMillis;
         reported.addAll(outbox.reportedIssues());
-        reported.removeIf(entry -> nowMillis - entry.atMillis > MAX_REPORT_AGE.toMillis());
     }
 
     List<Notification> check(PoolHealth health, long nowMillis) {
-        return check(health, health.troubles(), nowMillis);
+        return check(health, CurrentIssue.allOf(health), nowMillis);
     }
 
     /**
-     * @param ownIssues the issues in {@code health} that no other cluster node reports
+     * @param issues the issues in {@code health} that no other cluster node reports
      */
-    List<Notification> check(PoolHealth health, List<Trouble> ownIssues, long nowMillis) {
-        List<Trouble> issues =
-                ownIssues.stream().flatMap(issue -> perServer(issue, health)).toList();
+    List<Notification> check(PoolHealth health, List<CurrentIssue> issues, long nowMillis) {
         List<Notification> notifications = new ArrayList<>();
         unhealthySince
                 .keySet()
-                .retainAll(issues.stream().map(Trouble::component).toList());
-        for (Trouble issue : issues) {
-            long since = unhealthySince.computeIfAbsent(issue.component(), first -> nowMillis);
-            if (nowMillis - since >= GRACE_PERIOD.toMillis()
-                    && !causesOf(issue.component()).contains(issue.cause())) {
-                reported.add(new ReportedIssue(issue.component(), issue.cause(), nowMillis));
+                .retainAll(issues.stream().map(HealthNotifications::pathOf).toList());
+        for (CurrentIssue issue : issues) {
+            long since = unhealthySince.computeIfAbsent(pathOf(issue), first -> nowMillis);
+            if (nowMillis - since >= GRACE_PERIOD.toMillis() && !isReported(issue)) {
+                reported.removeIf(entry -> entry.component().equals(issue.component()) && entry.continuesAs(issue));
+                reported.add(ReportedIssue.of(issue, nowMillis));
                 notifications.add(issueNotification(issue, nowMillis));
             }
         }
         for (String name :
                 reported.stream().map(ReportedIssue::component).distinct().toList()) {
-            if (canDetectRecovery(name, health, nowMillis)
-                    && !unhealthySince.containsKey(name)
-                    && (name.startsWith(REGION_PREFIX)
-                            || issues.stream().map(Trouble::cause).noneMatch(causesOf(name)::contains))) {
-                reported.removeIf(entry -> entry.component.equals(name));
-                notifications.add(recoveryNotification(name, health, nowMillis));
+            if (canDetectRecovery(name, health, nowMillis)) {
+                endedIssues(name, issues).forEach((check, ended) -> {
+                    reported.removeAll(ended);
+                    notifications.add(recoveryNotification(name, check, ended, health, nowMillis));
+                });
             }
         }
         outbox.reportedIssues(reported);
         return notifications;
     }
 
-    /** Health merges issues by cause, but one regional server's outage must not hide that of the next. */
-    private static Stream<Trouble> perServer(Trouble issue, PoolHealth health) {
-        if (!issue.component().startsWith(REGION_PREFIX)) {
-            return Stream.of(issue);
-        }
-        return health.components().stream()
-                .filter(server -> server.cause().equals(issue.cause()))
-                .map(server -> new PoolHealth(health.state(), true, true, true, List.of(), List.of(server)))
-                .flatMap(alone -> alone.troubles().stream());
+    private static String pathOf(CurrentIssue issue) {
+        return pathOf(issue.component(), issue.check());
     }
 
-    private List<String> causesOf(String component) {
+    private static String pathOf(String component, String check) {
+        return check.isEmpty() ? component : component + "/" + check;
+    }
+
+    private boolean isReported(CurrentIssue issue) {
         return reported.stream()
-                .filter(entry -> entry.component.equals(component))
-                .map(ReportedIssue::cause)
+                .anyMatch(entry -> startMillis - entry.atMillis() <= MAX_REPORT_AGE.toMillis() && entry.covers(issue));
+    }
+
+    /** Returns a component's reported issues that have ended, by outcome check. The key is empty if all of it has recovered. */
+    private Map<String, List<ReportedIssue>> endedIssues(String name, List<CurrentIssue> issues) {
+        List<ReportedIssue> entries = reported.stream()
+                .filter(entry -> entry.component().equals(name))
                 .toList();
+        List<CurrentIssue> remaining =
+                issues.stream().filter(issue -> issue.component().equals(name)).toList();
+        if (remaining.isEmpty()) {
+            boolean hasMoved =
+                    entries.stream().anyMatch(entry -> issues.stream().anyMatch(entry::continuesAs));
+            return hasMoved ? Map.of() : Map.of("", entries);
+        }
+        // While the component itself fails, its checks are unknown. And unless a remaining issue is reported, nothing
+        // would
+        // report the recovery of the whole component later.
+        if (unhealthySince.containsKey(name) || remaining.stream().noneMatch(this::isReported)) {
+            return Map.of();
+        }
+        return entries.stream()
+                .filter(entry -> !entry.check().isEmpty() && !unhealthySince.containsKey(pathOf(name, entry.check())))
+                .collect(Collectors.groupingBy(ReportedIssue::check));
     }
 
     /**
@@ -107,7 +117,7 @@ final class HealthNotifications {
      * while to reappear, and only a running pool has all of its components.
      */
     private boolean canDetectRecovery(String name, PoolHealth health, long nowMillis) {
-        Duration gracePeriod = name.equals(OUTCOMES) ? OUTCOME_GRACE_PERIOD : GRACE_PERIOD;
+        Duration gracePeriod = name.equals(CurrentIssue.OUTCOMES) ? OUTCOME_GRACE_PERIOD : GRACE_PERIOD;
         return nowMillis - startMillis >= gracePeriod.toMillis()
                 && (health.state() == PoolState.RUNNING
                         || health.components().stream()
@@ -115,7 +125,8 @@ final class HealthNotifications {
     }
 
     /** Creates the notification for a new issue. The detail comes last, because some recipients truncate the text. */
-    private static Notification issueNotification(Trouble issue, long nowMillis) {
+    private static Notification issueNotification(CurrentIssue current, long nowMillis) {
+        Trouble issue = current.trouble();
         Map<String, Object> facts = new LinkedHashMap<>();
         facts.put("component", issue.component());
         facts.put("status", issue.status().name());
@@ -125,27 +136,30 @@ final class HealthNotifications {
         if (issue.sinceMillis() != null) {
             facts.put("since", Instant.ofEpochMilli(issue.sinceMillis()).toString());
         }
-        Kind kind = concernsPayments(issue) ? Kind.PAYMENTS_HELD : Kind.COMPONENT_DOWN;
-        return new Notification(
-                kind, nowMillis, issue.cause() + ". " + issue.remedy() + " (" + issue.detail() + ")", facts);
+        if (!current.check().isEmpty()) {
+            facts.put("check", current.check()); // Otherwise two coins' events could have the same ID.
+        }
+        String text = issue.cause() + ". " + issue.remedy() + " (" + issue.detail() + ")";
+        return new Notification(current.kind(), nowMillis, text, facts, current.topics());
     }
 
-    /**
-     * Returns whether an issue concerns payments. The detail of a failed outcome check starts with the check's name.
-     */
-    private static boolean concernsPayments(Trouble issue) {
-        return issue.component().equals(OUTCOMES)
-                ? issue.detail().startsWith("payment") || issue.detail().startsWith("payability")
-                : issue.component().startsWith("payments");
-    }
-
-    private static Notification recoveryNotification(String name, PoolHealth health, long nowMillis) {
-        String detail = health.components().stream()
-                .filter(component -> component.component().equals(name))
+    private static Notification recoveryNotification(
+            String name, String check, List<ReportedIssue> ended, PoolHealth health, long nowMillis) {
+        String causes = ended.stream().map(ReportedIssue::cause).distinct().collect(Collectors.joining("; "));
+        String detail = named(name, health.components())
+                .flatMap(component -> check.isEmpty() ? Stream.of(component) : named(check, component.parts()))
                 .map(ComponentHealth::detail)
+                .filter(text -> !text.isBlank())
                 .findFirst()
-                .orElse("");
-        Map<String, Object> facts = Map.of("component", name, "status", ComponentHealth.Status.UP.name());
-        return new Notification(Kind.COMPONENT_UP, nowMillis, name + ": " + detail, facts);
+                .orElse("the issue has ended (" + causes + ")");
+        String path = pathOf(name, check);
+        Map<String, Object> facts = Map.of("component", path, "status", ComponentHealth.Status.UP.name());
+        Set<String> topics =
+                ended.stream().flatMap(entry -> entry.topics().stream()).collect(Collectors.toSet());
+        return new Notification(Kind.COMPONENT_UP, nowMillis, path + ": " + detail, facts, topics);
+    }
+
+    private static Stream<ComponentHealth> named(String name, List<ComponentHealth> components) {
+        return components.stream().filter(component -> component.component().equals(name));
     }
 }

@@ -1,11 +1,14 @@
 package io.otedama.gateway.notify;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import io.otedama.internal.Sha256;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.HexFormat;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
 
 /**
@@ -13,9 +16,23 @@ import java.util.TreeMap;
  *
  * @param text a sentence for people; it can contain unescaped text from miners
  * @param facts the same as named fields, for programs
+ * @param topics the topics that receive it besides that of its kind
  */
-record Notification(Kind kind, long epochMillis, String text, Map<String, Object> facts) {
+record Notification(
+        Kind kind,
+        long epochMillis,
+        String text,
+        Map<String, Object> facts,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) Set<String> topics) {
     private static final int ID_BYTES = 16;
+
+    Notification {
+        topics = Objects.requireNonNullElse(topics, Set.of());
+    }
+
+    Notification(Kind kind, long epochMillis, String text, Map<String, Object> facts) {
+        this(kind, epochMillis, text, facts, Set.of());
+    }
 
     /**
      * The kinds of notifications. Webhooks receive the constant's name as {@code kind}, and the outbox stores it, so the names
@@ -75,6 +92,10 @@ record Notification(Kind kind, long epochMillis, String text, Map<String, Object
         String title(long count) {
             return count == 1 ? singular : count + " " + plural;
         }
+    }
+
+    boolean hasTopic(String topic) {
+        return kind.topic().equals(topic) || topics.contains(topic);
     }
 
     /** Returns an ID that is derived from the content, so that it stays the same if a crash repeats the notification. */

@@ -2,7 +2,6 @@ package io.otedama.gateway.notify;
 
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.otedama.gateway.notify.HealthNotifications.ReportedIssue;
 import io.otedama.gateway.notify.Notification.Kind;
 import io.otedama.internal.Log;
 import io.otedama.internal.WholeFile;
@@ -172,7 +171,7 @@ final class Outbox implements AutoCloseable {
 
     private static boolean isSubscribed(NotifyTarget target, Notification notification) {
         Kind kind = notification.kind();
-        if (!target.only().isEmpty() && !target.only().contains(kind.topic())) {
+        if (!target.only().isEmpty() && target.only().stream().noneMatch(notification::hasTopic)) {
             return false;
         }
         if (kind != Kind.WORKER_SILENT && kind != Kind.WORKER_RESUMED) {
