@@ -77,7 +77,7 @@ function blockStatus(block) {
 /** The `coinList` options for blocks. A main pool's list names the regional server that found each. */
 export function blockListOptions(pool) {
   const region = { label: "Region", spot: "h", hint: true, cell: (block) => sanitize(block.region ?? "Main pool") || "Not recorded" };
-  return { ...BLOCKS, columns: BLOCKS.columns.flatMap((column) => (column.label === "Found by" && pool?.regions?.length > 0 ? [column, region] : [column])) };
+  return { ...BLOCKS, columns: BLOCKS.columns.flatMap((column) => (column.isFinder && pool?.regions?.length > 0 ? [column, region] : [column])) };
 }
 
 const BLOCKS = {
@@ -86,7 +86,7 @@ const BLOCKS = {
   columns: [
     { label: "Height", spot: "a", cell: (block) => explorerLink(block.coin, "block", block.hash, integer(block.height)) },
     { label: "Hash", spot: "g", cell: (block) => copyableHash(block.hash, "block hash") },
-    { label: "Found by", spot: "e", cell: (block) => accountLink(block.finder) },
+    { label: "Found by", isFinder: true, spot: "e", cell: (block) => accountLink(block.finder) },
     { label: "Status", spot: "c", cell: blockStatus },
     { label: "Effort", spot: "f", hint: true, number: true, cell: (block) => percent(block.effortPercent, 0) },
     { label: "Reward", spot: "b", number: true, cell: (block) => coins(block.value, block.coin) },

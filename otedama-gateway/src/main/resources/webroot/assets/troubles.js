@@ -46,7 +46,7 @@ export function watchHealth(node, onState) {
       redraw(alarmLine, alarms, () => alarms.length > 0 && alarmNotice(alarms));
     }
   };
-  const key = (issue) => issue.component + "\n" + issue.cause;
+  const key = (issue) => [issue.component, issue.code, issue.cause].join("\n"); // A plug-in may have one code for several causes.
   const render = (health) => {
     // The API sends details only to an operator's credential, so their presence selects the operator's view.
     const issues = token() ? (health.troubles ?? []).map((issue) => ({ ...issue, detail: details.get(key(issue)) })).filter((issue) => issue.detail) : [];

@@ -14,32 +14,42 @@ import java.util.Set;
  */
 public enum SafetyHold {
     SECOND_MAIN_POOL(
-            "a second main pool has booked the same regional shares. Stop the copy that should not run, and book what it has paid with `payout paid` on the other"),
-    LEDGER_DIVERGED("the ledger has differed from the journal. Stop the pool, run `ledger verify`, and start it again"),
+            "a second main pool has booked the same regional shares",
+            "Stop the copy that should not run, and book what it has paid with `payout paid` on the other"),
+    LEDGER_DIVERGED(
+            "the ledger has differed from the journal", "Stop the pool, run `ledger verify`, and start it again"),
     CREDITS_DOUBLED(
-            "the accounts that the log names may have been credited twice. Hold them, or take that credit back with `ledger correct`");
+            "the accounts that the log names may have been credited twice",
+            "Hold them, or take that credit back with `ledger correct`");
 
     /** Stored in journals. */
     private static final String MARK = "[pool] ";
 
+    /** Identifies the hold in journals, so it must never be reworded. The remedy may be. */
     private final String reason;
 
-    SafetyHold(String reason) {
+    private final String remedy;
+
+    SafetyHold(String reason, String remedy) {
         this.reason = reason;
+        this.remedy = remedy;
     }
 
     /** Returns the text of the pause that places this hold. It keeps an earlier reason, because one release ends both. */
     public String addedTo(Optional<String> pause) {
-        return MARK
-                + reason
+        return MARK + reason + ". " + remedy
                 + pause.map(earlier -> ". Payouts were already paused"
                                 + (earlier.isBlank() ? "" : ": " + earlier.replace(MARK, "")))
                         .orElse("");
     }
 
     public boolean isIn(Optional<String> pause) {
-        return pause.filter(text -> text.startsWith(MARK) && text.contains(reason))
-                .isPresent();
+        return pause.filter(text -> text.startsWith(MARK) && isNamedIn(text)).isPresent();
+    }
+
+    /** Returns whether a pause, or a text that quotes one, includes this hold. */
+    public boolean isNamedIn(String text) {
+        return text.contains(reason);
     }
 
     /** Describes a pause that the pool has placed; empty for the operator's own. */

@@ -30,9 +30,13 @@ abstract class AccountActionCommand<R> extends ActionCommand<R> {
             // A running pool knows its settings, which this command may not have been given.
             return isInUse() && askPool(true) ? ExitCode.OK : preview();
         } catch (ConfigurationException e) {
+            // Without settings the pool seems to have no wallet, so every list of payout addresses is rejected.
             boolean needsWallet =
-                    e.problems().stream().anyMatch(problem -> problem.problem().contains("needs a wallet"));
-            if (needsWallet && !isInUse() && !location().hasFile()) {
+                    e.problems().stream().anyMatch(problem -> problem.key().endsWith(".payTo"));
+            if (needsWallet
+                    && !isInUse()
+                    && !location().hasFile()
+                    && !DemoDaemon.isDemoDirectory(location().data())) {
                 output().printMessage(
                                 "no settings file was read. If the pool has a wallet, name its file with --config");
             }

@@ -255,7 +255,8 @@ final class Sv2Connection extends MessageLink {
         requireRequested(ChannelKind.EXTENDED, success.requestId());
         if (success.extranonceSize() < config.minExtranonceSize) {
             throw new ProtocolException("the server grants " + success.extranonceSize()
-                    + " bytes of extranonce, at least " + config.minExtranonceSize + " were asked for");
+                    + " bytes of extranonce, at least " + config.minExtranonceSize + " were asked for ("
+                    + ErrorCodes.MIN_EXTRANONCE_SIZE_TOO_LARGE + ")");
         }
         ExtranonceSpace extranonce = extranonceSpace(success.extranoncePrefix(), success.extranonceSize());
         openChannel(success.channelId(), success.groupChannelId(), extranonce, success.target());
@@ -275,9 +276,9 @@ final class Sv2Connection extends MessageLink {
      */
     static ExtranonceSpace extranonceSpace(byte[] prefix, int size) {
         if (prefix.length + size > ExtranonceSpace.MAX_BYTES) {
-            throw new ProtocolException(
-                    "the server's extranonce prefix (" + prefix.length + " bytes) plus the miner's part (" + size
-                            + " bytes) exceeds the limit of " + ExtranonceSpace.MAX_BYTES + " bytes");
+            throw new ProtocolException("the server's extranonce prefix (" + prefix.length
+                    + " bytes) plus the miner's part (" + size + " bytes) exceeds the limit of "
+                    + ExtranonceSpace.MAX_BYTES + " bytes (" + ErrorCodes.BAD_EXTRANONCE_SIZE + ")");
         }
         return new ExtranonceSpace(HexFormat.of().formatHex(prefix), size);
     }
