@@ -181,7 +181,9 @@ final class PoolEarnings {
             remedy = "List the unassigned payments with ledger earnings. Share the oldest with ledger assign if it pays"
                     + " for these days. Otherwise: " + remedy;
         }
-        return ComponentHealth.degraded(NAME, detail).dueTo(HealthCode.EARNINGS_OVERDUE, remedy);
+        return ComponentHealth.degraded(NAME, detail)
+                .with("unassigned", unassigned)
+                .dueTo(HealthCode.EARNINGS_OVERDUE, remedy);
     }
 
     /** An account that has left the settings is not overdue: an upstream may never pay a balance below its threshold. */

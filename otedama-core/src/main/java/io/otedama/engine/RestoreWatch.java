@@ -94,13 +94,13 @@ final class RestoreWatch {
     }
 
     private @Nullable ComponentHealth issue(HistoryGap gap, String detail) {
+        boolean awaitsSheet = coin.reconciliations().hasGap();
         return coin.coin()
                 .labelled(ComponentHealth.degraded("restore", detail)
                         .with("fromMillis", gap.fromMillis())
                         .with("toMillis", gap.toMillis())
-                        .dueTo(
-                                HealthCode.RESTORE_OPEN,
-                                coin.reconciliations().hasGap() ? Obstacle.RECONCILE : DEPRECATED_REMEDY));
+                        .with(Obstacle.AWAITS_SHEET, awaitsSheet)
+                        .dueTo(HealthCode.RESTORE_OPEN, awaitsSheet ? Obstacle.RECONCILE : DEPRECATED_REMEDY));
     }
 
     private CompletableFuture<?> refresh() {

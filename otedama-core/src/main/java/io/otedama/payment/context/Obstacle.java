@@ -123,6 +123,9 @@ public enum Obstacle {
 
     public static final String RECONCILE = "Run ledger reconcile, and approve its sheet.";
 
+    /** The key of a fact that is true if an issue waits for a reconciliation sheet, instead of its usual remedy. */
+    public static final String AWAITS_SHEET = "awaitsSheet";
+
     private final HealthCode code;
     private final String remedy;
 
@@ -148,7 +151,8 @@ public enum Obstacle {
     }
 
     public ComponentHealth explain(ComponentHealth health) {
-        return health.dueTo(code, remedy);
+        boolean awaitsSheet = this == RESTORED_SENDS || this == RESTORED_UNKNOWN_PAYEES || this == SHEET_OPEN;
+        return (awaitsSheet ? health.with(AWAITS_SHEET, true) : health).dueTo(code, remedy);
     }
 
     /** Returns this obstacle with the remedy for a wallet behind a signer. */

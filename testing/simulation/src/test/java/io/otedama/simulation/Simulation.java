@@ -44,6 +44,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
@@ -61,7 +62,7 @@ final class Simulation {
 
     private static final int MOST_ATTEMPTS = 3;
 
-    private static final Issue UNCREDITED_WORK = new Issue("outcomes/credit", "", "", "");
+    private static final Issue UNCREDITED_WORK = new Issue("outcomes/credit", "", Map.of(), "");
 
     /** Files in memory make an fsync cheap. */
     private static final Path MEMORY_FILE_SYSTEM = Path.of("/dev/shm");

@@ -2,6 +2,7 @@ package io.otedama.simulation.cluster;
 
 import io.otedama.Pool;
 import io.otedama.PoolHealth;
+import io.otedama.health.HealthCode;
 import io.otedama.internal.Threads;
 import io.otedama.simulation.time.SimulatedTime;
 import io.otedama.simulation.world.Commands;
@@ -18,10 +19,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
-import java.util.regex.Pattern;
 
 /**
  * A pool on three servers, set up and operated as in {@code docs/guides/high-availability.md}. Raft runs in real time, so each
@@ -32,7 +33,8 @@ public final class ClusterHost implements Host {
     public static final String UNRESPONSIVE = "CLUSTER_NODE_DOWN";
 
     /** The problems that pass by themselves, in real time, once the nodes have found each other. */
-    private static final Pattern CONVERGING = Pattern.compile("^replica.*(no leader|only a witness|is behind)");
+    private static final Set<HealthCode> CONVERGING =
+            Set.of(HealthCode.CLUSTER_NO_LEADER, HealthCode.CLUSTER_WITNESS_LEADS, HealthCode.CLUSTER_NODE_BEHIND);
 
     private static final long POLL_MS = 50;
     private static final int LONGEST_REPAIR_STEPS = 6 * World.STEPS_PER_HOUR;
@@ -384,8 +386,7 @@ public final class ClusterHost implements Host {
                 .map(issue -> issue.detail().split("@", 2)[0])
                 .toList();
         return unresponsive.equals(outage == null ? List.of() : List.of(outage.node.name()))
-                && issues.stream()
-                        .noneMatch(issue -> CONVERGING.matcher(issue.key()).find());
+                && issues.stream().noneMatch(issue -> issue.isAnyOf(CONVERGING));
     }
 
     private List<Issue> issuesOfAllNodes() {

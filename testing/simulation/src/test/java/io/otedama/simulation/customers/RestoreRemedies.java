@@ -1,7 +1,9 @@
 package io.otedama.simulation.customers;
 
 import io.otedama.Reconciliation;
+import io.otedama.accounting.SafetyHold;
 import io.otedama.chain.Hash256;
+import io.otedama.health.HealthCode;
 import io.otedama.payment.Charge;
 import io.otedama.payment.PayoutRun;
 import io.otedama.simulation.feature.PaymentRemedies;
@@ -62,17 +64,16 @@ final class RestoreRemedies implements Feature {
             }
         });
         // Only the rebates that the application repeats can be offset
-        world.operator().waitsOn("^Check the accounts that the log names. If a credit was new");
+        world.operator().waitsOn(HealthCode.CREDITS_OFFSET);
         // Its additional rebates are always new
         world.excuses().allowAfter("PAYMENT_INPUT_(SPENT|REORGANISED)", "CREDITS_DOUBLED");
-        world.operator().waitsOn("^Hold the accounts that the log names");
+        world.operator().waitsOn(HealthCode.CREDITS_DOUBLED);
         // The hold comes with CREDITS_DOUBLED, which needs its own excuse
         world.excuses()
                 .allowIf(
                         "PAYMENTS_HELD_BY_POOL",
-                        issue -> issue.detail().contains("credited twice")
-                                && !issue.remedy().equals(Restores.REMEDY));
-        world.operator().on("^Repeat the account changes that the backup lacks", issue -> {
+                        issue -> SafetyHold.CREDITS_DOUBLED.isNamedIn(issue.detail()) && !issue.awaitsSheet());
+        world.operator().on(HealthCode.TRANSFERS_SUSPENDED, issue -> {
             if (application.catchUp()) {
                 world.note("the operator resumes the payouts to named accounts");
                 selfService.resumeTransfers();

@@ -3,6 +3,7 @@ package io.otedama.simulation.family;
 import io.otedama.Reconciliation;
 import io.otedama.RecoveredReward;
 import io.otedama.chain.Hash256;
+import io.otedama.health.HealthCode;
 import io.otedama.payment.PayoutRun;
 import io.otedama.simulation.customers.PaymentRecords;
 import io.otedama.simulation.feature.ManualPayer;
@@ -47,7 +48,7 @@ final class LostPayees implements Feature {
             coin.walletFile().restoreFromSeed();
             world.faults().getOrDefault("restore", withoutBackups -> {}).accept(fault);
         });
-        world.operator().on("book their amounts with payout paid", this::bookByHand);
+        world.operator().on(HealthCode.PAYMENT_PAYEES_UNKNOWN, this::bookByHand);
         world.restores()
                 .onSheet(
                         Restores.Stage.ENTRIES,

@@ -1,6 +1,7 @@
 package io.otedama.simulation.family;
 
 import io.otedama.chain.Hash256;
+import io.otedama.health.HealthCode;
 import io.otedama.simulation.world.Feature;
 import io.otedama.simulation.world.Restores;
 import io.otedama.simulation.world.World;
@@ -33,7 +34,7 @@ final class StuckPayments implements Feature {
                 fault -> coin.chain().mempool().stream()
                         .filter(Transaction::isFromWallet)
                         .forEach(payment -> coin.chain().flush(payment.id())));
-        world.operator().on("^Follow the instructions in the detail", issue -> {
+        world.operator().on(HealthCode.PAYMENT_STUCK, issue -> {
             Matcher command = FLUSH.matcher(issue.detail());
             if (!command.find()) {
                 throw new AssertionError("the operator finds no instructions in " + issue);
@@ -41,9 +42,7 @@ final class StuckPayments implements Feature {
             flush(world, Hash256.ofDisplay(command.group(1)));
         });
         world.operator()
-                .on(
-                        "^Wait until it is confirmed, or remove it",
-                        issue -> flushIfStuck(world, FLUSH.matcher(issue.detail())));
+                .on(HealthCode.PAYMENT_PAYEES_UNKNOWN, issue -> flushIfStuck(world, FLUSH.matcher(issue.detail())));
         world.restores()
                 .onSheet(
                         Restores.Stage.PREPARATION,

@@ -1,5 +1,6 @@
 package io.otedama.simulation.family;
 
+import io.otedama.health.HealthCode;
 import io.otedama.share.ShareVerdict;
 import io.otedama.simulation.feature.Miners;
 import io.otedama.simulation.oracle.JobValue;
@@ -77,7 +78,7 @@ final class VerifierOverload implements Feature {
         world = newWorld;
         world.settings().section("pipeline").put("validators", validators);
         world.addFault("verifier-overload", fault -> overload());
-        world.operator().on("raise pipeline.validators", issue -> {
+        world.operator().on(HealthCode.VERIFICATION_OVERLOADED, issue -> {
             world.note("the operator adds a validator thread");
             world.settings().section("pipeline").put("validators", ++validators);
             world.restart();

@@ -1,5 +1,6 @@
 package io.otedama.simulation.feature;
 
+import io.otedama.health.HealthCode;
 import io.otedama.simulation.world.Feature;
 import io.otedama.simulation.world.World;
 import java.util.List;
@@ -56,7 +57,7 @@ public final class Backups implements Feature {
 
     static void teachRemedies(World world) {
         // The oracle's bounds allow for what such a deduction takes
-        world.operator().waitsOn("^Compare the deductions that the log lists");
+        world.operator().waitsOn(HealthCode.RESTORE_COINBASES_ESTIMATED);
     }
 
     /** Runs an action whenever an older copy could no longer be restored without a loss that the manual lists. */

@@ -1,10 +1,12 @@
 package io.otedama.simulation.feature;
 
+import io.otedama.health.HealthCode;
 import io.otedama.simulation.world.Coin;
 import io.otedama.simulation.world.Feature;
 import io.otedama.simulation.world.Issue;
 import io.otedama.simulation.world.RegtestCoin;
 import io.otedama.simulation.world.World;
+import java.util.Map;
 import java.util.SplittableRandom;
 
 /** Reorganisations of any of the pool's chains, and outages of their nodes and wallets. */
@@ -13,7 +15,7 @@ public final class ChainFaults implements Feature {
     private static final String DAMAGE =
             "BLOCKS_LOST|PAYMENTS_HELD_FOR_LOST_BLOCKS|PAYMENT_INPUT_(SPENT|REORGANISED)|PAYMENT_STUCK";
 
-    private static final Issue LOST_BLOCKS = new Issue("blocks", "BLOCKS_LOST", "", "");
+    private static final Issue LOST_BLOCKS = new Issue("blocks", "BLOCKS_LOST", Map.of(), "");
 
     private World world;
 
@@ -35,10 +37,13 @@ public final class ChainFaults implements Feature {
         world.addFault("node-outage", this::beginOutage);
         world.operator()
                 .waitsOn(
-                        "Check that its daemon is running",
-                        "^Start (its|the coin) daemon",
-                        "^Check that the coin daemon",
-                        "^Restore the connection to a node");
+                        HealthCode.WALLET_UNREACHABLE,
+                        HealthCode.MERGED_NO_WORK,
+                        HealthCode.NODE_NO_TEMPLATES,
+                        HealthCode.NODE_STALE_TEMPLATES,
+                        HealthCode.BLOCK_STATUS_UNKNOWN,
+                        HealthCode.WALLET_CHAIN_UNVERIFIED,
+                        HealthCode.EARNINGS_UNVERIFIED);
     }
 
     private void reorganiseDeeply(SplittableRandom fault) {

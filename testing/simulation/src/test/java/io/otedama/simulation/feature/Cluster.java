@@ -1,5 +1,6 @@
 package io.otedama.simulation.feature;
 
+import io.otedama.health.HealthCode;
 import io.otedama.simulation.cluster.ClusterHost;
 import io.otedama.simulation.world.Feature;
 import io.otedama.simulation.world.World;
@@ -19,9 +20,9 @@ public final class Cluster implements Feature {
         world.on(World.Hook.BEFORE_TIMERS, () -> excuseIssues(world, cluster));
 
         boolean removesLostNodes = world.choices().chance("removesLostNodes", 50);
-        world.operator().on("^Start it, and open its port", issue -> cluster.startRepairedNode(removesLostNodes));
-        world.operator().on("^Keep the leader running until", issue -> cluster.awaitCatchUp());
-        world.operator().waitsOn("^Run `check` with its settings");
+        world.operator().on(HealthCode.CLUSTER_NODE_DOWN, issue -> cluster.startRepairedNode(removesLostNodes));
+        world.operator().on(HealthCode.CLUSTER_NODE_BEHIND, issue -> cluster.awaitCatchUp());
+        world.operator().waitsOn(HealthCode.CLUSTER_NODE_CANNOT_LEAD);
     }
 
     /** Excuses nothing, and the oracle forgets no share. */

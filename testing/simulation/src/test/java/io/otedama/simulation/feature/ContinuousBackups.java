@@ -1,5 +1,6 @@
 package io.otedama.simulation.feature;
 
+import io.otedama.health.HealthCode;
 import io.otedama.simulation.oracle.Terms;
 import io.otedama.simulation.world.Coin;
 import io.otedama.simulation.world.Coin.PaymentStage;
@@ -73,7 +74,7 @@ public final class ContinuousBackups implements Feature {
         if (!world.choices().isChosen("cluster") && !hasRoutineRequests()) {
             world.addFault("backup-outage", fault -> beginOutage());
             world.on(World.Hook.BEFORE_INTERVENTION, this::endOutage);
-            world.operator().waitsOn("^Make the backup's target available", "^See the backup's health check");
+            world.operator().waitsOn(HealthCode.BACKUP_BEHIND, HealthCode.PAYMENTS_AWAIT_BACKUP);
         }
     }
 

@@ -1,5 +1,6 @@
 package io.otedama.simulation.feature;
 
+import io.otedama.health.HealthCode;
 import io.otedama.simulation.world.Coin;
 import io.otedama.simulation.world.Coin.PaymentStage;
 import io.otedama.simulation.world.Feature;
@@ -11,7 +12,7 @@ public final class Crashes implements Feature {
     public void install(World world) {
         // The query store follows the journal in real time, so its rebuild can take simulated hours
         world.excuses().allowAlways("STORE_CATCHING_UP");
-        world.operator().waitsOn("^Wait for it to finish");
+        world.operator().waitsOn(HealthCode.STORE_CATCHING_UP);
         world.addFault("restart", fault -> world.restart());
         world.addFault("downtime", fault -> {
             world.host().stop();

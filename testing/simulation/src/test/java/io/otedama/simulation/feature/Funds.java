@@ -8,6 +8,7 @@ import io.otedama.RewardSharing.Method;
 import io.otedama.Treasury;
 import io.otedama.Withdrawal;
 import io.otedama.chain.Hash256;
+import io.otedama.health.HealthCode;
 import io.otedama.ledger.AccountTable;
 import io.otedama.simulation.time.SimulatedTime;
 import io.otedama.simulation.world.Coin;
@@ -29,7 +30,6 @@ import java.util.regex.Pattern;
 
 /** How the operator ties the ledger to the wallet again, and the faults that separate them. */
 public final class Funds implements Feature {
-    private static final Pattern SHORTFALL = Pattern.compile("the wallet lacks ([0-9.]+)");
     private static final Pattern SETTLED = Pattern.compile("([0-9.]+) \\S+ in pool:settled");
     private static final int MARGINS_PER_SUBSIDY = 100;
 
@@ -39,9 +39,9 @@ public final class Funds implements Feature {
     @Override
     public void install(World newWorld) {
         world = newWorld;
-        world.operator().on("send the missing amount to the wallet", this::coverShortfall);
-        world.operator().onUnlessReconciling("ledger share", this::shareRewards);
-        world.operator().waitsOn("^Wait until they mature");
+        world.operator().on(HealthCode.FUNDS_SHORTFALL, this::coverShortfall);
+        world.operator().onUnlessReconciling(HealthCode.FUNDS_REWARDS_UNASSIGNED, this::shareRewards);
+        world.operator().waitsOn(HealthCode.FUNDS_REWARDS_UNBOOKED);
 
         // The wallet has paid for blocks that it never received.
         world.excuses().allowAfter("BLOCKS_LOST|PAYMENTS_HELD_FOR_LOST", "FUNDS_SHORTFALL");
@@ -54,8 +54,8 @@ public final class Funds implements Feature {
 
         world.excuses().allowIf("FUNDS_SHORTFALL", this::isShortfallExplained);
         world.excuses().allowIf("FUNDS_OUTFLOW_UNBOOKED", this::isOutflowExplained);
-        world.operator().onUnlessReconciling("Then book the amount with ledger withdraw", this::bookOutflow);
-        world.operator().waitsOn("make sure that the wallet is loaded");
+        world.operator().onUnlessReconciling(HealthCode.FUNDS_OUTFLOW_UNBOOKED, this::bookOutflow);
+        world.operator().waitsOn(HealthCode.FUNDS_UNVERIFIED);
         if (world.coin() instanceof RegtestCoin coin) {
             world.addFault("emptied-wallet", fault -> emptyWallet(coin));
         }
@@ -158,11 +158,11 @@ public final class Funds implements Feature {
     }
 
     private long amountOf(Issue issue) {
-        return amountOf(issue, SHORTFALL);
+        return issue.amount("atStake");
     }
 
-    private long amountOf(Issue issue, Pattern phrase) {
-        String coins = phrase.matcher(issue.detail())
+    private long settledOf(Issue issue) {
+        String coins = SETTLED.matcher(issue.detail())
                 .results()
                 .findFirst()
                 .orElseThrow()
@@ -189,7 +189,7 @@ public final class Funds implements Feature {
         }
         Coin coin = world.coinOf(issue);
         Treasury treasury = world.poolCoin(coin).treasury();
-        long settled = issue.detail().contains(AccountTable.SETTLED) ? amountOf(issue, SETTLED) : 0;
+        long settled = issue.detail().contains(AccountTable.SETTLED) ? settledOf(issue) : 0;
         long amount = Math.min(
                 amountOf(issue),
                 settled > 0 ? settled : treasury.finances().join().fees());

@@ -1,6 +1,7 @@
 package io.otedama.simulation.feature;
 
 import io.otedama.chain.Difficulty;
+import io.otedama.health.HealthCode;
 import io.otedama.simulation.world.Choices;
 import io.otedama.simulation.world.Feature;
 import io.otedama.simulation.world.Issue;
@@ -87,8 +88,7 @@ public final class Miners implements Feature {
                 world.excuses().allow("CREDIT_HARDWARE_FLOOR", FLOOR_DETECTION_STEPS);
             }
         });
-        world.operator()
-                .on("^Give the workers that the detail names a difficulty", issue -> pinDifficulty(world, issue));
+        world.operator().on(HealthCode.CREDIT_HARDWARE_FLOOR, issue -> pinDifficulty(world, issue));
     }
 
     private static void pinDifficulty(World world, Issue issue) {

@@ -1,5 +1,6 @@
 package io.otedama.simulation.feature;
 
+import io.otedama.health.HealthCode;
 import io.otedama.simulation.world.Excuses;
 import io.otedama.simulation.world.Feature;
 import io.otedama.simulation.world.World;
@@ -25,6 +26,6 @@ public final class Overload implements Feature {
             world.excuses().allow("^outcomes/credit", steps + Excuses.AFTERMATH_STEPS);
             world.after(steps, () -> world.fleet().setHashratePercent(100));
         });
-        world.operator().waitsOn("Raise the share difficulty");
+        world.operator().waitsOn(HealthCode.DUPLICATE_FILTER_FULL, HealthCode.PIPELINE_FULL);
     }
 }

@@ -3,6 +3,7 @@ package io.otedama.simulation.feature;
 import io.otedama.PoolCoin;
 import io.otedama.Reversal;
 import io.otedama.chain.Hash256;
+import io.otedama.health.HealthCode;
 import io.otedama.payment.PayoutRun;
 import io.otedama.simulation.world.Coin;
 import io.otedama.simulation.world.Feature;
@@ -11,14 +12,15 @@ import io.otedama.simulation.world.Operator;
 import io.otedama.simulation.world.RegtestCoin;
 import io.otedama.simulation.world.World;
 import java.util.List;
+import java.util.Set;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** How the operator carries out the remedies for payments that have stopped, on any coin. */
 public final class PaymentRemedies implements Feature {
-    /** Matches the remedies that say to book the wallet's transactions. */
-    public static final String BOOKING = "^Run payout book to count them|run payout book if it pays the same miners";
+    /** The issues whose remedy is to book the wallet's transactions. */
+    public static final Set<HealthCode> BOOKING = Set.of(HealthCode.PAYMENTS_UNBOOKED, HealthCode.PAYMENT_INPUT_SPENT);
 
     private static final Pattern HASH = Pattern.compile("\\b[0-9a-f]{64}\\b");
     private static final Pattern PAYMENT = Pattern.compile("payment (\\d+)");
@@ -42,26 +44,30 @@ public final class PaymentRemedies implements Feature {
                 payouts(issue).bookSends(List.of()).join();
             }
         });
-        operator.on("ledger reverse", this::reverseLostBlocks);
+        operator.on(Set.of(HealthCode.BLOCKS_LOST, HealthCode.PAYMENTS_HELD_FOR_LOST_BLOCKS), this::reverseLostBlocks);
         operator.onUnlessReconciling(
-                "run payout cancel",
+                Set.of(
+                        HealthCode.PAYMENT_ABANDONED,
+                        HealthCode.PAYMENT_INPUT_REORGANISED,
+                        HealthCode.PAYMENT_INPUT_SPENT),
                 issue -> matches(PAYMENT, issue).forEach(match -> {
                     world.note("the operator cancels " + match.group());
                     operator.attempt(() -> payouts(issue)
                             .cancel(Long.parseLong(match.group(1)))
                             .join());
                 }));
-        operator.on("^Fund the wallet", issue -> {
+        operator.on(HealthCode.WALLET_INSUFFICIENT_FUNDS, issue -> {
             Coin coin = world.coinOf(issue);
             world.note("the operator funds the wallet of " + coin.name());
             world.fundWallet(coin, FUNDING_BLOCKS * coin.subsidy());
         });
         operator.waitsOn(
-                "^Wait for the next blocks",
-                "^Wait for lower fees",
-                "^Wait until its daemon",
-                "^Wait until they are confirmed again",
-                "^No action is needed");
+                HealthCode.CANCELLED_PAYMENT_MAY_CONFIRM,
+                HealthCode.PAYMENT_UNCONFIRMED,
+                HealthCode.PAYMENT_FEE_TOO_HIGH,
+                HealthCode.WALLET_BEHIND,
+                HealthCode.PAYMENTS_HELD_FOR_LOST_RECEIPTS,
+                HealthCode.WALLET_BUSY);
     }
 
     /** Returns false if the detail of a {@link #BOOKING} issue says that a stranger has spent a payment's input. */

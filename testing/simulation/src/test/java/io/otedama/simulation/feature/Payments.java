@@ -1,5 +1,6 @@
 package io.otedama.simulation.feature;
 
+import io.otedama.health.HealthCode;
 import io.otedama.simulation.world.Choices;
 import io.otedama.simulation.world.Coin;
 import io.otedama.simulation.world.Feature;
@@ -7,6 +8,7 @@ import io.otedama.simulation.world.World;
 import io.otedama.simulation.world.World.PaymentTerms;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /** How the primary coin's balances are paid: by a wallet, by hand, or by nobody until health asks for it. */
 public final class Payments implements Feature {
@@ -92,14 +94,21 @@ public final class Payments implements Feature {
         };
         excuse.run();
         world.on(World.Hook.STEP_BEGUN, excuse);
-        world.operator().on("Set wallet", issue -> {
-            if (!world.settings().has("wallet")) {
-                world.note("the operator sets a wallet");
-                setWallet();
-                world.restart();
-                world.fire(World.Hook.WALLET_ADDED);
-            }
-        });
+        world.operator()
+                .on(
+                        Set.of(
+                                HealthCode.WALLET_NOT_SET,
+                                HealthCode.UNPAYABLE_CANNOT_SIGN,
+                                HealthCode.UNPAYABLE_COINBASE_FULL,
+                                HealthCode.UNPAYABLE_NO_WALLET),
+                        issue -> {
+                            if (!world.settings().has("wallet")) {
+                                world.note("the operator sets a wallet");
+                                setWallet();
+                                world.restart();
+                                world.fire(World.Hook.WALLET_ADDED);
+                            }
+                        });
     }
 
     private void payByHand() {

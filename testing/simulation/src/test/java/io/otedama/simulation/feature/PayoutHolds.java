@@ -1,5 +1,6 @@
 package io.otedama.simulation.feature;
 
+import io.otedama.health.HealthCode;
 import io.otedama.operator.PayoutHoldAction;
 import io.otedama.payment.PayoutRun;
 import io.otedama.simulation.world.Coin;
@@ -24,7 +25,7 @@ public final class PayoutHolds implements Feature {
         world.on(World.Hook.STARTED, this::checkHolds);
         world.on(World.Hook.RESTORED, held::clear); // The backup decides whether there is a hold.
 
-        world.operator().on("^Release the hold", issue -> {
+        world.operator().on(HealthCode.PAYMENTS_PAUSED, issue -> {
             Coin coin = world.coinOf(issue);
             world.note("the operator resumes the payouts of " + coin.name());
             PayoutRun payouts = payouts(coin);
@@ -32,7 +33,7 @@ public final class PayoutHolds implements Feature {
                 held.remove(coin);
             }
         });
-        world.operator().on("^Follow the steps in the detail. Then end the hold", issue -> {
+        world.operator().on(HealthCode.PAYMENTS_HELD_BY_POOL, issue -> {
             Coin coin = world.coinOf(issue);
             world.note("the operator ends the pool's hold on " + coin.name());
             PayoutHoldAction release = new PayoutHoldAction(false, "");

@@ -1,6 +1,7 @@
 package io.otedama.simulation.feature;
 
 import io.otedama.Deposit;
+import io.otedama.health.HealthCode;
 import io.otedama.simulation.oracle.Terms;
 import io.otedama.simulation.oracle.Terms.Scheme;
 import io.otedama.simulation.world.Choices;
@@ -10,6 +11,7 @@ import io.otedama.testkit.SmppsScheme;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 import java.util.SplittableRandom;
 
 /** The payout scheme, changes of it, and the reserve of {@code pps} and {@code fpps}. */
@@ -61,7 +63,7 @@ public final class PayoutSchemes implements Feature {
 
         world.excuses().allowAfter(": RESERVE_EXHAUSTED", "^outcomes/credit|^upstreams");
         world.excuses().allowAfter(": RESERVE_(LOW|EXHAUSTED)", UNFUNDED);
-        world.operator().on("Raise reserve=", issue -> {
+        world.operator().on(Set.of(HealthCode.RESERVE_EXHAUSTED, HealthCode.RESERVE_LOW), issue -> {
             world.note("the operator adds to the reserve");
             deposit();
             apply(world.oracle().terms());

@@ -6,6 +6,7 @@ import ch.qos.logback.core.AppenderBase;
 import io.otedama.Correction;
 import io.otedama.Deposit;
 import io.otedama.Treasury;
+import io.otedama.health.HealthCode;
 import io.otedama.simulation.world.Coin;
 import io.otedama.simulation.world.Feature;
 import io.otedama.simulation.world.World;
@@ -41,7 +42,7 @@ public final class ReducedCredits implements Feature {
             return;
         }
         followLog();
-        world.operator().on("^First share or assign all that is in pool:unassigned", issue -> makeUp());
+        world.operator().on(HealthCode.CREDITS_REDUCED, issue -> makeUp());
         world.on(World.Hook.BACKED_UP, () -> depositedSinceBackup = 0);
         world.on(World.Hook.RESTORED, () -> {
             world.excuses().allowAlways("CREDITS_REDUCED");

@@ -2,6 +2,7 @@ package io.otedama.simulation.feature;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.otedama.health.HealthCode;
 import io.otedama.simulation.time.SimulatedTime;
 import io.otedama.simulation.world.CrashImage;
 import io.otedama.simulation.world.Issue;
@@ -13,6 +14,7 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -58,9 +60,10 @@ final class TargetFaults {
                 world.note("the operator deletes the abandoned target");
             }
         });
-        world.operator().waitsOn("^Wait while the pool uploads a new base", "^Make sure that the pool can download");
+        world.operator().waitsOn(HealthCode.BACKUP_INCOMPLETE, HealthCode.BACKUP_UNVERIFIED);
         // As after any old copy, the oracle counts the lost blocks of a pool without a wallet as lost.
-        world.operator().on("A restart clears this notice", issue -> world.restart());
+        world.operator()
+                .on(Set.of(HealthCode.BLOCK_UNCREDITED, HealthCode.RESTORE_BLOCK_UNCREDITED), issue -> world.restart());
     }
 
     /** Returns whether the target may still be damaged, so that a lost disk would lose the ledger. */

@@ -1,5 +1,6 @@
 package io.otedama.simulation.feature;
 
+import io.otedama.health.HealthCode;
 import io.otedama.simulation.world.Feature;
 import io.otedama.simulation.world.Issue;
 import io.otedama.simulation.world.RegtestCoin;
@@ -52,8 +53,8 @@ public final class Trials implements Feature {
             coin.setTemplatesInvalid(true);
         });
         world.excuses().allowIf(FAILED_OVER, issue -> mayAvoidNode);
-        world.operator().on("^Upgrade or repair that node", issue -> repair(coin));
-        world.operator().waitsOn("^Search the log for REJECTED");
+        world.operator().on(HealthCode.NODE_TEMPLATES_REJECTED, issue -> repair(coin));
+        world.operator().waitsOn(HealthCode.BLOCK_REJECTED);
         world.on(World.Hook.STARTED, () -> hasFailedOver = false);
         world.on(World.Hook.AFTER_MINING, () -> {
             // By luck alone, few pools would find a block before the failover.

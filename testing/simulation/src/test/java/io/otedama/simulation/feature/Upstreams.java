@@ -7,6 +7,7 @@ import io.otedama.Treasury;
 import io.otedama.WriteOff;
 import io.otedama.chain.Hash256;
 import io.otedama.error.PoolException;
+import io.otedama.health.HealthCode;
 import io.otedama.simulation.feature.UpstreamServer.Behaviour;
 import io.otedama.simulation.world.Excuses;
 import io.otedama.simulation.world.Feature;
@@ -20,6 +21,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SplittableRandom;
 
 /** Mining at upstream pools that may be down, stuck or dishonest, and sharing what they pay. */
@@ -135,19 +137,36 @@ public final class Upstreams implements Feature {
     }
 
     private void teachRemedies() {
-        world.operator().on("Raise the difficulty at the upstream", issue -> {
+        world.operator().on(Set.of(HealthCode.CREDIT_CAPPED, HealthCode.UPSTREAM_DIFFICULTY_TOO_LOW), issue -> {
             isDifficultyRaised = true;
             world.note("the operator raises the difficulty at the upstreams");
             upstreams.forEach(upstream -> upstream.server().setShareWork(highestMinimum()));
         });
         world.operator()
-                .onUnlessReconciling("Share the oldest (payment )?with ledger assign", issue -> assignOldestReceipt());
-        world.operator().onUnlessReconciling("^Check the payout address and threshold", issue -> writeOffOverdueDays());
+                .onUnlessReconciling(
+                        Set.of(HealthCode.EARNINGS_UNASSIGNED, HealthCode.UNPAYABLE_UNASSIGNED),
+                        issue -> assignOldestReceipt());
+        world.operator().onUnlessReconciling(HealthCode.EARNINGS_OVERDUE, issue -> {
+            if (issue.amount("unassigned") > 0) {
+                assignOldestReceipt();
+            } else {
+                writeOffOverdueDays();
+            }
+        });
         world.operator()
                 .waitsOn(
-                        "^Check the (upstream|account at the upstream|network path|nodes)",
-                        "^Check that the url suits the port",
-                        "^Report it to the upstream");
+                        HealthCode.NODE_NO_TEMPLATES,
+                        HealthCode.UPSTREAMS_ALL_DOWN,
+                        HealthCode.UPSTREAM_COINBASE_UNEXPECTED,
+                        HealthCode.UPSTREAM_DISCONNECTED,
+                        HealthCode.UPSTREAM_DOWN,
+                        HealthCode.UPSTREAM_LOGIN_REJECTED,
+                        HealthCode.UPSTREAM_REJECTING,
+                        HealthCode.UPSTREAM_UNRESPONSIVE,
+                        HealthCode.UPSTREAM_HANDSHAKE_FAILING,
+                        HealthCode.UPSTREAM_BEHIND,
+                        HealthCode.UPSTREAM_NO_NEW_WORK,
+                        HealthCode.UPSTREAM_STALE_TIP);
     }
 
     private Treasury treasury() {

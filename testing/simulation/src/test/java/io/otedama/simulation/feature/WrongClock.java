@@ -1,5 +1,6 @@
 package io.otedama.simulation.feature;
 
+import io.otedama.health.HealthCode;
 import io.otedama.simulation.world.Feature;
 import io.otedama.simulation.world.RegtestCoin;
 import io.otedama.simulation.world.World;
@@ -32,7 +33,7 @@ public final class WrongClock implements Feature {
 
         world.addFault("clock-ahead", fault -> begin(AHEAD.get(fault.nextInt(AHEAD.size())), fault));
         world.addFault("clock-behind", fault -> begin(BEHIND, fault));
-        world.operator().waitsOn("^Synchronise both hosts");
+        world.operator().waitsOn(HealthCode.CLOCK_SKEW);
         world.onClose(() -> world.time().setClockError(Duration.ZERO));
     }
 

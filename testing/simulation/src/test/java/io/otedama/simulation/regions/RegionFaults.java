@@ -1,5 +1,6 @@
 package io.otedama.simulation.regions;
 
+import io.otedama.health.HealthCode;
 import io.otedama.operator.AcceptRegionLossAction;
 import io.otedama.simulation.oracle.Terms;
 import io.otedama.simulation.world.Feature;
@@ -73,16 +74,15 @@ final class RegionFaults implements Feature {
         // A start runs the servers' checks before the broker has delivered the previous step
         world.on(World.Hook.STARTED, () -> world.excuses().allow(UNBOOKED, 0));
         world.on(World.Hook.STEP_BEGUN, () -> servers.forEach(this::excuseIssues));
-        world.operator().on("^List and run every server", this::reviewRestore);
+        world.operator().on(HealthCode.REGION_RESTORE_UNREVIEWED, this::reviewRestore);
 
-        world.operator()
-                .on("^If its previous data directory still exists|^Check the blocks of that period", this::acceptLoss);
+        world.operator().on(Set.of(HealthCode.REGION_JOURNAL_REPLACED, HealthCode.REGION_REPRICED), this::acceptLoss);
         world.operator()
                 .waitsOn(
-                        "^Check that the server is running",
-                        "^Make the transport available again",
-                        "^Apply the remedy that the health of that server gives",
-                        "^If a component for the regions");
+                        HealthCode.REGION_LAGGING,
+                        HealthCode.BROKER_UNREACHABLE,
+                        HealthCode.REGION_UNHEALTHY,
+                        HealthCode.CREDIT_REGION_UNBOOKED);
     }
 
     private void addServerFault(String name, BiConsumer<RegionalServer, SplittableRandom> action) {

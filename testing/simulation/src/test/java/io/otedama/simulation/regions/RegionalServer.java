@@ -175,7 +175,7 @@ final class RegionalServer implements Site {
                 ? List.of()
                 : Issue.of(health()).stream()
                         .map(issue -> new Issue(
-                                issue.component(), issue.code(), issue.remedy(), "on " + name + ": " + issue.detail()))
+                                issue.component(), issue.code(), issue.facts(), "on " + name + ": " + issue.detail()))
                         .toList();
     }
 

@@ -1,5 +1,6 @@
 package io.otedama.simulation.regions;
 
+import io.otedama.accounting.SafetyHold;
 import io.otedama.operator.PayoutHoldAction;
 import io.otedama.pool.embed.Otedama;
 import io.otedama.simulation.world.Coin;
@@ -59,7 +60,8 @@ final class SecondMainPool implements Feature {
         exchange();
         world.excuses().allow("MAIN_POOL_DUPLICATE|REGION_UNHEALTHY", 1);
         // A backup can bring the hold back
-        world.excuses().allowIf("PAYMENTS_HELD_BY_POOL", issue -> issue.detail().contains("second main pool"));
+        world.excuses()
+                .allowIf("PAYMENTS_HELD_BY_POOL", issue -> SafetyHold.SECOND_MAIN_POOL.isNamedIn(issue.detail()));
         for (Coin coin : world.coins()) {
             if (world.host().isUp()
                     && !world.poolCoin(coin).treasury().operatorLedger().preview(new PayoutHoldAction(false, ""))) {

@@ -3,9 +3,9 @@ package io.otedama.simulation.restore;
 import io.otedama.Reconciliation;
 import io.otedama.Reconciliation.Kind;
 import io.otedama.chain.Hash256;
+import io.otedama.health.HealthCode;
 import io.otedama.simulation.world.Coin;
 import io.otedama.simulation.world.Feature;
-import io.otedama.simulation.world.Issue;
 import io.otedama.simulation.world.RegtestCoin;
 import io.otedama.simulation.world.Restores;
 import io.otedama.simulation.world.SheetDraft;
@@ -16,12 +16,6 @@ import java.util.regex.Pattern;
 
 /** What the operator does when health asks for {@code ledger reconcile}. */
 public final class RestoreProcedure implements Feature {
-    /** What health said for each code before there was a sheet. */
-    private static final Map<String, String> RELEASED_REMEDIES = Map.of(
-            "RESTORE_OPEN", "Finish the steps of the restore, then run ledger close-restore.",
-            "PAYMENTS_UNBOOKED", "Run payout book to count them as payments.",
-            "PAYMENT_PAYEES_UNKNOWN", "If it paid miners, book their amounts with payout paid.");
-
     private static final Pattern CANCEL = Pattern.compile("Run `payout cancel (\\d+)`");
 
     private World world;
@@ -41,9 +35,7 @@ public final class RestoreProcedure implements Feature {
         Map<Coin, SheetOperator> operators = new HashMap<>();
         world.coins().forEach(coin -> operators.put(coin, new SheetOperator(world, coin)));
         world.operator()
-                .on(
-                        Pattern.quote(Restores.REMEDY),
-                        issue -> operators.get(world.coinOf(issue)).reconcile());
+                .onSheetRequest(issue -> operators.get(world.coinOf(issue)).reconcile());
         world.restores().onSheet(Restores.Stage.PREPARATION, this::cancelReplacedPayments);
         // The lost ledger may have divided these rewards differently, and the first division is final
         world.restores()
@@ -100,16 +92,8 @@ public final class RestoreProcedure implements Feature {
 
     @SuppressWarnings("deprecation") // The released procedure stays under test.
     private void teachReleasedProcedure() {
-        world.operator()
-                .on(
-                        Pattern.quote(Restores.REMEDY),
-                        issue -> world.operator()
-                                .follow(new Issue(
-                                        issue.component(),
-                                        issue.code(),
-                                        RELEASED_REMEDIES.get(issue.code()),
-                                        issue.detail())));
-        world.operator().on("run ledger close-restore", issue -> {
+
+        world.operator().on(HealthCode.RESTORE_OPEN, issue -> {
             if (world.poolCoin(world.coinOf(issue)).treasury().closeRestore()) {
                 world.note("the operator closes the restore of "
                         + world.coinOf(issue).name());

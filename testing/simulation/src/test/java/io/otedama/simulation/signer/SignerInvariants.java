@@ -6,6 +6,7 @@ import io.otedama.simulation.world.RegtestCoin;
 import io.otedama.simulation.world.UndividedDebts;
 import io.otedama.simulation.world.World;
 import java.util.List;
+import java.util.Map;
 import java.util.regex.Pattern;
 
 /** Checks that one signer never refuses an honest pool, and raises no alarm without a cause. */
@@ -15,7 +16,7 @@ final class SignerInvariants {
     /** The issues under which the wallet has income that the ledger has not credited. They need their own excuse. */
     private static final Pattern UNCREDITED = Pattern.compile("RESTORE_OPEN|FUNDS_REWARDS|REGION_LAGGING|^earnings");
 
-    private static final Issue DEEP_REORGANISATION = new Issue("blocks", "BLOCKS_LOST", "", "");
+    private static final Issue DEEP_REORGANISATION = new Issue("blocks", "BLOCKS_LOST", Map.of(), "");
 
     /** A split is rounded at each division and at each payment, by one base unit. */
     private static final long ROUNDING = 1_000;

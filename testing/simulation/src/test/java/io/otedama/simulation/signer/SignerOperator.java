@@ -1,5 +1,6 @@
 package io.otedama.simulation.signer;
 
+import io.otedama.health.HealthCode;
 import io.otedama.simulation.world.Issue;
 import io.otedama.simulation.world.World;
 import java.util.regex.Matcher;
@@ -23,7 +24,7 @@ final class SignerOperator {
 
     void install() {
         host.setDailyLimit(limitForScheme());
-        world.operator().on("follow the detail on the signer's host", issue -> {
+        world.operator().on(HealthCode.SIGNER_REFUSES, issue -> {
             if (world.coinOf(issue).equals(host.coin()) && host.canServe()) {
                 follow(issue);
             }

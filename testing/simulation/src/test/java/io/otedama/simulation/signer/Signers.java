@@ -1,5 +1,6 @@
 package io.otedama.simulation.signer;
 
+import io.otedama.health.HealthCode;
 import io.otedama.simulation.world.Coin;
 import io.otedama.simulation.world.Coin.PaymentStage;
 import io.otedama.simulation.world.Feature;
@@ -55,7 +56,7 @@ public final class Signers implements Feature {
         offer("signer-kill-while-paying", this::killAtNextPayment);
         offer("orphaned-division", (host, fault) -> orphanNextDivision(host, World.STEPS_PER_DAY));
         new FeeBumps().install(world);
-        world.operator().waitsOn("^Check that the signer and its daemon are running");
+        world.operator().waitsOn(HealthCode.WALLET_UNREACHABLE);
     }
 
     private void addHost(Coin coin) {

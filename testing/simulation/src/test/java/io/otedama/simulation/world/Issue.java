@@ -1,17 +1,21 @@
 package io.otedama.simulation.world;
 
 import io.otedama.PoolHealth;
+import io.otedama.health.HealthCode;
+import io.otedama.payment.context.Obstacle;
 import io.otedama.spi.ComponentHealth;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 
 /**
  * A problem that the pool's health reports.
  *
  * @param component the path of the component, such as {@code payments/wallet}
- * @param code the stable code of its cause, which excuses match
+ * @param code the stable code of its cause, which excuses and the operator's procedures match
  */
-public record Issue(String component, String code, String remedy, String detail) {
+public record Issue(String component, String code, Map<String, String> facts, String detail) {
     public static List<Issue> of(PoolHealth health) {
         List<Issue> issues = new ArrayList<>();
         health.components().forEach(component -> collect(component.component(), component, issues));
@@ -26,8 +30,21 @@ public record Issue(String component, String code, String remedy, String detail)
             health.parts().forEach(part -> collect(path + "/" + part.component(), part, issues));
         }
         if (!isUp && issues.size() == before) {
-            issues.add(new Issue(path, health.code(), health.remedy(), health.detail()));
+            issues.add(new Issue(path, health.code(), health.facts(), health.detail()));
         }
+    }
+
+    public boolean isAnyOf(Set<HealthCode> codes) {
+        return HealthCode.find(code).filter(codes::contains).isPresent();
+    }
+
+    public boolean awaitsSheet() {
+        return Boolean.parseBoolean(facts.get(Obstacle.AWAITS_SHEET));
+    }
+
+    /** Returns a fact that is in base units. */
+    public long amount(String fact) {
+        return Long.parseLong(facts.get(fact));
     }
 
     /** Returns what stays the same for as long as the problem lasts. */

@@ -1,17 +1,19 @@
 package io.otedama.simulation.world;
 
 import io.otedama.error.PoolException;
+import io.otedama.health.HealthCode;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletionException;
 import java.util.function.Consumer;
-import java.util.regex.Pattern;
 
 /**
  * The pool's operator, who knows nothing but what health reports and does exactly what its remedies say. Features teach
- * the operator how to carry out each remedy. A remedy that nobody has taught fails the simulation.
+ * the operator how to carry out the remedy of each code. A code that nobody has taught fails the simulation.
  */
 public final class Operator {
     private final World world;
@@ -21,21 +23,36 @@ public final class Operator {
     /** The step at which each current issue was first seen, or last acted on. */
     private final Map<String, Integer> waitingSince = new HashMap<>();
 
-    private record Procedure(Pattern remedy, Consumer<Issue> action) {}
+    private Optional<Consumer<Issue>> sheetProcedure = Optional.empty();
+
+    private record Procedure(Set<HealthCode> codes, Consumer<Issue> action) {}
 
     Operator(World world) {
         this.world = world;
         this.reactionSteps = world.choices().pick("operatorSteps", List.of(2, 6, 18));
     }
 
-    /** Teaches what to do for each remedy in which this regular expression is found. */
-    public void on(String remedy, Consumer<Issue> action) {
-        procedures.add(new Procedure(Pattern.compile(remedy), action));
+    /** Teaches how to carry out the remedy of an issue. */
+    public void on(HealthCode code, Consumer<Issue> action) {
+        on(Set.of(code), action);
+    }
+
+    public void on(Set<HealthCode> codes, Consumer<Issue> action) {
+        procedures.add(new Procedure(codes, action));
+    }
+
+    /** Teaches what to do, instead of the usual remedy, about an issue that waits for a reconciliation sheet. */
+    public void onSheetRequest(Consumer<Issue> action) {
+        sheetProcedure = Optional.of(action);
     }
 
     /** Teaches a remedy that books what a reconciliation sheet would, and so is not followed while one is open. */
-    public void onUnlessReconciling(String remedy, Consumer<Issue> action) {
-        on(remedy, issue -> {
+    public void onUnlessReconciling(HealthCode code, Consumer<Issue> action) {
+        onUnlessReconciling(Set.of(code), action);
+    }
+
+    public void onUnlessReconciling(Set<HealthCode> codes, Consumer<Issue> action) {
+        on(codes, issue -> {
             if (!world.restores().awaitsSheet(world.coinOf(issue))) {
                 action.accept(issue);
             }
@@ -43,10 +60,8 @@ public final class Operator {
     }
 
     /** Teaches remedies that say to wait, or to repair something that the simulation repairs when its fault ends. */
-    public void waitsOn(String... remedies) {
-        for (String remedy : remedies) {
-            on(remedy, issue -> {});
-        }
+    public void waitsOn(HealthCode... codes) {
+        on(Set.of(codes), issue -> {});
     }
 
     public int reactionSteps() {
@@ -66,8 +81,12 @@ public final class Operator {
 
     /** Carries out an issue's remedy now. */
     public void follow(Issue issue) {
+        if (issue.awaitsSheet() && sheetProcedure.isPresent()) {
+            attempt(() -> sheetProcedure.get().accept(issue));
+            return;
+        }
         List<Procedure> matching = procedures.stream()
-                .filter(procedure -> procedure.remedy.matcher(issue.remedy()).find())
+                .filter(procedure -> issue.isAnyOf(procedure.codes))
                 .toList();
         if (matching.isEmpty()) {
             throw new AssertionError("the operator does not know how to follow the remedy of " + issue);

@@ -9,9 +9,6 @@ import java.util.function.Consumer;
 
 /** How the operator finishes the restore of an old copy. Each feature adds what only its own records show. */
 public final class Restores {
-    /** The remedy of every issue that waits for a sheet. */
-    public static final String REMEDY = "Run ledger reconcile, and approve its sheet.";
-
     private final World world;
     private final boolean usesSheet;
     private final Map<Stage, List<Consumer<SheetDraft>>> editors = new EnumMap<>(Stage.class);
@@ -45,16 +42,15 @@ public final class Restores {
                 && hasHappened
                 && world.host().isUp()
                 && Issue.of(world.host().health()).stream()
-                        .anyMatch(issue -> issue.remedy().equals(REMEDY)
-                                && world.coinOf(issue).equals(coin));
+                        .anyMatch(issue ->
+                                issue.awaitsSheet() && world.coinOf(issue).equals(coin));
     }
 
     /** Notes that income from before a restore may arrive after its approval, which excuses a second sheet. */
     public void expectSecondSheet() {
         if (usesSheet && hasHappened) {
             world.excuses().allow("RESTORE_OPEN|FUNDS_REWARDS", World.STEPS_PER_DAY);
-            world.excuses()
-                    .allowIf("PAYMENTS_HELD_BY_POOL", issue -> issue.remedy().equals(REMEDY));
+            world.excuses().allowIf("PAYMENTS_HELD_BY_POOL", Issue::awaitsSheet);
         }
     }
 
