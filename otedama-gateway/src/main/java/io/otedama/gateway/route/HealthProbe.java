@@ -1,8 +1,8 @@
 package io.otedama.gateway.route;
 
 import io.otedama.PoolHealth;
-import io.otedama.Trouble;
 import io.otedama.gateway.view.Cached;
+import io.otedama.gateway.view.IssueView;
 import io.otedama.gateway.view.MinerNotice;
 import io.otedama.gateway.view.PoolSource;
 import io.otedama.spi.ComponentHealth;
@@ -48,7 +48,7 @@ public final class HealthProbe {
             List<String> reasons,
             List<ComponentHealth> components,
             boolean hasWork,
-            List<Trouble> troubles,
+            List<IssueView> troubles,
             List<MinerNotice> notices) {
         boolean isPassing() {
             return status != Status.DOWN;
@@ -69,7 +69,7 @@ public final class HealthProbe {
                     down,
                     redactedComponents,
                     hasWork,
-                    troubles.stream().map(Trouble::withoutDetail).toList(),
+                    troubles.stream().map(IssueView::withoutDetail).toList(),
                     notices);
         }
 
@@ -103,7 +103,7 @@ public final class HealthProbe {
                 passing ? List.of() : health.reasons(),
                 health.components(),
                 health.hasWork(),
-                health.troubles(),
+                IssueView.of(health),
                 MinerNotice.of(health));
     }
 
