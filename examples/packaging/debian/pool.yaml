@@ -1,6 +1,6 @@
 # Otedama settings; /usr/share/doc/otedama-pool/pool.yaml is a commented example.
 # ${NAME} is replaced by the value of the line NAME=... in /etc/otedama/secrets.
-#   sudo -u otedama otedama check --config /etc/otedama/pool.yaml
+#   sudo -u otedama otedama check
 #   sudo systemctl enable --now otedama
 nodes:
   - url: http://127.0.0.1:8332

@@ -5,11 +5,11 @@ import io.otedama.gateway.notify.NotifyTarget;
 import io.otedama.pool.console.ExitCode;
 import io.otedama.pool.console.PoolCommand;
 import io.otedama.pool.console.ReadingCommand;
+import io.otedama.pool.settings.ConfigOption;
 import io.otedama.pool.settings.PoolOptions;
-import java.nio.file.Path;
 import java.util.List;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Option;
+import picocli.CommandLine.Mixin;
 
 /** The {@code notify test} command: sends a test notification to every configured recipient. */
 @Command(
@@ -17,21 +17,15 @@ import picocli.CommandLine.Option;
         description = "Sends a test notification to every recipient listed under 'notify' in pool.yaml.",
         footer = {
             "",
-            "Prints 'notify: NAME ok' or 'notify: NAME failed' for each recipient. Exits with 1 if " + "any failed.",
-            "",
-            "Example:  notify test --config pool.yaml"
+            "Prints 'notify: NAME ok' or 'notify: NAME failed' for each recipient. Exits with 1 if " + "any failed."
         })
 final class NotifyTestCommand extends PoolCommand implements ReadingCommand {
-    @Option(
-            names = {"-c", "--config"},
-            paramLabel = "FILE",
-            required = true,
-            description = "The pool's settings file (pool.yaml).")
-    private Path config = Path.of("");
+    @Mixin
+    private final ConfigOption config = new ConfigOption();
 
     @Override
     public Integer call() {
-        List<NotifyTarget> targets = PoolOptions.ofFile(config).load().notifyTargets();
+        List<NotifyTarget> targets = PoolOptions.ofFile(config.file()).load().notifyTargets();
         if (targets.isEmpty()) {
             return fail(ExitCode.CONFIGURATION, "No notification recipients are configured. Add 'notify' to pool.yaml");
         }

@@ -5,7 +5,6 @@ import io.otedama.error.PoolException;
 import io.otedama.internal.Directories;
 import io.otedama.internal.Log;
 import io.otedama.node.CoreNode;
-import io.otedama.pool.check.CheckCommand;
 import io.otedama.pool.console.CommandGroup;
 import io.otedama.pool.console.CommandOutput;
 import io.otedama.pool.console.ExitCode;
@@ -15,9 +14,6 @@ import io.otedama.pool.console.PoolCommand;
 import io.otedama.pool.console.ReadingCommand;
 import io.otedama.pool.console.StopSignal;
 import io.otedama.pool.console.WrongCommandLine;
-import io.otedama.pool.data.BackupCommand;
-import io.otedama.pool.data.FederationCommands;
-import io.otedama.pool.data.GuardCommands;
 import io.otedama.pool.data.JournalInspectCommand;
 import io.otedama.pool.data.JournalTailCommand;
 import io.otedama.pool.data.LedgerAssignCommand;
@@ -38,21 +34,11 @@ import io.otedama.pool.data.LedgerSummaryCommand;
 import io.otedama.pool.data.LedgerVerifyCommand;
 import io.otedama.pool.data.LedgerWithdrawCommand;
 import io.otedama.pool.data.LedgerWriteOffCommand;
-import io.otedama.pool.data.RegionCommands;
-import io.otedama.pool.data.RestoreCommand;
 import io.otedama.pool.data.StoreRebuildCommand;
-import io.otedama.pool.data.account.AccountCommands;
 import io.otedama.pool.data.amounts.PaidAmounts;
-import io.otedama.pool.data.payout.PayoutCommands;
-import io.otedama.pool.demo.DemoCommand;
-import io.otedama.pool.drill.DrillCommand;
-import io.otedama.pool.init.InitCommand;
-import io.otedama.pool.init.ServiceCommands;
 import io.otedama.pool.input.Problems;
 import io.otedama.pool.input.TypedPath;
 import io.otedama.pool.input.WrittenNumber;
-import io.otedama.pool.replica.ReplicaCommands;
-import io.otedama.pool.signer.command.SignerCommands;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
@@ -62,11 +48,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.event.Level;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.IVersionProvider;
+import picocli.CommandLine.Model.UsageMessageSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParseResult;
 import picocli.CommandLine.ScopeType;
@@ -195,7 +184,19 @@ public final class PoolMain extends CommandGroup {
         } catch (ConfigurationException e) {
             return reportFailure(e);
         }
-        return commandLine(args.length == 0 ? "" : args[0]).execute(expandedArgs);
+        return parserOf(expandedArgs).execute(expandedArgs);
+    }
+
+    /**
+     * Builds the parser for these arguments. Picocli takes a value that resembles an option for a forgotten one, even in
+     * {@code --from=-charlie}. That check must stay wherever one option follows another, as in {@code --reason --dry-run}.
+     */
+    CommandLine parserOf(String... args) {
+        boolean hasAttachedDash = Stream.of(args).anyMatch(word -> word.startsWith("--") && word.contains("=-"));
+        boolean mayLackValue = IntStream.range(1, args.length)
+                .anyMatch(i -> args[i - 1].startsWith("-") && !args[i - 1].contains("=") && args[i].startsWith("-"));
+        return commandLine(args.length == 0 ? "" : args[0])
+                .setAllowOptionsAsOptionParameters(hasAttachedDash && !mayLackValue);
     }
 
     /**
@@ -205,7 +206,10 @@ public final class PoolMain extends CommandGroup {
     CommandLine commandLine(String firstArgument) {
         CommandLine line = new CommandLine(this);
         commands(firstArgument).forEach(line::addSubcommand);
-        listSubcommands(line);
+        line.getSubcommands().values().forEach(PoolMain::listSubcommands);
+        line.getCommandSpec().usageMessage().synopsisSubcommandLabel("COMMAND");
+        line.getHelpSectionMap().remove(UsageMessageSpec.SECTION_KEY_COMMAND_LIST_HEADING);
+        line.getHelpSectionMap().put(UsageMessageSpec.SECTION_KEY_COMMAND_LIST, HelpSection::render);
         line.setCaseInsensitiveEnumValuesAllowed(true);
         line.setOptionsCaseInsensitive(true);
         line.setExpandAtFiles(false); // ArgumentFiles has already expanded them.
@@ -227,37 +231,16 @@ public final class PoolMain extends CommandGroup {
             // Miners are waiting for the pool to start, so the other command classes are not even loaded.
             return List.of(RunCommand.class);
         }
-        List<Class<? extends PoolCommand>> all = List.of(
-                InitCommand.class,
-                DemoCommand.class,
-                MineCommand.class,
-                ProxyCommand.class,
-                RunCommand.class,
-                GatewayCommand.class,
-                CheckCommand.class,
-                ServiceCommands.class,
-                BackupCommand.class,
-                RestoreCommand.class,
-                Journal.class,
-                Ledger.class,
-                AccountCommands.class,
-                PayoutCommands.class,
-                Store.class,
-                GuardCommands.class,
-                FederationCommands.class,
-                ReplicaCommands.class,
-                RegionCommands.class,
-                SignerCommands.class,
-                DrillCommand.class,
-                Notify.class,
-                ProfileCommand.class);
+        List<Class<? extends PoolCommand>> all = HelpSection.ALL.stream()
+                .flatMap(section -> section.commands().stream())
+                .toList();
         List<Class<? extends PoolCommand>> named = all.stream()
-                .filter(command -> command.getAnnotation(Command.class).name().equals(firstArgument))
+                .filter(command -> HelpSection.nameOf(command).equals(firstArgument))
                 .toList();
         return named.isEmpty() ? all : named;
     }
 
-    /** Lists the subcommand names in the synopsis of each help page. */
+    /** Lists the subcommand names in the synopsis of a group's help page. */
     private static void listSubcommands(CommandLine line) {
         List<String> visible = line.getSubcommands().entrySet().stream()
                 .filter(sub -> !sub.getValue().getCommandSpec().usageMessage().hidden())

@@ -60,6 +60,29 @@ class CommandLineTest {
     }
 
     @Test
+    void helpGroupsTheCommandsWithTheEverydayOnesFirst() {
+        List<String> help = CommandRun.of("--help").out();
+
+        assertThat(String.join("\n", help))
+                .containsSubsequence("Everyday commands:", "\n  run ", "\n  payout ", "More hosts:", "\n  proxy ");
+        assertThat(help.stream()
+                        .filter(line -> line.matches("  [a-z].*"))
+                        .map(line -> line.strip().replaceFirst(" .*", "")))
+                .containsExactlyElementsOf(new PoolMain(CommandOutput.ofProcess(), new StopSignal())
+                        .commandLine("")
+                        .getSubcommands()
+                        .keySet());
+    }
+
+    @Test
+    void anOptionIsNeverTakenForAForgottenValue() {
+        CommandRun run = CommandRun.of(
+                "ledger", "correct", "--data", directory.toString(), "--from=-x", "--to", "a", "--reason", "--dry-run");
+
+        assertThat(run.err()).contains("Expected parameter for option '--reason'");
+    }
+
+    @Test
     void aDeprecatedCommandIsUnlistedButKeepsItsHelp() {
         assertThat(String.join("\n", CommandRun.of("ledger", "--help").out()))
                 .contains("reconcile")

@@ -13,6 +13,7 @@ import io.otedama.pool.console.ShellCommand;
 import io.otedama.pool.init.Dialogue.Question;
 import io.otedama.pool.input.ListenAddress;
 import io.otedama.pool.input.Problems;
+import io.otedama.pool.settings.DefaultSettings;
 import io.otedama.pool.settings.PoolOptions;
 import io.otedama.traits.FamilyTraits;
 import io.otedama.traits.FamilyTraits.Feature;
@@ -145,7 +146,7 @@ public final class InitCommand extends PoolCommand implements ReadingCommand {
             names = {"-c", "--config"},
             paramLabel = "FILE",
             description = "The settings file to write. Default ./pool.yaml.")
-    private Path file = PoolOptions.DEFAULT_FILE;
+    private Path file = DefaultSettings.LOCAL_FILE;
 
     private final UserAccount account;
     private final BufferedReader input;
@@ -464,6 +465,6 @@ public final class InitCommand extends PoolCommand implements ReadingCommand {
     /** Returns the command line that runs a command on the new file, in the form in which this process was started. */
     private String command(String name) {
         return ShellCommand.program() + " " + name
-                + (file.equals(PoolOptions.DEFAULT_FILE) ? "" : " --config " + ShellCommand.quote(file.toString()));
+                + (file.equals(DefaultSettings.LOCAL_FILE) ? "" : " --config " + ShellCommand.quote(file.toString()));
     }
 }

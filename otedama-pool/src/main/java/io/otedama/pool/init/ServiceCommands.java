@@ -4,7 +4,7 @@ import io.otedama.error.ConfigurationException;
 import io.otedama.pool.console.CommandGroup;
 import io.otedama.pool.console.ExitCode;
 import io.otedama.pool.console.PoolCommand;
-import io.otedama.pool.settings.PoolOptions;
+import io.otedama.pool.settings.DefaultSettings;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -31,7 +31,7 @@ public final class ServiceCommands extends CommandGroup {
                 names = {"-c", "--config"},
                 paramLabel = "FILE",
                 description = "The settings file of the pool to move. Default ./pool.yaml.")
-        private Path file = PoolOptions.DEFAULT_FILE;
+        private Path file = DefaultSettings.LOCAL_FILE;
 
         @Option(
                 names = "--service-config",

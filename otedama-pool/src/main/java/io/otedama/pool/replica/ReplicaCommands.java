@@ -11,6 +11,7 @@ import io.otedama.pool.console.TextTable;
 import io.otedama.pool.console.ThreadBreak;
 import io.otedama.pool.input.EnvironmentText;
 import io.otedama.pool.input.Problems;
+import io.otedama.pool.settings.ConfigOption;
 import io.otedama.pool.settings.DataDirectory;
 import io.otedama.pool.settings.PoolLocation;
 import io.otedama.pool.settings.PoolOptions;
@@ -270,22 +271,18 @@ public final class ReplicaCommands extends CommandGroup {
      * applies a change atomically.
      */
     abstract static class ClusterCommand extends PoolCommand implements ReadingCommand {
-        @Option(
-                names = {"-c", "--config"},
-                paramLabel = "FILE",
-                required = true,
-                description = "Settings file of a cluster node; it must have a replica section.")
-        private Path config = Path.of("");
+        @Mixin
+        private final ConfigOption config = new ConfigOption();
 
         @Override
         public final Integer call() {
             ReplicaEngine.require();
-            PoolSettings settings = PoolOptions.ofFile(config).load();
+            PoolSettings settings = PoolOptions.ofFile(config.file()).load();
             ReplicaSettings replicaSettings = settings.replica();
             Path data = settings.data();
             if (replicaSettings == null || data == null) {
                 throw new ConfigurationException(
-                        "replica", "is missing in " + config, "Use the settings file of a cluster node");
+                        "replica", "is missing in " + config.file(), "Use the settings file of a cluster node");
             }
             ClusterKey key = ClusterKey.of(data);
             try {

@@ -12,8 +12,6 @@ import io.otedama.pool.input.EnvironmentSettings;
 import io.otedama.pool.input.Problems;
 import io.otedama.pool.input.Section;
 import io.otedama.pool.input.YamlFile;
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -49,8 +47,9 @@ public final class PoolLocation {
     @Option(
             names = {"-c", "--config"},
             paramLabel = "FILE",
-            description = "The pool's settings file. OTEDAMA_* variables and options override its values. Default:"
-                    + " ./pool.yaml, unless you give a data directory that differs from the one in that file.")
+            description = "The pool's settings file. OTEDAMA_* variables and options override its values. "
+                    + DefaultSettings.HELP
+                    + ", unless you give a data directory that differs from the one in that file.")
     private @Nullable Path config;
 
     @Option(
@@ -61,7 +60,7 @@ public final class PoolLocation {
     private @Nullable Path data;
 
     private final Map<String, String> variables;
-    private final Path defaultFile;
+    private final DefaultSettings defaultSettings;
     private @Nullable Map<String, Object> document;
     private @Nullable Path directory;
 
@@ -70,11 +69,11 @@ public final class PoolLocation {
     }
 
     PoolLocation(@Nullable Path config, Map<String, String> variables) {
-        this(config, variables, PoolOptions.defaultFile());
+        this(config, variables, DefaultSettings.find());
     }
 
-    PoolLocation(@Nullable Path config, Map<String, String> variables, Path defaultFile) {
-        this.defaultFile = defaultFile;
+    PoolLocation(@Nullable Path config, Map<String, String> variables, DefaultSettings defaultSettings) {
+        this.defaultSettings = defaultSettings;
         this.config = config;
         this.variables = variables;
     }
@@ -84,7 +83,7 @@ public final class PoolLocation {
         if (directory == null) {
             directory = read(Map.of(), root -> {
                 loadChains(root);
-                return hasDataOption() ? data : configuredData(root);
+                return hasDataOption() ? data : DefaultSettings.dataOf(root);
             });
         }
         return Objects.requireNonNull(directory);
@@ -105,19 +104,6 @@ public final class PoolLocation {
             NodeReader.loadNewerChains(file, root.problems());
         }
         NodeReader.loadNamedChains(root);
-    }
-
-    private static @Nullable Path configuredData(Section root) {
-        if (root.has(DATA)) {
-            return root.path(DATA);
-        }
-        if (root.has("payout")) {
-            return DataDirectory.DEFAULT_PATH;
-        }
-        throw new ConfigurationException(
-                "--data",
-                "is missing",
-                "Name the pool's data directory with --data or OTEDAMA_DATA, or its settings with --config");
     }
 
     /**
@@ -314,36 +300,11 @@ public final class PoolLocation {
         return result;
     }
 
-    /**
-     * Returns the settings file to read, or null. A pool.yaml that happens to be in the working directory must not
-     * supply the wallet for another data directory.
-     */
+    /** Returns the settings file to read, or null. */
     public @Nullable Path file() {
-        if (config != null) {
-            return config;
-        }
-        boolean isDataGiven = hasDataOption() || hasDataVariable();
-        return Files.isRegularFile(defaultFile) && (!isDataGiven || describesGivenData(defaultFile))
-                ? defaultFile
-                : null;
-    }
-
-    /**
-     * Returns whether the file's data directory is the given one. Returns false for an invalid file, since the user did
-     * not ask for it to be read.
-     */
-    private boolean describesGivenData(Path file) {
-        try {
-            Path described = configuredData(section(YamlFile.document(file), Map.of()));
-            Path given = hasDataOption() ? data : section(Map.of(), variables).path(DATA);
-            return described != null && given != null && Files.isSameFile(described, given);
-        } catch (ConfigurationException | IOException e) {
-            return false;
-        }
-    }
-
-    private static Section section(Map<String, Object> values, Map<String, String> variables) {
-        return EnvironmentSettings.section("", values, variables, Set.of(), key -> key);
+        return config == null && defaultSettings.appliesTo(hasDataOption() ? data : null, variables)
+                ? defaultSettings.file()
+                : config;
     }
 
     private boolean hasDataOption() {
@@ -351,7 +312,7 @@ public final class PoolLocation {
     }
 
     private boolean hasDataVariable() {
-        return section(Map.of(), variables).has(DATA);
+        return DefaultSettings.section(Map.of(), variables).has(DATA);
     }
 
     /** A command that has a use without a data directory, and asks for one when it needs it. */

@@ -9,6 +9,7 @@ import io.otedama.pool.input.EnvironmentText;
 import io.otedama.pool.input.FlatSettings;
 import io.otedama.pool.input.Problems;
 import io.otedama.pool.input.Section;
+import io.otedama.pool.input.TypedPath;
 import io.otedama.pool.input.YamlFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -28,17 +29,14 @@ import picocli.CommandLine.Option;
  */
 @SuppressWarnings("UnusedVariable") // The options are read reflectively, by field name.
 public final class PoolOptions extends SharedOptions {
-    /** The settings file that {@code init} writes, and that commands read when they are given no settings. */
-    public static final Path DEFAULT_FILE = Path.of("pool.yaml");
-
     private static final Log LOG = Log.of(PoolOptions.class);
 
     @Option(
             names = {"-c", "--config"},
             paramLabel = "FILE",
             description =
-                    "Settings file in YAML (see pool.yaml). Other options override its keys. Default: ./pool.yaml, if no"
-                            + " option or OTEDAMA_* variable sets anything.")
+                    "Settings file in YAML (see pool.yaml). Other options override its keys. " + DefaultSettings.HELP
+                            + ", unless you give nodes, or another data directory than the one in that file.")
     private @Nullable Path config;
 
     @Option(
@@ -173,15 +171,6 @@ public final class PoolOptions extends SharedOptions {
         return this;
     }
 
-    /**
-     * Returns the file that commands read when they are given no settings: {@link #DEFAULT_FILE} or, if that does not
-     * exist, the one that a package's wrapper names in the system property {@code otedama.config}.
-     */
-    static Path defaultFile() {
-        String installed = System.getProperty("otedama.config");
-        return installed == null || Files.exists(DEFAULT_FILE) ? DEFAULT_FILE : Path.of(installed);
-    }
-
     /** Creates options that read only a file, skipping its login, listener and metrics plug-ins. */
     public static PoolOptions ofFile(Path file) {
         PoolOptions options = new PoolOptions();
@@ -259,44 +248,50 @@ public final class PoolOptions extends SharedOptions {
         return settings;
     }
 
-    /**
-     * Applies {@link #defaultTo} to the default file. Variables that name no node or upstream only supplement an
-     * installed package's file, as they do for its service, because they may come from the service's secrets.
-     */
+    /** Reads the {@link DefaultSettings} if there is no {@code --config}. */
     public void useDefaultFile() {
-        Path file = defaultFile();
-        boolean variablesOnlySupplement = !file.equals(DEFAULT_FILE)
-                && options().isEmpty()
-                && !variables().has("nodes")
-                && !variables().has("upstreams");
-        if (config == null && variablesOnlySupplement) {
-            config = file;
-            LOG.info("Reading the settings from {}", file);
-        }
-        defaultTo(file);
+        defaultTo(DefaultSettings.find());
     }
 
     /**
-     * Uses this settings file if it exists and neither an option nor a variable sets anything. Warns if it exists but is
-     * not used, and if it is missing while no node is named, which {@link #load} then reports as an error.
+     * Uses these settings unless options or variables describe another pool. Warns if the file exists but is not used, and if it
+     * is missing while no node is named, which {@link #load} then reports as an error.
      */
-    public void defaultTo(Path file) {
+    public void defaultTo(DefaultSettings settings) {
         if (config != null) {
             return;
         }
+        Path file = settings.file();
         boolean exists = Files.exists(file);
-        if (exists && options().isEmpty() && cookie == null && !isConfiguredByVariables()) {
+        if (exists && !describesAnotherPoolThan(settings)) {
             config = file;
             LOG.info("Reading the settings from {}", file.toAbsolutePath());
         } else if (exists) {
             LOG.warn(
-                    "{} is not read when options or OTEDAMA_* variables give settings, so none of its keys apply. Add"
-                            + " --config {} to combine them",
+                    "{} is not read when options or OTEDAMA_* variables give nodes or another data directory, so none"
+                            + " of its keys apply. Add --config {} to combine them",
                     file.toAbsolutePath(),
                     file);
         } else if (nodes == null && !variables().has("nodes")) {
             LOG.warn("There is no {} in the working directory. Run init to write one", file);
         }
+    }
+
+    private boolean describesAnotherPoolThan(DefaultSettings settings) {
+        if (options().isEmpty() && !isConfiguredByVariables()) {
+            return false;
+        }
+        if (nodes != null || variables().has("nodes") || variables().has("upstreams")) {
+            return true;
+        }
+        // The service's secrets may set its data directory.
+        Map<String, String> own = settings.isInstalled() ? Map.of() : processVariables;
+        Object data = options().get("data");
+        return !settings.appliesTo(
+                data == null
+                        ? null
+                        : new Problems(key -> key).attempt(key -> key, () -> TypedPath.parse(data.toString())),
+                own);
     }
 
     /** Returns the settings file, or null if there is none. */

@@ -16,6 +16,7 @@ import io.otedama.pool.console.CommandOutput;
 import io.otedama.pool.console.ExitCode;
 import io.otedama.pool.console.StopSignal;
 import io.otedama.pool.embed.Otedama;
+import io.otedama.pool.settings.DefaultSettings;
 import io.otedama.pool.settings.PoolOptions;
 import io.otedama.pool.settings.PoolSettings;
 import io.otedama.pool.settings.UpstreamSettings;
@@ -517,8 +518,8 @@ class InitCommandTest {
                 "--node",
                 start(Network.BITCOIN_REGTEST, "u", "p").url());
 
-        none.defaultTo(file());
-        String log = LoggedLines.of(() -> some.defaultTo(file()));
+        none.defaultTo(new DefaultSettings(file(), false));
+        String log = LoggedLines.of(() -> some.defaultTo(new DefaultSettings(file(), false)));
 
         assertThat(log).contains(file() + " is not read");
         assertThat(none.file()).isEqualTo(file());

@@ -58,7 +58,7 @@ class PoolLocationTest {
     }
 
     private static int confirmations(Path defaultFile, Path data) {
-        return new PoolLocation(null, Map.of("OTEDAMA_DATA", data.toString()), defaultFile)
+        return new PoolLocation(null, Map.of("OTEDAMA_DATA", data.toString()), new DefaultSettings(defaultFile, false))
                 .payments(OfflineCoin.OWN, Network.BITCOIN_REGTEST)
                 .confirmations();
     }

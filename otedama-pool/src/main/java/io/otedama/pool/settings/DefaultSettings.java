@@ -1,0 +1,75 @@
+package io.otedama.pool.settings;
+
+import io.otedama.error.ConfigurationException;
+import io.otedama.pool.input.EnvironmentSettings;
+import io.otedama.pool.input.Section;
+import io.otedama.pool.input.YamlFile;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The settings file that every command reads without {@code --config}: pool.yaml in the working directory, or else the
+ * installed service's. It is not read for another pool, whose ledger must not get this one's wallet.
+ *
+ * @param file need not exist
+ * @param isInstalled whether it is the service's
+ */
+public record DefaultSettings(Path file, boolean isInstalled) {
+    /** The file that {@code init} writes. */
+    public static final Path LOCAL_FILE = Path.of("pool.yaml");
+
+    static final String HELP = "Default: ./pool.yaml, or else the installed service's";
+
+    private static final String DATA = "data";
+
+    /** A package's wrapper names the service's file in the system property {@code otedama.config}. */
+    static DefaultSettings find() {
+        String installed = System.getProperty("otedama.config");
+        return installed == null || Files.exists(LOCAL_FILE) || !Files.isReadable(Path.of(installed))
+                ? new DefaultSettings(LOCAL_FILE, false)
+                : new DefaultSettings(Path.of(installed), true);
+    }
+
+    /**
+     * Returns whether the file exists, and describes the data directory that the option or a variable names, if any. An invalid
+     * file describes none, since the user did not ask for it to be read.
+     */
+    boolean appliesTo(@Nullable Path dataOption, Map<String, String> variables) {
+        if (!Files.isRegularFile(file)) {
+            return false;
+        }
+        Section given = section(Map.of(), variables);
+        if (dataOption == null && !given.has(DATA)) {
+            return true;
+        }
+        try {
+            Path described = dataOf(section(YamlFile.document(file), Map.of()));
+            Path named = dataOption != null ? dataOption : given.path(DATA);
+            return described != null && named != null && Files.isSameFile(described, named);
+        } catch (ConfigurationException | IOException e) {
+            return false;
+        }
+    }
+
+    /** @throws ConfigurationException if the settings have no data directory */
+    static @Nullable Path dataOf(Section root) {
+        if (root.has(DATA)) {
+            return root.path(DATA);
+        }
+        if (root.has("payout")) {
+            return DataDirectory.DEFAULT_PATH;
+        }
+        throw new ConfigurationException(
+                "--data",
+                "is missing",
+                "Name the pool's data directory with --data or OTEDAMA_DATA, or its settings with --config");
+    }
+
+    static Section section(Map<String, Object> values, Map<String, String> variables) {
+        return EnvironmentSettings.section("", values, variables, Set.of(), key -> key);
+    }
+}
