@@ -18,6 +18,7 @@ import io.otedama.ledger.Bucket;
 import io.otedama.ledger.HistoryGap;
 import io.otedama.ledger.PaymentBook;
 import io.otedama.offline.BlockStatements;
+import io.otedama.operation.PrintedCommand;
 import io.otedama.payment.Payables;
 import io.otedama.payment.PaymentPlanner.Owed;
 import io.otedama.payout.PayoutTerms;
@@ -318,9 +319,9 @@ public final class OfflineLedger {
      * @throws PoolException while the pool holds its payouts, because operators pay from the plan
      */
     @Internal
-    public Payables payables(long rejectedSinceMillis) {
+    public Payables payables(long rejectedSinceMillis, Network chain) {
         SafetyHold.whyBalancesWait(accounting).ifPresent(reason -> {
-            throw new PoolException(reason);
+            throw new PoolException(PrintedCommand.forCoin(chain, reason));
         });
         return Payables.read(accounting, rejectedSinceMillis, PoolClock.system().epochMillis());
     }

@@ -55,7 +55,7 @@ function withoutWallet({ payable, nextPayout: next }, coin, hasScheme) {
       " Their rewards went to the pool's own address, and no wallet is configured to pay them out."),
     h("p", null, "To pay automatically, set ", code("wallet"), coin?.merged ? " for this coin" : null, " in the settings to a wallet that holds these coins, and restart the pool.",
       hasScheme ? null : [" A wallet needs ", code("payout"), ", so set that again too."]),
-    h("p", null, "To pay manually, list the balances with ", code("payout plan" + coinOption), ", send the coins, and record them here or with ", code("payout paid" + coinOption), "."));
+    h("p", null, "To pay manually, list the balances with ", code("otedama payout plan" + coinOption), ", send the coins, and record them here or with ", code("otedama payout paid TXID ADDRESS=AMOUNT" + coinOption), "."));
 }
 
 function planTotal(plan, coin) {

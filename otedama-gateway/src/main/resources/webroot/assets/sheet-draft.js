@@ -85,8 +85,8 @@ export class SheetDraft {
       return await post(this.#path, request, TIMEOUT_MS);
     } catch (problem) {
       throw problem.status !== 413 ? problem : new Error("The sheet has too many edits for the console, so this was not applied. Your earlier edits are kept."
-        + " Choose \"Download the edits\", and continue on the pool's host with: otedama ledger reconcile"
-        + (this.#coin.merged ? " --coin " + this.#ticker : "") + " --edits " + EDITS_FILE + " --csv sheet.csv");
+        + " Choose \"Download the edits\", and continue on the pool's host with: "
+        + "otedama ledger reconcile --edits edits.csv --csv sheet.csv" + (this.#coin.merged ? " --coin " + this.#ticker : ""));
     }
   }
 

@@ -1,5 +1,7 @@
 package io.otedama.accounting;
 
+import static io.otedama.operation.Operation.LEDGER_RECONCILE;
+
 import io.otedama.accounting.RestoreGap.Source;
 import io.otedama.accounting.SheetApproval.Line;
 import io.otedama.chain.Hash256;
@@ -339,11 +341,12 @@ public final class Reconciliations {
     /** Returns why no balance may be paid now, as the end of the sentence "payouts are …". */
     public Optional<String> whyBalancesWait() {
         if (!bookings.isEmpty()) {
-            return Optional.of("on hold: the payments of an approved reconciliation sheet are not all booked. If this"
-                    + " lasts, repeat `ledger reconcile --approve " + lastId + "`, or restart the pool");
+            return Optional.of("on hold: the payments of an approved reconciliation"
+                    + " sheet are not all booked. If this lasts, repeat "
+                    + LEDGER_RECONCILE.command().with("--approve", lastId) + ", or restart the pool");
         }
-        return Optional.of("on hold: income from before the restore has arrived since a sheet was approved, and may"
-                        + " have been credited twice. Run `ledger reconcile`")
+        return Optional.of("on hold: income from before the restore has arrived since a"
+                        + " sheet was approved, and may have been credited twice. Run " + LEDGER_RECONCILE.command())
                 .filter(reason -> isReopened);
     }
 

@@ -1,5 +1,12 @@
 package io.otedama.accounting;
 
+import static io.otedama.operation.Operation.LEDGER_CORRECT;
+import static io.otedama.operation.Operation.LEDGER_REVERSE;
+import static io.otedama.operation.Operation.LEDGER_VERIFY;
+import static io.otedama.operation.Operation.PAYOUT_IGNORE;
+import static io.otedama.operation.Operation.PAYOUT_PAID;
+import static io.otedama.operation.Operation.PAYOUT_RELEASE;
+
 import io.otedama.chain.Hash256;
 import io.otedama.ledger.BlockBook;
 import io.otedama.spi.BlockRecord;
@@ -15,12 +22,14 @@ import java.util.Set;
 public enum SafetyHold {
     SECOND_MAIN_POOL(
             "a second main pool has booked the same regional shares",
-            "Stop the copy that should not run, and book what it has paid with `payout paid` on the other"),
+            "Stop the copy that should not run, and book what it has paid with " + PAYOUT_PAID.command()
+                    + " on the other"),
     LEDGER_DIVERGED(
-            "the ledger has differed from the journal", "Stop the pool, run `ledger verify`, and start it again"),
+            "the ledger has differed from the journal",
+            "Stop the pool, run " + LEDGER_VERIFY.command() + ", and start it again"),
     CREDITS_DOUBLED(
             "the accounts that the log names may have been credited twice",
-            "Hold them, or take that credit back with `ledger correct`");
+            "Hold them, or take that credit back with " + LEDGER_CORRECT.command());
 
     /** Stored in journals. */
     private static final String MARK = "[pool] ";
@@ -55,7 +64,7 @@ public enum SafetyHold {
     /** Describes a pause that the pool has placed; empty for the operator's own. */
     public static Optional<String> describe(Optional<String> pause) {
         return pause.filter(text -> text.startsWith(MARK))
-                .map(text -> "on hold until `payout release`: " + text.substring(MARK.length()));
+                .map(text -> "on hold until " + PAYOUT_RELEASE.command() + ": " + text.substring(MARK.length()));
     }
 
     /** Returns why no coinbase, settlement or manual payment may pay a balance now. Call on the ledger's thread. */
@@ -64,8 +73,9 @@ public enum SafetyHold {
                 .or(accounting.reconciliations()::whyBalancesWait)
                 .or(() -> undecidedLosses(accounting).stream()
                         .findFirst()
-                        .map(block -> "on hold: mature block " + block.hash()
-                                + " has left the chain. Run `ledger reverse BLOCK` or `payout ignore BLOCK`"))
+                        .map(block -> "on hold: mature block " + block.hash() + " has left the chain. Run "
+                                + LEDGER_REVERSE.command(block.hash()).with("--reason", "lost-block") + " or "
+                                + PAYOUT_IGNORE.command(block.hash()).with("--reason", "lost-block")))
                 .map(hold -> "payouts are " + hold);
     }
 

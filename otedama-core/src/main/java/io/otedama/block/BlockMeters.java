@@ -5,6 +5,7 @@ import io.otedama.health.HealthCode;
 import io.otedama.job.Solution;
 import io.otedama.metrics.BlockSubmissionEvent;
 import io.otedama.metrics.FlightEvents;
+import io.otedama.operation.Operation;
 import io.otedama.spi.ComponentHealth;
 import io.otedama.spi.MetricsSink;
 import io.otedama.spi.MetricsSink.Counter;
@@ -55,7 +56,8 @@ public final class BlockMeters {
                 : ComponentHealth.degraded("found blocks", last.message)
                         .dueTo(
                                 HealthCode.BLOCK_REJECTED,
-                                "Search the log for REJECTED and its reason, run 'check', and keep the block's file.");
+                                "Search the log for REJECTED and its reason, run " + Operation.CHECK.command()
+                                        + ", and keep the block's file.");
     }
 
     /** Records that a hash has just met the network target, and starts timing the block. */

@@ -1,5 +1,8 @@
 package io.otedama.block;
 
+import static io.otedama.operation.Operation.LEDGER_REVERSE;
+import static io.otedama.operation.Operation.PAYOUT_IGNORE;
+
 import io.otedama.annotation.Internal;
 import io.otedama.block.BlockListener.TrackedBlock;
 import io.otedama.chain.Hash256;
@@ -248,12 +251,15 @@ public final class BlockTracker implements AutoCloseable {
                 : ComponentHealth.degraded(
                                 NAME,
                                 unresolved.size() + " mature blocks left the chain, first " + unresolved.get(0) + ": "
-                                        + LOSS_CONSEQUENCE)
+                                        + LOSS_CONSEQUENCE + ". To take the credits back: "
+                                        + LEDGER_REVERSE
+                                                .command(unresolved.get(0))
+                                                .with("--reason", "lost-block"))
                         .dueTo(
                                 HealthCode.BLOCKS_LOST,
-                                "Check that the node is on the right chain. Then take back the unpaid credits with"
-                                        + " 'ledger reverse BLOCK', or pay them at the pool's expense with"
-                                        + " 'payout ignore BLOCK'.");
+                                "Check that the node is on the right chain. Then take back the unpaid credits with "
+                                        + LEDGER_REVERSE.command() + ", or pay them at the pool's expense with "
+                                        + PAYOUT_IGNORE.command("BLOCK") + ".");
     }
 
     /** Returns an issue while a block has been impossible to look up for minutes. */

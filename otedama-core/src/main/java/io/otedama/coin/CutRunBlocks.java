@@ -1,5 +1,8 @@
 package io.otedama.coin;
 
+import static io.otedama.operation.Operation.LEDGER_CORRECT;
+import static io.otedama.operation.Operation.LEDGER_DEPOSIT;
+
 import io.otedama.accounting.Accounting;
 import io.otedama.accounting.LastJob;
 import io.otedama.accounting.PendingWeights;
@@ -286,9 +289,10 @@ final class CutRunBlocks implements AutoCloseable {
                                 NAME, "nobody is credited the pool's part of block " + String.join(", ", uncredited))
                         .dueTo(
                                 HealthCode.RESTORE_BLOCK_UNCREDITED,
-                                "Once it is mature, credit what miners are owed of that part with ledger correct. If the pool lists"
-                                        + " the block, the part is in pool:rounding; otherwise book it with ledger deposit first."
-                                        + " A restart clears this notice.");
+                                "Once it is mature, credit what miners are owed of that part with "
+                                        + LEDGER_CORRECT.command()
+                                        + ". If the pool lists the block, the part is in pool:rounding; otherwise book it with "
+                                        + LEDGER_DEPOSIT.command() + " first. A restart clears this notice.");
     }
 
     /** Stops the search. An unfinished one is repeated at the next start. */

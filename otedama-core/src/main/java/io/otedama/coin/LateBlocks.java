@@ -1,5 +1,8 @@
 package io.otedama.coin;
 
+import static io.otedama.operation.Operation.LEDGER_CORRECT;
+import static io.otedama.operation.Operation.LEDGER_VERIFY;
+
 import io.otedama.accounting.Accounting;
 import io.otedama.accounting.CoinbaseClaims.Payment;
 import io.otedama.accounting.LateWeighing;
@@ -126,7 +129,7 @@ final class LateBlocks implements AutoCloseable {
                         hash,
                         "could not be recorded yet and will be retried: " + e.getMessage(),
                         HealthCode.BLOCK_UNRECORDED,
-                        "Check that the journal is writable, and run 'ledger verify'.");
+                        "Check that the journal is writable, and run " + LEDGER_VERIFY.command() + ".");
             }
         }
     }
@@ -181,8 +184,9 @@ final class LateBlocks implements AutoCloseable {
                     "is not credited to miners, because the ledger as of that block cannot be recomputed. "
                             + "Any part of the reward that its coinbase is not known to have paid goes to pool:rounding",
                     HealthCode.BLOCK_UNCREDITED,
-                    "Once it is mature, move its reward from pool:rounding to the miners with 'ledger "
-                            + "correct'. A restart clears this notice.");
+                    "Once it is mature, move its reward from pool:rounding to the miners with "
+                            + LEDGER_CORRECT.command().with("--from", "pool:rounding")
+                            + ". A restart clears this notice.");
         } else if (isTimeUnknown) {
             context.coin()
                     .warn(

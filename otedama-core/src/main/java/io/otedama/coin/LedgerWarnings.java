@@ -1,5 +1,10 @@
 package io.otedama.coin;
 
+import static io.otedama.operation.Operation.LEDGER_CORRECT;
+import static io.otedama.operation.Operation.LEDGER_SHOW;
+import static io.otedama.operation.Operation.PAYOUT_PAID;
+import static io.otedama.operation.Operation.PAYOUT_RUN;
+
 import io.otedama.accounting.Accounting;
 import io.otedama.accounting.MergedBooks;
 import io.otedama.chain.Address;
@@ -61,8 +66,13 @@ public final class LedgerWarnings {
                 }
             }
         }
-        String detail = count + " accounts have a balance but are not valid addresses, so they cannot be paid. Move the"
-                + " balances with 'ledger correct': " + String.join(", ", shown) + (count > shown.size() ? ", …" : "");
+        String detail = count + " accounts have a balance but are not valid addresses,"
+                + " so they cannot be paid. Move the balances with "
+                + LEDGER_CORRECT
+                        .command()
+                        .with("--from", "NAME")
+                        .without("--amount")
+                        .coin(network) + ": " + String.join(", ", shown) + (count > shown.size() ? ", …" : "");
         return count == 0 ? null : ComponentHealth.up("accounts", detail).with("unpayable", count);
     }
 
@@ -80,14 +90,14 @@ public final class LedgerWarnings {
         }
         long sinceMillis = open.stream().mapToLong(Payment::sinceMillis).min().orElseThrow();
         String detail = "pending payments that no wallet is tracking: " + open.size()
-                + ". They are not rebroadcast if a node drops them. Configure the wallet that made them until"
-                + " they are confirmed, or stop the pool and use payout run";
+                + ". They are not rebroadcast if a node drops them. Configure the wallet"
+                + " that made them until they are confirmed, or stop the pool and use " + PAYOUT_RUN.command();
         return () -> clock.epochMillis() - sinceMillis > MEMPOOL_EXPIRY_MILLIS
                 ? ComponentHealth.degraded("payments", detail)
                         .dueTo(
                                 HealthCode.PAYMENTS_UNTRACKED,
-                                "Configure the wallet that made them until they are confirmed, or stop the pool and use"
-                                        + " payout run.")
+                                "Configure the wallet that made them until they are confirmed, or stop the pool and use "
+                                        + PAYOUT_RUN.command() + ".")
                 : ComponentHealth.up("payments", detail);
     }
 
@@ -104,9 +114,10 @@ public final class LedgerWarnings {
             return null;
         }
         String detail = "miners are owed " + Amount.toCoins(owed) + " " + coin.ticker() + ", and " + coin.chain()
-                + " is no longer merge-mined; ledger show --coin " + coin.ticker() + " has their balances";
-        String remedy = "Add the coin to 'merged' again until they are paid, or stop the pool and use payout run or"
-                + " payout paid with --coin.";
+                + " is no longer merge-mined; " + LEDGER_SHOW.command().coin(coin.ticker()) + " has their balances";
+        String remedy = "Add the coin to 'merged' again until they are paid, or stop the pool and use "
+                + PAYOUT_RUN.command().coin(coin.ticker()) + " or "
+                + PAYOUT_PAID.command().coin(coin.ticker()) + ".";
         LOG.warn("{}. {}", detail, remedy);
         return ComponentHealth.degraded("payments " + coin.ticker(), detail)
                 .dueTo(HealthCode.COIN_REMOVED_WITH_BALANCES, remedy);

@@ -2,6 +2,7 @@ package io.otedama.coin;
 
 import io.otedama.chain.Network;
 import io.otedama.internal.Log;
+import io.otedama.operation.PrintedCommand;
 import io.otedama.payment.PaymentPolicy;
 import io.otedama.payout.PayoutTerms;
 import io.otedama.spi.ChainView;
@@ -53,9 +54,9 @@ public record MinedCoin(
         return name + label.suffix;
     }
 
-    /** Prefixes a message with this coin's label. */
+    /** Prefixes a message with this coin's label, and selects the coin in its commands. */
     String message(Object text) {
-        return label.prefix + text;
+        return PrintedCommand.forCoin(chain, label.prefix + text);
     }
 
     void warn(Log log, String text) {
@@ -63,6 +64,10 @@ public record MinedCoin(
     }
 
     public @Nullable ComponentHealth labelled(@Nullable ComponentHealth health) {
-        return health == null ? null : health.named(labelled(health.component()));
+        return health == null
+                ? null
+                : health.named(labelled(health.component()))
+                        .saying(health.status(), PrintedCommand.forCoin(chain, health.detail()))
+                        .withRemedy(PrintedCommand.forCoin(chain, health.remedy()));
     }
 }

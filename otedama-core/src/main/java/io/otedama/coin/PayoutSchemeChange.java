@@ -1,5 +1,9 @@
 package io.otedama.coin;
 
+import static io.otedama.operation.Operation.LEDGER_CORRECT;
+import static io.otedama.operation.Operation.LEDGER_DEPOSIT;
+import static io.otedama.operation.Operation.LEDGER_STATEMENT;
+
 import io.otedama.accounting.Accounting;
 import io.otedama.accounting.ActiveSchemes;
 import io.otedama.accounting.ChangeForecast;
@@ -13,6 +17,7 @@ import io.otedama.error.ConfigurationException;
 import io.otedama.health.HealthCode;
 import io.otedama.internal.LittleEndian;
 import io.otedama.internal.Log;
+import io.otedama.operation.PrintedCommand;
 import io.otedama.payout.PayoutTerms;
 import io.otedama.spi.BootRecord;
 import io.otedama.spi.ComponentHealth;
@@ -29,9 +34,12 @@ public final class PayoutSchemeChange {
     private static final int MAX_RECORD_BYTES = 2_048;
 
     /** A scheme has debts because the reserve is empty, and a correction cannot overdraw it. */
-    private static final String CORRECTION =
-            "`ledger correct` from pool:reserve or pool:fee. If neither has enough mature funds, send"
-                    + " coins to the wallet and book them with `ledger deposit` first";
+    private static final PrintedCommand CORRECTION =
+            LEDGER_CORRECT.command().with("--from", "pool:reserve").with("--reason", "scheme-change");
+
+    private static final String FUNDING =
+            ", or from pool:fee. If neither has enough mature funds," + " send coins to the wallet and book them with "
+                    + LEDGER_DEPOSIT.command().with("--to", "pool:reserve") + " first";
 
     private PayoutSchemeChange() {}
 
@@ -103,7 +111,8 @@ public final class PayoutSchemeChange {
         return forecast(accounting, terms, chain)
                 .filter(PayoutSchemeChange::needsWarning)
                 .flatMap(forecast -> describe(accounting, terms, chain, forecast)
-                        .map(effect -> new ConfigProblem("payout", "has changed: " + effect, remedy(forecast))));
+                        .map(effect -> new ConfigProblem(
+                                "payout", "has changed: " + effect, PrintedCommand.forCoin(chain, remedy(forecast)))));
     }
 
     private static String remedy(ChangeForecast forecast) {
@@ -111,7 +120,7 @@ public final class PayoutSchemeChange {
                 && forecast.losses().values().stream().allMatch(loss -> loss < 0);
         return hasOnlyGains // A miner's balance cannot be taken back.
                 ? "Keep the previous value until the scheme has paid its debts, or let the reserve bear the difference"
-                : "Keep the previous value, or pay the difference with " + CORRECTION
+                : "Keep the previous value, or pay the difference with " + CORRECTION + FUNDING
                         + ". The start logs each account's amount, if that is known";
     }
 
@@ -129,20 +138,21 @@ public final class PayoutSchemeChange {
                     .map(change -> coin.message("payout scheme change: " + change))
                     .ifPresent(isUnconfirmed || needsWarning(forecast) ? log::warn : log::info);
             forecast.losses()
-                    .forEach((account, loss) ->
-                            coin.warn(log, "payout scheme change: " + account + effectOnAccount(forecast, loss)));
+                    .forEach((account, loss) -> coin.warn(
+                            log, "payout scheme change: " + account + effectOnAccount(forecast, account, loss)));
         });
     }
 
-    private static String effectOnAccount(ChangeForecast forecast, long loss) {
+    private static String effectOnAccount(ChangeForecast forecast, String account, long loss) {
         if (loss < 0) {
             return " gains " + -loss + " base units from the reserve";
         }
         return forecast.mayStillPay()
-                ? " may lose up to " + loss
-                        + " base units. Once the old scheme has ended, pay what `ledger statement` lacks with "
-                        + CORRECTION
-                : " loses " + loss + " base units. Pay that with " + CORRECTION;
+                ? " may lose up to " + loss + " base units. Once the old scheme has ended, pay what "
+                        + LEDGER_STATEMENT.command(account) + " lacks with " + CORRECTION.with("--to", account)
+                        + FUNDING
+                : " loses " + loss + " base units. Pay that with "
+                        + CORRECTION.with("--to", account).with("--amount", loss) + FUNDING;
     }
 
     /** Returns the effect of these terms; empty if they already apply. */

@@ -1,5 +1,7 @@
 package io.otedama.coin;
 
+import static io.otedama.operation.Operation.REGIONS_ACCEPT_LOSS;
+
 import io.otedama.accounting.Accounting;
 import io.otedama.block.BlockListener.TrackedBlock;
 import io.otedama.block.RawCoinbase;
@@ -229,28 +231,29 @@ final class RemoteCoinbases implements ChainView {
         return underpaying.entrySet().stream()
                 .filter(block -> block.getValue() > acceptedMillis)
                 .findFirst()
-                .map(
-                        block -> ComponentHealth.degraded(
+                .map(block -> ComponentHealth.degraded(
+                                NAME,
+                                "block " + block.getKey()
+                                        + " is not credited: its coinbase pays the pool less than a regional server claimed")
+                        .dueTo(
+                                HealthCode.REGION_BLOCK_UNDERPAYS,
+                                "If it pays an earlier address of the pool, start the pool once with that"
+                                        + " address. Otherwise the log names the server that reported the block. Check"
+                                        + " that host and its nodes, and replace its key if it was compromised. Then run "
+                                        + REGIONS_ACCEPT_LOSS.command() + "."))
+                .or(() -> unavailable.keySet().stream()
+                        .findFirst()
+                        .map(block -> ComponentHealth.degraded(
                                         NAME,
-                                        "block " + block.getKey()
-                                                + " is not credited: its coinbase pays the pool less than a regional server claimed")
+                                        "block " + block
+                                                + " is not credited yet: no node supplies its coinbase, and no wallet shows its reward."
+                                                + " Under a scheme with rounds, later blocks do not mature meanwhile")
                                 .dueTo(
-                                        HealthCode.REGION_BLOCK_UNDERPAYS,
-                                        "If it pays an earlier address of the pool, start the pool once with that address. Otherwise the"
-                                                + " log names the server that reported the block. Check that host and its nodes, and"
-                                                + " replace its key if it was compromised. Then run 'regions accept-loss NAME'."))
-                .or(
-                        () -> unavailable.keySet().stream()
-                                .findFirst()
-                                .map(
-                                        block -> ComponentHealth.degraded(
-                                                        NAME,
-                                                        "block " + block
-                                                                + " is not credited yet: no node supplies its coinbase, and no wallet shows its reward."
-                                                                + " Under a scheme with rounds, later blocks do not mature meanwhile")
-                                                .dueTo(
-                                                        HealthCode.REGION_BLOCK_UNVERIFIED,
-                                                        "If the nodes have an rpcwhitelist, add getblock to it. If they have pruned the block, add a node that has it, or check its coinbase in a block explorer and run 'regions accept-loss NAME' on the running pool, which credits it as claimed.")))
+                                        HealthCode.REGION_BLOCK_UNVERIFIED,
+                                        "If the nodes have an rpcwhitelist, add getblock to it. If they have pruned the block,"
+                                                + " add a node that has it, or check its coinbase in a block explorer and run "
+                                                + REGIONS_ACCEPT_LOSS.command()
+                                                + " on the running pool, which credits it as claimed.")))
                 .orElse(null);
     }
 }

@@ -1,5 +1,7 @@
 package io.otedama.coin;
 
+import static io.otedama.operation.Operation.ACCOUNT_RESUME;
+
 import io.otedama.accounting.Accounting;
 import io.otedama.chain.CoinUnit;
 import io.otedama.chain.Network;
@@ -15,8 +17,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Reports the accounts that are due while transfers are suspended after a restore. */
 public final class SuspendedTransfers {
-    public static final String REMEDY =
-            "Repeat the account changes that the backup lacks, then run account resume (POST admin/accounts/resume).";
+    public static final String REMEDY = "Repeat the account changes that the backup lacks, then run "
+            + ACCOUNT_RESUME.command() + " (POST admin/accounts/resume).";
 
     private SuspendedTransfers() {}
 

@@ -1,5 +1,8 @@
 package io.otedama.coin;
 
+import static io.otedama.operation.Operation.PAYOUT_PAID;
+import static io.otedama.operation.Operation.PAYOUT_PLAN;
+
 import io.otedama.accounting.Accounting;
 import io.otedama.chain.CoinUnit;
 import io.otedama.health.HealthCode;
@@ -162,9 +165,10 @@ final class UnpaidBalances implements AutoCloseable {
                 .dueTo(
                         HealthCode.WALLET_NOT_SET,
                         (coin.terms() == null ? "Set payout and wallet" : "Set wallet")
-                                + ", fund that wallet with what the pool's address has received for them, and restart the"
-                                + " pool. If you pay miners yourself, with payout plan and payout paid, set manualPayments"
-                                + " to true.");
+                                + ", fund that wallet with what the pool's address has received for"
+                                + " them, and restart the pool. If you pay miners yourself, with "
+                                + PAYOUT_PLAN.command() + " and " + PAYOUT_PAID.command()
+                                + ", set manualPayments to true.");
     }
 
     /** Returns the current issue, or null if there is nothing to report. */

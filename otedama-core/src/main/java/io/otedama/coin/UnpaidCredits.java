@@ -1,10 +1,15 @@
 package io.otedama.coin;
 
+import static io.otedama.operation.Operation.PAYOUT_BOOK;
+import static io.otedama.operation.Operation.PAYOUT_CANCEL;
+import static io.otedama.operation.Operation.PAYOUT_IGNORE;
+
 import io.otedama.accounting.Accounting;
 import io.otedama.accounting.BlockShares;
 import io.otedama.accounting.Transfers;
 import io.otedama.accounting.WaitingTransfer;
 import io.otedama.chain.Hash256;
+import io.otedama.chain.Network;
 import io.otedama.error.PoolException;
 import io.otedama.ledger.AccountTable;
 import io.otedama.ledger.Bucket;
@@ -54,19 +59,24 @@ public final class UnpaidCredits implements OfflineReplay.Observer {
      * @throws PoolException if the block matured before the oldest history that is left, or if a payment of its credits
      *     is not final
      */
-    public static ReversalPlan of(OfflineReplay replay, Hash256 block) {
+    public static ReversalPlan of(OfflineReplay replay, Hash256 block, Network chain) {
         UnpaidCredits credits = new UnpaidCredits(block);
         try (Accounting accounting =
                 replay.observeFromBefore(past -> past.blocks().hasMatured(block), credits)) {
             if (credits.earlierBlocks.isEmpty()) {
-                throw new PoolException("the credits of block " + block + " cannot be recomputed: the journal records"
-                        + " from before it matured were deleted. Accept the loss with 'payout ignore'");
+                throw new PoolException(
+                        "the credits of block " + block + " cannot be recomputed: the journal records from before"
+                                + " it matured were deleted. Accept the loss with "
+                                + PAYOUT_IGNORE
+                                        .command(block)
+                                        .with("--reason", "lost-block")
+                                        .coin(chain));
             }
             if (accounting.isReissued(block)) {
-                throw new PoolException("block " + block + " cannot be reversed: after 'payout ignore', the pool has"
-                        + " taken over the payments of its coinbase");
+                throw new PoolException("block " + block + " cannot be reversed: after " + PAYOUT_IGNORE.mention()
+                        + ", the pool has taken over the payments of its coinbase");
             }
-            credits.requireNoPendingPayment(accounting);
+            credits.requireNoPendingPayment(accounting, chain);
             return credits.plan(accounting);
         }
     }
@@ -96,12 +106,13 @@ public final class UnpaidCredits implements OfflineReplay.Observer {
      * A pending payment would count as made, and cancelling it afterwards would make the lost credit payable again. Not
      * every wallet can tell whether the payment has spent the lost reward.
      */
-    private void requireNoPendingPayment(Accounting accounting) {
+    private void requireNoPendingPayment(Accounting accounting, Network chain) {
         for (Payment payment : accounting.payments().open()) {
             if (paysCreditedAccount(accounting, payment)) {
                 String problem = payment.status() == PaymentStatusRecord.Status.CONFLICTED
-                        ? "conflicts with the chain. Resolve it first as health says, with 'payout cancel "
-                                + payment.id() + "' or 'payout book'"
+                        ? "conflicts with the chain. Resolve it first as health says, with "
+                                + PAYOUT_CANCEL.command(payment.id()).coin(chain) + " or "
+                                + PAYOUT_BOOK.command().coin(chain)
                         : "is not final, and may have spent the lost reward. Let the pool run until the payment is"
                                 + " final; if it cannot confirm, health says how to resolve it";
                 throw new PoolException("block " + block + " cannot be reversed yet: payment " + payment.id()

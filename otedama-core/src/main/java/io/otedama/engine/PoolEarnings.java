@@ -1,5 +1,10 @@
 package io.otedama.engine;
 
+import static io.otedama.operation.Operation.LEDGER_ASSIGN;
+import static io.otedama.operation.Operation.LEDGER_EARNINGS;
+import static io.otedama.operation.Operation.LEDGER_RECONCILE;
+import static io.otedama.operation.Operation.LEDGER_WRITE_OFF;
+
 import io.otedama.EarningsReport;
 import io.otedama.accounting.Accounting;
 import io.otedama.chain.Address;
@@ -130,9 +135,11 @@ final class PoolEarnings {
             return ComponentHealth.degraded(NAME, String.join("; ", misdated))
                     .dueTo(
                             HealthCode.EARNINGS_DATED_IN_FUTURE,
-                            "Check the host's clock. If it is right, share the payment for that work with ledger assign, over"
-                                    + " a range that includes the date in the detail. If that payment has already been"
-                                    + " shared, close the day with ledger write-off.");
+                            "Check the host's clock. If it is right, share the payment for that work with "
+                                    + LEDGER_ASSIGN.command()
+                                    + ", over a range that includes the date in the detail. If that"
+                                    + " payment has already been shared, close the day with "
+                                    + LEDGER_WRITE_OFF.command() + ".");
         }
 
         if (current.unassigned() > coin.coin().payments().threshold()) {
@@ -141,9 +148,11 @@ final class PoolEarnings {
             return ComponentHealth.degraded(NAME, detail)
                     .dueTo(
                             HealthCode.EARNINGS_UNASSIGNED,
-                            "List them with ledger earnings. Share the oldest with ledger assign, or close days that"
-                                    + " will never be paid with ledger write-off. Later payments are then matched"
-                                    + " automatically. While a restore is open, follow ledger reconcile instead.");
+                            "List them with " + LEDGER_EARNINGS.command() + ". Share the oldest with "
+                                    + LEDGER_ASSIGN.command() + ", or close days that will never be paid with "
+                                    + LEDGER_WRITE_OFF.command()
+                                    + ". Later payments are then matched automatically. While a restore is open, follow "
+                                    + LEDGER_RECONCILE.command().primaryCoin() + " instead.");
         }
         if (!overdue.isEmpty()) {
             return overdueHealth(current, overdue);
@@ -168,8 +177,8 @@ final class PoolEarnings {
     /** A short payment may be too small for an alarm of its own. Writing its days off would keep it from the miners. */
     private ComponentHealth overdueHealth(EarningsReport current, List<EarningsReport.Account> overdue) {
         String detail = overdue.stream().map(this::describe).collect(Collectors.joining("; "));
-        String remedy = "Check the payout address and threshold at that pool, or raise overdue in its pays setting."
-                + " Close days that will never be paid with ledger write-off.";
+        String remedy = "Check the payout address and threshold at that pool, or raise overdue"
+                + " in its pays setting. Close days that will never be paid with " + LEDGER_WRITE_OFF.command() + ".";
         List<String> addresses =
                 overdue.stream().map(EarningsReport.Account::address).toList();
         long unassigned = current.receipts().stream()
@@ -178,8 +187,8 @@ final class PoolEarnings {
                 .sum();
         if (unassigned > 0) {
             detail += "; " + formatAmount(unassigned) + " has arrived there but matches no work";
-            remedy = "List the unassigned payments with ledger earnings. Share the oldest with ledger assign if it pays"
-                    + " for these days. Otherwise: " + remedy;
+            remedy = "List the unassigned payments with " + LEDGER_EARNINGS.command() + ". Share the oldest with "
+                    + LEDGER_ASSIGN.command() + " if it pays for these days. Otherwise: " + remedy;
         }
         return ComponentHealth.degraded(NAME, detail)
                 .with("unassigned", unassigned)

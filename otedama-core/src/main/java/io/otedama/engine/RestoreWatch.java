@@ -1,5 +1,7 @@
 package io.otedama.engine;
 
+import static io.otedama.operation.Operation.LEDGER_CLOSE_RESTORE;
+
 import io.otedama.OpenRestore;
 import io.otedama.accounting.RestoreHistory;
 import io.otedama.coin.BackupGap;
@@ -11,6 +13,7 @@ import io.otedama.ledger.HistoryGap;
 import io.otedama.operator.OperatorLedger;
 import io.otedama.operator.RestoreReports;
 import io.otedama.payment.context.Obstacle;
+import io.otedama.payment.context.Remedies;
 import io.otedama.spi.ComponentHealth;
 import io.otedama.spi.FundsRecord;
 import io.otedama.spi.JournalSource;
@@ -25,7 +28,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class RestoreWatch {
 
-    private static final String DEPRECATED_REMEDY = "Finish the steps of the restore, then run ledger close-restore.";
+    private static final String DEPRECATED_REMEDY =
+            "Finish the steps of the restore, then run " + LEDGER_CLOSE_RESTORE.command() + ".";
     private static final Log LOG = Log.of(RestoreWatch.class);
 
     private final CoinAccounting coin;
@@ -100,7 +104,7 @@ final class RestoreWatch {
                         .with("fromMillis", gap.fromMillis())
                         .with("toMillis", gap.toMillis())
                         .with(Obstacle.AWAITS_SHEET, awaitsSheet)
-                        .dueTo(HealthCode.RESTORE_OPEN, awaitsSheet ? Obstacle.RECONCILE : DEPRECATED_REMEDY));
+                        .dueTo(HealthCode.RESTORE_OPEN, awaitsSheet ? Remedies.RECONCILE : DEPRECATED_REMEDY));
     }
 
     private CompletableFuture<?> refresh() {

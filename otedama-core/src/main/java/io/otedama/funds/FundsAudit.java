@@ -1,5 +1,7 @@
 package io.otedama.funds;
 
+import static io.otedama.operation.Operation.PAYOUT_STATUS;
+
 import io.otedama.accounting.Accounting;
 import io.otedama.accounting.RecoveredRewards.Reward;
 import io.otedama.accounting.SafetyHold;
@@ -10,6 +12,7 @@ import io.otedama.health.HealthCode;
 import io.otedama.internal.FutureResults;
 import io.otedama.internal.Log;
 import io.otedama.ledger.PaymentBook.Payment;
+import io.otedama.operation.PrintedCommand;
 import io.otedama.payment.PayoutHolds;
 import io.otedama.payment.PayoutRun;
 import io.otedama.payment.WalletAccess;
@@ -90,8 +93,8 @@ public final class FundsAudit implements SurplusSource {
         access.requireSynced();
         Surplus surplus = Surplus.read(coin, access.wallet(), access.funds());
         if (surplus.unexplained() < 0 && access.hasUnbookedTransactions()) {
-            throw new PoolException(
-                    "the wallet has made payments that the ledger lacks. Resolve what the payout status reports");
+            throw new PoolException("the wallet has made payments that the ledger lacks. Resolve what "
+                    + PAYOUT_STATUS.command().coin(coin.chain()) + " reports");
         }
         return surplus;
     }
@@ -106,7 +109,11 @@ public final class FundsAudit implements SurplusSource {
                     .dueTo(
                             HealthCode.FUNDS_ADDRESS_FOREIGN,
                             "Set address to one of that wallet, and restart the pool. If you fund the wallet yourself, set payments.externalAddress to true.");
-            LOG.warn("{}: {}. {}", coin.chain().rules().ticker(), issue.detail(), issue.remedy());
+            LOG.warn(
+                    "{}: {}. {}",
+                    coin.chain().rules().ticker(),
+                    issue.detail(),
+                    PrintedCommand.forCoin(coin.chain(), issue.remedy()));
             addressHealth = issue;
         }
     }

@@ -1,5 +1,7 @@
 package io.otedama.funds;
 
+import static io.otedama.operation.Operation.LEDGER_CONFIRM_NEW;
+
 import io.otedama.accounting.LedgerOrigin;
 import io.otedama.chain.Hash256;
 import io.otedama.health.HealthCode;
@@ -17,9 +19,8 @@ import org.jspecify.annotations.Nullable;
  * the static methods.
  */
 public final class NewLedgerCheck {
-    private static final String REMEDY =
-            "If the pool has a ledger, stop it, and mount its data directory or restore a backup. If you mean to start"
-                    + " without the earlier balances, run ledger confirm-new.";
+    private static final String REMEDY = "If the pool has a ledger, stop it, and mount its data directory or restore"
+            + " a backup. If you mean to start without the earlier balances, run " + LEDGER_CONFIRM_NEW.command() + ".";
 
     private static final Log LOG = Log.of(NewLedgerCheck.class);
 

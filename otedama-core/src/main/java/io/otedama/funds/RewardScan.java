@@ -1,5 +1,7 @@
 package io.otedama.funds;
 
+import static io.otedama.operation.Operation.LEDGER_REWARDS;
+
 import io.otedama.accounting.Accounting;
 import io.otedama.accounting.RecoveredRewards.Reward;
 import io.otedama.chain.Hash256;
@@ -169,7 +171,8 @@ final class RewardScan {
             unbooked.remove(reward.block());
             lowestSurplus -= reward.amount();
             LOG.warn(
-                    "Booked the reward of {} block {} to pool:unassigned, because the ledger lacks that block. See `ledger rewards`",
+                    "Booked the reward of {} block {} to pool:unassigned, because the ledger lacks that block. See "
+                            + LEDGER_REWARDS.command().coin(coin.chain()),
                     coin.chain().rules().ticker(),
                     reward.block());
         }

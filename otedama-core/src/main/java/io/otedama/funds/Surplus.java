@@ -1,5 +1,7 @@
 package io.otedama.funds;
 
+import static io.otedama.operation.Operation.PAYOUT_STATUS;
+
 import io.otedama.accounting.Accounting;
 import io.otedama.chain.Network;
 import io.otedama.error.PoolException;
@@ -39,8 +41,8 @@ public record Surplus(long unexplained, long spare, boolean hasSigner) {
     /** @param funds read before this call, so that a block which arrives meanwhile can only lower the result */
     static Surplus read(AuditedCoin coin, Wallet wallet, long funds) {
         if (WalletFunds.hasConflict(wallet, coin.openPayments())) {
-            throw new PoolException(
-                    "another transaction has spent an input of a pending payment. Resolve what the payout status reports");
+            throw new PoolException("another transaction has spent an input of a pending payment. Resolve what "
+                    + PAYOUT_STATUS.command().coin(coin.chain()) + " reports");
         }
         WalletIncome income = WalletIncome.read(coin, wallet);
         boolean hasSigner = wallet.signer().isPresent();

@@ -1,5 +1,7 @@
 package io.otedama.operator;
 
+import static io.otedama.operation.Operation.ACCOUNT_RESUME;
+
 import io.otedama.chain.Network;
 import io.otedama.error.PoolException;
 import io.otedama.event.PoolEvent;
@@ -52,8 +54,8 @@ public record AccountScope(
         }
         if (isSuspendedAfterRestore()) {
             throw new PoolException(
-                    "self-service is suspended, because the pool was restored from a backup. The operator"
-                            + " must run account resume, and then issue new owner's links");
+                    "self-service is suspended, because the pool was restored from a backup. The operator must run "
+                            + ACCOUNT_RESUME.command() + ", and then issue new owner's links");
         }
         return owners;
     }

@@ -1,5 +1,10 @@
 package io.otedama.operator;
 
+import static io.otedama.operation.Operation.LEDGER_CORRECT;
+import static io.otedama.operation.Operation.LEDGER_EARNINGS;
+import static io.otedama.operation.Operation.LEDGER_RECONCILE;
+import static io.otedama.operation.Operation.PAYOUT_STATUS;
+
 import io.otedama.Assignment;
 import io.otedama.ReceiptStatement;
 import io.otedama.accounting.Accounting;
@@ -50,15 +55,21 @@ public record AssignmentAction(Assignment assignment) implements OperatorAction<
         if (assignment.additional()) {
             JournalFormat.require(accounting.tracksRestores(), "additional credits");
         } else if (accounting.restoreStatus().isUnreconciled()) {
-            throw new PoolException(
-                    "this ledger was restored from a backup, and the wallet may have paid out receipt " + paid.txid()
-                            + " since. Resolve what the payout status reports first, usually with `ledger reconcile`");
+            throw new PoolException("this ledger was restored from a backup, and the wallet may have paid out receipt "
+                    + paid.txid() + " since. Resolve what "
+                    + PAYOUT_STATUS.command().primaryCoin() + " reports first, usually with "
+                    + LEDGER_RECONCILE.command().primaryCoin());
         }
         long available = accounting.earnings().unassigned();
         if (paid.amount() > available) {
-            throw new PoolException(
-                    "receipt " + paid.txid() + " is " + coins.of(paid.amount()) + ", but only " + coins.of(available)
-                            + " are left in pool:unassigned. Move the money back with `ledger correct` first");
+            throw new PoolException("receipt " + paid.txid() + " is " + coins.of(paid.amount()) + ", but only "
+                    + coins.of(available) + " are left in pool:unassigned. Move the money back with "
+                    + LEDGER_CORRECT
+                            .command()
+                            .with("--to", "pool:unassigned")
+                            .with("--amount", paid.amount() - available)
+                            .primaryCoin()
+                    + " first");
         }
         PayoutTerms terms = accounting
                 .terms()
@@ -77,8 +88,14 @@ public record AssignmentAction(Assignment assignment) implements OperatorAction<
                 .orElseThrow(() ->
                         new PoolException("no work for " + paid.address() + " is recorded from " + assignment.from()
                                 + " to " + assignment.to()
-                                + ". `ledger earnings` lists the unsettled days. If a restore has lost"
-                                + " that work, move the money to pool:fee with `ledger correct`"));
+                                + ". " + LEDGER_EARNINGS.command()
+                                + " lists the unsettled days. If a restore has lost that work, move the money to pool:fee with "
+                                + LEDGER_CORRECT
+                                        .command()
+                                        .with("--from", "pool:unassigned")
+                                        .with("--to", "pool:fee")
+                                        .with("--amount", paid.amount())
+                                        .primaryCoin()));
     }
 
     private WalletReceipt unassigned(Accounting accounting) {
@@ -91,7 +108,7 @@ public record AssignmentAction(Assignment assignment) implements OperatorAction<
                 found.stream().filter(receipt -> receipt.sharedAt() == 0).toList();
         if (found.isEmpty()) {
             throw new PoolException(assignment.txid() + " is not a booked upstream payment"
-                    + (address == null ? "" : " to " + address) + ". `ledger earnings` lists them");
+                    + (address == null ? "" : " to " + address) + ". " + LEDGER_EARNINGS.command() + " lists them");
         }
         if (open.isEmpty()) {
             throw new PoolException("receipt " + assignment.txid() + " has already been shared");

@@ -1,5 +1,8 @@
 package io.otedama.operator;
 
+import static io.otedama.operation.Operation.LEDGER_RECONCILE;
+import static io.otedama.operation.Operation.PAYOUT_STATUS;
+
 import io.otedama.OpenRestore;
 import io.otedama.accounting.Accounting;
 import io.otedama.error.PoolException;
@@ -25,8 +28,8 @@ public record CloseRestoreAction() implements OperatorAction<CloseRestoreAction.
     @Override
     public Report preview(CoinLedger ledger) {
         if (ledger.gate().ask(CloseRestoreAction::awaitsSheet)) {
-            throw new PoolException("this ledger has an approved sheet, so only another one can close a restore. Run"
-                    + " `ledger reconcile`");
+            throw new PoolException("this ledger has an approved sheet, so only another one can close a restore. Run "
+                    + LEDGER_RECONCILE.command().coin(ledger.chain()));
         }
         if (ledger.gate().ask(accounting -> accounting.restores().openGap().isPresent())) {
             requirePaymentsBooked(ledger);
@@ -66,8 +69,8 @@ public record CloseRestoreAction() implements OperatorAction<CloseRestoreAction.
         }
         PayoutRun payouts = ledger.payouts();
         if (payouts != null && hasUnbookedTransactions(payouts)) {
-            throw new PoolException(
-                    "the wallet has sent transactions that the ledger lacks. First resolve what the payout status reports");
+            throw new PoolException("the wallet has sent transactions that the ledger lacks. First resolve what "
+                    + PAYOUT_STATUS.command().coin(ledger.chain()) + " reports");
         }
     }
 

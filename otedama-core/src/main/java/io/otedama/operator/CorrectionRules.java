@@ -1,5 +1,7 @@
 package io.otedama.operator;
 
+import static io.otedama.operation.Operation.LEDGER_SHARE;
+
 import io.otedama.Correction;
 import io.otedama.CorrectionReport;
 import io.otedama.CorrectionReport.Side;
@@ -84,7 +86,8 @@ final class CorrectionRules {
                                             + " that is not credited yet"
                                     : "")
                             + (recovered > 0
-                                    ? "; use `ledger share` for its " + coins.of(recovered) + " of block rewards"
+                                    ? "; use " + LEDGER_SHARE.command().coin(chain) + " for its " + coins.of(recovered)
+                                            + " of block rewards"
                                     : "")
                             + (immature(from) > 0
                                     ? "; " + coins.of(immature(from))

@@ -3,6 +3,7 @@ package io.otedama.operator;
 import io.otedama.accounting.SafetyHold;
 import io.otedama.chain.Hash256;
 import io.otedama.ledger.BlockBook;
+import io.otedama.operation.PrintedCommand;
 import io.otedama.payment.PayoutHolds;
 import io.otedama.payment.PayoutRun;
 import io.otedama.payment.PayoutStatus;
@@ -34,7 +35,7 @@ public record IgnoreSendsAction(List<Hash256> transactions, String reason) imple
         Optional<String> hold = ledger.gate().ask(SafetyHold::whyBalancesWait);
         return new PayoutStatus(
                 hold.isPresent() ? PayoutStatus.State.HELD : PayoutStatus.State.IDLE,
-                hold.orElse(""),
+                PrintedCommand.forCoin(ledger.chain(), hold.orElse("")),
                 0,
                 0,
                 0,

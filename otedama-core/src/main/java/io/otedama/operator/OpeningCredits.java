@@ -1,5 +1,9 @@
 package io.otedama.operator;
 
+import static io.otedama.operation.Operation.LEDGER_CONFIRM_NEW;
+import static io.otedama.operation.Operation.LEDGER_CORRECT;
+import static io.otedama.operation.Operation.SIGNER_ALLOW;
+
 import io.otedama.account.Payout;
 import io.otedama.account.RegisteredAccount;
 import io.otedama.accounting.Accounting;
@@ -109,13 +113,18 @@ final class OpeningCredits {
             return Optional.of(request.problem(
                     "is " + coins.of(request.amount()) + ", but '" + name + "' already has the opening balance "
                             + coins.of(known.imported()),
-                    "Leave the cell empty, and book the difference with `ledger correct`"));
+                    "Leave the cell empty, and book the difference with "
+                            + LEDGER_CORRECT.command().coin(ledger.chain())));
         } else if (known.mayBeLost()) {
-            return Optional.of(
-                    request.problem(
-                            "may have been credited before: this ledger was restored from an old copy, and '" + name
-                                    + "' or its payout address has a balance or a payment",
-                            "Leave the cell empty. If its statement shows that the amount is still owed, use `ledger correct`"));
+            return Optional.of(request.problem(
+                    "may have been credited before: this ledger was restored from an old copy, and '" + name
+                            + "' or its payout address has a balance or a payment",
+                    "Leave the cell empty. If its statement shows that the amount is still owed, use "
+                            + LEDGER_CORRECT
+                                    .command()
+                                    .with("--to", name)
+                                    .with("--amount", request.amount())
+                                    .coin(ledger.chain())));
         } else if (request.amount() > DepositAction.MAX_FUNDING - total) {
             return Optional.of(request.problem("is more than the ledger can hold", "Write the amounts in coins"));
         } else {
@@ -151,8 +160,9 @@ final class OpeningCredits {
                     + " miners, send a little more");
         }
         if (surplus.hasSigner()) {
-            warnings.add("The signer pays opening balances only within its daily limit. Allow larger ones on its host"
-                    + " with `signer allow`");
+            warnings.add(
+                    "The signer pays opening balances only within its daily limit. Allow larger ones on its host with "
+                            + SIGNER_ALLOW.command());
         }
     }
 
@@ -168,7 +178,8 @@ final class OpeningCredits {
                 .isEmpty()) {
             throw rejection(
                     "the ledger is new, but a pool has used its wallet before, and may have paid these opening balances",
-                    "Mount the right data directory, or run `ledger confirm-new`");
+                    "Mount the right data directory, or run "
+                            + LEDGER_CONFIRM_NEW.command().coin(ledger.chain()));
         }
     }
 
@@ -183,8 +194,13 @@ final class OpeningCredits {
                         + (unassigned == 0
                                 ? ""
                                 : ". If the " + coins.of(unassigned)
-                                        + " in pool:unassigned is meant for these balances,"
-                                        + " move it to pool:fee with `ledger correct`"));
+                                        + " in pool:unassigned is meant for these balances, move it to pool:fee with "
+                                        + LEDGER_CORRECT
+                                                .command()
+                                                .with("--from", "pool:unassigned")
+                                                .with("--to", "pool:fee")
+                                                .with("--amount", unassigned)
+                                                .coin(ledger.chain())));
     }
 
     private static ConfigurationException rejection(String problem, String remedy) {

@@ -1,5 +1,13 @@
 package io.otedama.operator;
 
+import static io.otedama.operation.Operation.ACCOUNT_RESUME;
+import static io.otedama.operation.Operation.LEDGER_RECONCILE;
+import static io.otedama.operation.Operation.LEDGER_REWARDS;
+import static io.otedama.operation.Operation.LEDGER_SHARE;
+import static io.otedama.operation.Operation.PAYOUT_BOOK;
+import static io.otedama.operation.Operation.PAYOUT_IGNORE;
+import static io.otedama.operation.Operation.REGIONS_ACCEPT_LOSS;
+
 import io.otedama.OpenRestore;
 import io.otedama.accounting.Accounting;
 import io.otedama.accounting.Reconciliations;
@@ -57,25 +65,28 @@ public final class RestoreReports {
 
     private static List<String> steps(CoinLedger ledger, Accounting accounting, boolean hasRewards) {
         if (accounting.reconciliations().hasGap()) {
-            return List.of("Run `ledger reconcile`, and approve its sheet");
+            return List.of("Run " + LEDGER_RECONCILE.command().coin(ledger.chain()) + ", and approve its sheet");
         }
         List<String> steps = new ArrayList<>();
         if (ledger.payouts() != null && accounting.restoreStatus().isUnreconciled()) {
-            steps.add(
-                    "Run `payout ignore TXID` for each of your own withdrawals since the backup and each transfer to the pool's own wallet, then `payout book all`");
+            steps.add("Run " + PAYOUT_IGNORE.command().coin(ledger.chain())
+                    + " for each of your own withdrawals since the backup and"
+                    + " each transfer to the pool's own wallet, then "
+                    + PAYOUT_BOOK.command("all").coin(ledger.chain()));
         }
         if (accounting.awaitsCoinbaseCheck()) {
             steps.add("Wait until the pool has checked the chain for coinbases that paid miners");
         }
         if (hasRewards) {
-            steps.add("Share the lost rewards with `ledger share`, once `ledger rewards` lists them");
+            steps.add("Share the lost rewards with " + LEDGER_SHARE.command().coin(ledger.chain()) + ", once "
+                    + LEDGER_REWARDS.command().coin(ledger.chain()) + " lists them");
         }
         if (!accounting.regions().unreviewedServers().isEmpty()) {
-            steps.add("Run `regions accept-loss` for each regional server once it has caught up");
+            steps.add("Run " + REGIONS_ACCEPT_LOSS.command() + " for each regional server once it has caught up");
         }
         steps.add("Repeat the ledger entries, manual payments and account changes that you made in that period");
         if (accounting.transfers().isSuspended(accounting.restoreStatus())) {
-            steps.add("Run `account resume`");
+            steps.add("Run " + ACCOUNT_RESUME.command());
         }
         return steps;
     }

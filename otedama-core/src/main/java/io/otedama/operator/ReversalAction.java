@@ -46,7 +46,7 @@ public record ReversalAction(Reversal reversal) implements OperatorAction<Revers
 
     private ReversalPlan plan(CoinLedger ledger) {
         var unused = ledger.gate().ask(this::requireLostBlock);
-        ReversalPlan plan = UnpaidCredits.of(ledger.replay(), reversal.block());
+        ReversalPlan plan = UnpaidCredits.of(ledger.replay(), reversal.block(), ledger.chain());
         if (plan.isEmpty()) {
             throw new PoolException("block " + reversal.block() + " has no credits left to reverse");
         }

@@ -1,5 +1,10 @@
 package io.otedama.operator;
 
+import static io.otedama.operation.Operation.LEDGER_CORRECT;
+import static io.otedama.operation.Operation.LEDGER_RECONCILE;
+import static io.otedama.operation.Operation.LEDGER_REWARDS;
+import static io.otedama.operation.Operation.PAYOUT_STATUS;
+
 import io.otedama.RewardSharing;
 import io.otedama.RewardSharing.Method;
 import io.otedama.Withdrawal;
@@ -12,6 +17,7 @@ import io.otedama.chain.Network;
 import io.otedama.error.ConfigurationException;
 import io.otedama.error.PoolException;
 import io.otedama.internal.FutureResults;
+import io.otedama.operation.PrintedCommand;
 import io.otedama.payment.PayoutRun;
 import io.otedama.spi.FundsRecord;
 import java.util.List;
@@ -77,13 +83,16 @@ public record RewardSharingAction(RewardSharing sharing) implements OperatorActi
             if (awaitsBooking
                     && (sharing.method() != Method.WRITE_OFF
                             || accounting.recoveredRewards().unassigned() == 0)) {
-                throw new PoolException(
-                        "this ledger was restored from a backup, and the wallet may have paid out these rewards since. Resolve what the payout status reports first, usually with `ledger reconcile`");
+                throw new PoolException("this ledger was restored from a backup, and the wallet may"
+                        + " have paid out these rewards since. Resolve what "
+                        + PAYOUT_STATUS.command().coin(ledger.chain()) + " reports first, usually with "
+                        + LEDGER_RECONCILE.command().coin(ledger.chain()));
             }
             accounting.reconciliations().whyBalancesWait().ifPresent(hold -> {
-                throw new PoolException("no reward can be shared while payouts are " + hold);
+                throw new PoolException(
+                        "no reward can be shared while payouts are " + PrintedCommand.forCoin(ledger.chain(), hold));
             });
-            List<Reward> rewards = select(accounting);
+            List<Reward> rewards = select(accounting, ledger.chain());
             Map<String, Long> listed = resolveList(accounting, ledger.chain());
             Map<String, Long> credits = new TreeMap<>();
             for (Reward reward : rewards) {
@@ -119,15 +128,15 @@ public record RewardSharingAction(RewardSharing sharing) implements OperatorActi
                 : accounting.recoveredRewards().alreadyPaidByList(listed, spendableHeight(rewards.get(0), chain));
     }
 
-    private List<Reward> select(Accounting accounting) {
+    private List<Reward> select(Accounting accounting, Network chain) {
         List<Reward> rewards = accounting.recoveredRewards().list().stream()
                 .filter(reward -> reward.isUnassigned()
                         && (sharing.block() == null || reward.block().equals(sharing.block())))
                 .toList();
         if (rewards.isEmpty()) {
-            throw new PoolException(
-                    (sharing.block() == null ? "no reward" : "no reward of block " + sharing.block())
-                            + " is unassigned. `ledger rewards` lists them; a running pool books a reward there within a minute once it is mature");
+            throw new PoolException((sharing.block() == null ? "no reward" : "no reward of block " + sharing.block())
+                    + " is unassigned. " + LEDGER_REWARDS.command().coin(chain)
+                    + " lists them; a running pool books a reward there within a minute once it is mature");
         }
         if (sharing.method() == Method.LIST && rewards.size() > 1) {
             throw new PoolException(rewards.size() + " rewards are unassigned, and a list shares one. Name its block");
@@ -166,9 +175,9 @@ public record RewardSharingAction(RewardSharing sharing) implements OperatorActi
         long rest = reward.amount();
         for (long amount : listed.values()) {
             if (amount > rest) {
-                throw new PoolException(
-                        "the list adds up to more than the reward of " + new CoinText(chain).of(reward.amount())
-                                + ". Credit anything beyond it with `ledger correct`");
+                throw new PoolException("the list adds up to more than the reward of "
+                        + new CoinText(chain).of(reward.amount()) + ". Credit anything beyond it with "
+                        + LEDGER_CORRECT.command().coin(chain));
             }
             rest -= amount;
         }

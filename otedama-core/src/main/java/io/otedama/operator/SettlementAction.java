@@ -1,5 +1,8 @@
 package io.otedama.operator;
 
+import static io.otedama.operation.Operation.LEDGER_RECONCILE;
+import static io.otedama.operation.Operation.PAYOUT_STATUS;
+
 import io.otedama.account.RegisteredAccount;
 import io.otedama.account.Settlement;
 import io.otedama.accounting.Accounting;
@@ -11,6 +14,7 @@ import io.otedama.error.PoolException;
 import io.otedama.internal.ConfigChecks;
 import io.otedama.internal.FutureResults;
 import io.otedama.ledger.Bucket;
+import io.otedama.operation.PrintedCommand;
 import io.otedama.payment.PayoutHolds;
 import io.otedama.spi.SettlementRecord;
 import java.time.Instant;
@@ -80,7 +84,7 @@ public record SettlementAction(String account, long total) implements OperatorAc
                 .ask(SafetyHold::whyBalancesWait)
                 .or(() -> Optional.ofNullable(ledger.payouts()).flatMap(PayoutHolds::forLostIncome))
                 .ifPresent(reason -> {
-                    throw new PoolException(reason);
+                    throw new PoolException(PrintedCommand.forCoin(ledger.chain(), reason));
                 });
     }
 
@@ -116,8 +120,10 @@ public record SettlementAction(String account, long total) implements OperatorAc
                     "the wallet has not been compared with the restored ledger yet; try again later");
         }
         if (isUnreconciled(ledger)) {
-            throw new PoolException(
-                    "the data directory was restored from a backup, and the wallet may already have paid this balance. Resolve what the payout status reports, usually with `ledger reconcile`, then settle it");
+            throw new PoolException("the data directory was restored from a backup, and the"
+                    + " wallet may already have paid this balance. Resolve what "
+                    + PAYOUT_STATUS.command().coin(ledger.chain()) + " reports, usually with "
+                    + LEDGER_RECONCILE.command().coin(ledger.chain()) + ", then settle it");
         }
     }
 

@@ -1,5 +1,7 @@
 package io.otedama.operator;
 
+import static io.otedama.operation.Operation.LEDGER_EARNINGS;
+
 import io.otedama.EarningsReport;
 import io.otedama.WriteOff;
 import io.otedama.accounting.Accounting;
@@ -50,8 +52,9 @@ public record WriteOffAction(WriteOff writeOff) implements OperatorAction<WriteO
                 .toList();
         String range = " from " + writeOff.from() + " to " + writeOff.to();
         if (found.isEmpty()) {
-            throw new PoolException("no unsettled work" + (address == null ? "" : " for " + address) + " is recorded"
-                    + range + ". `ledger earnings` lists the earnings accounts and their unsettled days");
+            throw new PoolException(
+                    "no unsettled work" + (address == null ? "" : " for " + address) + " is recorded" + range + ". "
+                            + LEDGER_EARNINGS.command() + " lists the earnings accounts and their unsettled days");
         }
         if (found.size() > 1) {
             throw new PoolException("several earnings accounts have unsettled work" + range + ". Name one of these: "

@@ -1,5 +1,7 @@
 package io.otedama.payment;
 
+import static io.otedama.operation.Operation.PAYOUT_PLAN;
+
 import io.otedama.accounting.Accounting;
 import io.otedama.annotation.Internal;
 import io.otedama.chain.CoinUnit;
@@ -172,7 +174,7 @@ public final class HandPayments {
         }
         if (!errors.isEmpty()) {
             throw new PoolException("nothing was booked: " + String.join("; ", errors.values())
-                    + ". Run `payout plan` to see the balances; add --coin for a merge-mined coin"
+                    + ". Run " + PAYOUT_PLAN.command().coin(ledger.network()) + " to see the balances"
                     + namedAccountAdvice(errors.keySet()) + regionAdvice());
         }
     }
@@ -194,8 +196,9 @@ public final class HandPayments {
                 .filter(account -> account.settings().payout(ticker).payTo().stream()
                         .anyMatch(part -> addresses.contains(part.address())))
                 .findFirst()
-                .map(account -> ". An address's row there includes what named accounts have yet to transfer to it."
-                        + " Book that part under the account's name, such as " + account.name() + ":ADDRESS=AMOUNT, or "
+                .map(account -> ". An address's row there includes what named accounts have yet to"
+                        + " transfer to it. Book that part under the account's name, such as " + account.name()
+                        + ":ADDRESS=AMOUNT, or "
                         + account.name() + "=AMOUNT if you do not know the address")
                 .orElse("");
     }

@@ -1,5 +1,10 @@
 package io.otedama.payment;
 
+import static io.otedama.operation.Operation.LEDGER_CONFIRM_NEW;
+import static io.otedama.operation.Operation.LEDGER_RECONCILE;
+import static io.otedama.operation.Operation.PAYOUT_BOOK;
+import static io.otedama.operation.Operation.PAYOUT_IGNORE;
+
 import io.otedama.accounting.AccountAmounts;
 import io.otedama.accounting.Accounting;
 import io.otedama.accounting.BlockShares;
@@ -76,15 +81,18 @@ final class OpeningBalances {
 
     private void requireCompleteLedger() {
         if (ledger.query(accounting -> accounting.reconciliations().isRestoreOpen())) {
-            throw new PoolException("a restore is open; run `ledger reconcile`, and approve its sheet");
+            throw new PoolException("a restore is open; run "
+                    + LEDGER_RECONCILE.command().coin(ledger.network()) + ", and approve its sheet");
         }
         if (followsEarlierLedger()) {
-            throw new PoolException("the ledger is new, but a pool has used its wallet before; mount the right data"
-                    + " directory, or run `ledger confirm-new`");
+            throw new PoolException(
+                    "the ledger is new, but a pool has used its wallet before; mount the right data directory, or run "
+                            + LEDGER_CONFIRM_NEW.command().coin(ledger.network()));
         }
         if (ledger.hasMiners() && !sends.find().isEmpty()) {
-            throw new PoolException("the wallet has sent transactions that are not in the journal; run `payout book`"
-                    + " or `payout ignore`");
+            throw new PoolException("the wallet has sent transactions that are not in the journal; run "
+                    + PAYOUT_BOOK.command().coin(ledger.network()) + " or "
+                    + PAYOUT_IGNORE.command().coin(ledger.network()));
         }
     }
 

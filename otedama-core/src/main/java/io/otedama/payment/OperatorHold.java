@@ -2,6 +2,7 @@ package io.otedama.payment;
 
 import io.otedama.accounting.Accounting;
 import io.otedama.accounting.SafetyHold;
+import io.otedama.operation.PrintedCommand;
 import io.otedama.payment.context.Obstacle;
 import io.otedama.payment.context.Obstacle.Occurrence;
 import io.otedama.payment.context.ObstacleException.PaymentsWaitException;
@@ -72,7 +73,7 @@ final class OperatorHold {
         Optional<String> pause = unsaved.or(this::saved);
         String duration = unsaved.isPresent() ? UNSAVED : "";
         return SafetyHold.describe(pause)
-                .map(hold -> Obstacle.SAFETY_HOLD.withDetail(hold + duration))
+                .map(hold -> Obstacle.SAFETY_HOLD.withDetail(PrintedCommand.forCoin(ledger.network(), hold) + duration))
                 .or(() -> pause.map(reason -> Obstacle.OPERATOR.withDetail(describe(reason) + duration)));
     }
 

@@ -1,5 +1,10 @@
 package io.otedama.payment;
 
+import static io.otedama.operation.Operation.PAYOUT_BOOK;
+import static io.otedama.operation.Operation.PAYOUT_CANCEL;
+import static io.otedama.operation.Operation.PAYOUT_PAID;
+import static io.otedama.operation.Operation.PAYOUT_RAISE;
+
 import io.otedama.chain.Hash256;
 import io.otedama.error.PoolException;
 import io.otedama.ledger.PaymentBook.Payment;
@@ -72,7 +77,9 @@ final class PaymentSettlement {
         problems.clear();
         unsent.clear();
         holds.clear();
-        confirmedPayments.verify().forEach(discrepancy -> addHold(Obstacle.WRONG_BOOKING, discrepancy.explain()));
+        confirmedPayments
+                .verify()
+                .forEach(discrepancy -> addHold(Obstacle.WRONG_BOOKING, discrepancy.explain(ledger.network())));
         List<Payment> open = ledger.open();
         Set<TxOutPoint> inputs = PaymentTransactions.inputs(open);
         if (!inputs.isEmpty()) {
@@ -102,9 +109,10 @@ final class PaymentSettlement {
         if (payment.isByHand()) {
             addProblem(
                     Obstacle.HALF_BOOKED,
-                    "booking of manual payment " + payment.id()
-                            + " was interrupted; repeat `payout paid "
-                            + payment.transactions().get(0).txid() + "`");
+                    "booking of manual payment " + payment.id() + " was interrupted; repeat "
+                            + PAYOUT_PAID
+                                    .command(payment.transactions().get(0).txid())
+                                    .coin(ledger.network()));
             return;
         }
         List<TransactionState> states = context.states(payment);
@@ -242,8 +250,11 @@ final class PaymentSettlement {
         return "payouts are on hold: payment " + payment.id() + " (transaction "
                 + payment.newest().txid()
                 + ") was abandoned in the wallet and will not be rebroadcast." + abandonStep
-                + " If you paid its miners manually, run `payout book TXID`. Otherwise `payout cancel " + payment.id()
-                + "` returns the amounts to their balances, and `payout raise " + payment.id() + "` sends it again";
+                + " If you paid its miners manually, run "
+                + PAYOUT_BOOK.command().coin(ledger.network()) + ". Otherwise "
+                + PAYOUT_CANCEL.command(payment.id()).coin(ledger.network())
+                + " returns the amounts to their balances, and "
+                + PAYOUT_RAISE.command(payment.id()).coin(ledger.network()) + " sends it again";
     }
 
     private void handleConflict(Payment payment, List<TransactionState> states) {
@@ -276,8 +287,9 @@ final class PaymentSettlement {
             return Obstacle.COIN_GONE.withDetail(
                     "an input of payment " + payment.id() + " (transaction " + newest.txid()
                             + ") no longer exists: a reorganisation removed it " + depth + " blocks ago. After "
-                            + context.confirmations() + " blocks, `payout cancel " + payment.id()
-                            + "` returns the amounts to the miners' balances");
+                            + context.confirmations() + " blocks, "
+                            + PAYOUT_CANCEL.command(payment.id()).coin(ledger.network())
+                            + " returns the amounts to the miners' balances");
         }
         if (conflictingTxid.isEmpty()) {
             Optional<Occurrence> harmless = explainMissingInput(payment);
@@ -289,10 +301,13 @@ final class PaymentSettlement {
         boolean paysSameMiners =
                 conflictingTxid.isPresent() && context.countPayeesPaidBy(payment, conflictingTxid.get()) > 0;
         String remedy = paysSameMiners
-                ? "it pays some of the same miners, so run `payout book` when it has "
+                ? "it pays some of the same miners, so run "
+                        + PAYOUT_BOOK.command(conflictingTxid.orElseThrow()).coin(ledger.network()) + " when it has "
                         + context.confirmations()
-                        + " confirmations, or `payout cancel` if it is already booked"
-                : "find out who else has the wallet's keys, then run `payout cancel " + payment.id() + "`";
+                        + " confirmations, or "
+                        + PAYOUT_CANCEL.command(payment.id()).coin(ledger.network()) + " if it is already booked"
+                : "find out who else has the wallet's keys, then run "
+                        + PAYOUT_CANCEL.command(payment.id()).coin(ledger.network());
         return Obstacle.SPENT_ELSEWHERE.withDetail("an input of payment " + payment.id() + " (transaction "
                 + newest.txid() + ") was spent elsewhere" + spentBy + "; " + remedy);
     }
@@ -300,9 +315,10 @@ final class PaymentSettlement {
     /** Explains an input that nobody needs to have spent. A wallet abandons a transaction together with its parent. */
     private Optional<Occurrence> explainMissingInput(Payment payment) {
         if (context.hasAbandonedVersion(payment)) {
-            return Optional.of(Obstacle.ABANDONED.withDetail("payment " + payment.id()
-                    + " was abandoned in the wallet and lacks an input. `payout cancel " + payment.id()
-                    + "` returns the amounts to the miners' balances"));
+            return Optional.of(Obstacle.ABANDONED.withDetail(
+                    "payment " + payment.id() + " was abandoned in the wallet and lacks an input. "
+                            + PAYOUT_CANCEL.command(payment.id()).coin(ledger.network())
+                            + " returns the amounts to the miners' balances"));
         }
         List<TxOutPoint> inputs = PaymentTransactions.inputs(payment.newest());
         return unsent.stream()
@@ -313,9 +329,9 @@ final class PaymentSettlement {
                 .map(parent ->
                         Obstacle.COIN_GONE.withDetail("payment " + payment.id() + " spends the change of payment "
                                 + parent.id()
-                                + ", which has left the chain. Both are rebroadcast unless a transaction waits for"
-                                + " `payout book`; to give this one up, abandon it in the wallet and run `payout cancel "
-                                + payment.id() + "`"));
+                                + ", which has left the chain. Both are rebroadcast unless a transaction waits"
+                                + " to be booked; to give this one up, abandon it in the wallet and run "
+                                + PAYOUT_CANCEL.command(payment.id()).coin(ledger.network())));
     }
 
     private static Optional<Hash256> findForeignConflict(Payment payment, List<TransactionState> states) {
@@ -368,8 +384,9 @@ final class PaymentSettlement {
                 .anyMatch(s -> s == TransactionState.Status.UNKNOWN || s == TransactionState.Status.IN_MEMPOOL)) {
             throw new PoolException("payment " + paymentId + " cannot be cancelled, because it may still confirm; "
                     + stuckReason(payment, states)
-                            .orElse("if the daemon rejects it, the pool signs it again. `payout raise " + paymentId
-                                    + "` tries that now, and shows what prevents it"));
+                            .orElse("if the daemon rejects it, the pool signs it again. "
+                                    + PAYOUT_RAISE.command(paymentId).coin(ledger.network())
+                                    + " tries that now, and shows what prevents it"));
         }
     }
 }

@@ -1,5 +1,7 @@
 package io.otedama.payment;
 
+import static io.otedama.operation.Operation.PAYOUT_RAISE;
+
 import io.otedama.chain.CoinUnit;
 import io.otedama.chain.Hash256;
 import io.otedama.error.JournalException;
@@ -137,8 +139,9 @@ final class PaymentVersions {
      */
     Optional<Occurrence> bumpAutomatically(Payment payment, List<Payment> openPayments) {
         if (payment.transactions().size() >= PaymentTransactions.MAX_VERSIONS) {
-            return Optional.of(Obstacle.UNCONFIRMED.withDetail("its fee was already bumped "
-                    + (PaymentTransactions.MAX_VERSIONS - 1) + " times; use `payout raise` to bump it again"));
+            return Optional.of(Obstacle.UNCONFIRMED.withDetail(
+                    "its fee was already bumped " + (PaymentTransactions.MAX_VERSIONS - 1) + " times; use "
+                            + PAYOUT_RAISE.command(payment.id()).coin(ledger.network()) + " to bump it again"));
         }
         Attempt last = attempts.get(payment.id());
         long now = context.clock().nanoTime();
@@ -179,8 +182,8 @@ final class PaymentVersions {
             }
             throw new PoolException(
                     "payments.maxBumpFee allows a fee of up to " + inCoins(limit) + ", and a replacement would pay "
-                            + (fee == null ? "more" : inCoins(fee)) + ". Wait, or accept that with `payout raise "
-                            + payment.id() + "`",
+                            + (fee == null ? "more" : inCoins(fee)) + ". Wait, or accept that with "
+                            + PAYOUT_RAISE.command(payment.id()).coin(ledger.network()),
                     e);
         }
     }

@@ -372,8 +372,8 @@ final class PayoutRounds {
         skipWarnings.reportUnaddressedOnce();
         return join(
                 describe(stuck),
-                skipped.describeRejected(),
-                skipped.describeUnaddressed(),
+                skipped.describeRejected(ledger.network()),
+                skipped.describeUnaddressed(ledger.network()),
                 skipped.describeSuspended(),
                 ownAddresses.describe(),
                 receiptFailure.orElse(""));

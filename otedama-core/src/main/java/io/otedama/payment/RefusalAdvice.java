@@ -1,11 +1,15 @@
 package io.otedama.payment;
 
+import static io.otedama.operation.Operation.SIGNER_ALLOW;
+import static io.otedama.operation.Operation.SIGNER_STATUS;
+
 import io.otedama.accounting.Accounting;
 import io.otedama.chain.Hex;
 import io.otedama.internal.Log;
 import io.otedama.internal.Sha256;
 import io.otedama.ledger.Bucket;
 import io.otedama.ledger.Ledger;
+import io.otedama.operation.PrintedCommand;
 import io.otedama.payment.context.PaymentLedger;
 import io.otedama.security.WorkerNames;
 import io.otedama.spi.PaymentIntentRecord;
@@ -45,20 +49,21 @@ record RefusalAdvice(String detail, List<String> furtherCommands) {
         String detail = "the " + ledger.network().rules().ticker() + " signer refuses to pay " + refusals.size()
                 + " account(s)";
         if (refusals.stream().anyMatch(Refusal::isBudgetSpent)) {
-            detail += ". Its budget does not cover the transaction fee: see `otedama signer status` on its host, and"
-                    + " wait for the budget to refill or raise dailyLimit";
+            detail += ". Its budget does not cover the transaction fee: see " + SIGNER_STATUS.command()
+                    + " on its host, and wait for the budget to refill or raise dailyLimit";
         }
         int shown = Math.min(exceeding.size(), ADDRESSES_IN_DETAIL);
         if (shown > 0) {
             detail +=
                     ". The ledger owes more than rewards were divided to them. Check first that these amounts, in base"
-                            + " units, are really owed. If so, run on the signer's host: `"
-                            + command(exceeding.subList(0, shown), ledger) + "`";
+                            + " units, are really owed. If so, run on the signer's host: "
+                            + command(exceeding.subList(0, shown), ledger);
         }
         List<String> further = new ArrayList<>();
         for (int from = shown; from < exceeding.size(); from += ADDRESSES_PER_COMMAND) {
-            further.add(
-                    command(exceeding.subList(from, Math.min(exceeding.size(), from + ADDRESSES_PER_COMMAND)), ledger));
+            further.add(command(
+                            exceeding.subList(from, Math.min(exceeding.size(), from + ADDRESSES_PER_COMMAND)), ledger)
+                    .line());
         }
         if (!further.isEmpty()) {
             detail += ". For the other " + (exceeding.size() - shown) + ", run the latest " + further.size()
@@ -68,16 +73,18 @@ record RefusalAdvice(String detail, List<String> furtherCommands) {
     }
 
     /** The reference is required and comes last, so that a command which was cut off does not run. */
-    private static String command(List<Refusal> refusals, PaymentLedger ledger) {
+    private static PrintedCommand command(List<Refusal> refusals, PaymentLedger ledger) {
         Map<String, Long> byAddress = new LinkedHashMap<>();
         refusals.forEach(refusal -> byAddress.merge(
                 WorkerNames.canonical(refusal.address(), ledger.network()), refusal.excess(), Math::addExact));
-        String amounts = byAddress.entrySet().stream()
+        List<String> amounts = byAddress.entrySet().stream()
                 .map(entry -> entry.getKey() + "=" + entry.getValue())
-                .collect(Collectors.joining(" "));
-        String identity = amounts + ledger.query(accounting -> occasion(refusals, accounting));
+                .toList();
+        String identity = String.join(" ", amounts) + ledger.query(accounting -> occasion(refusals, accounting));
         byte[] digest = Sha256.of(identity.getBytes(StandardCharsets.UTF_8));
-        return "otedama signer allow " + amounts + " --reference refusal-" + Hex.encode(digest, 0, REFERENCE_BYTES);
+        return SIGNER_ALLOW
+                .command(amounts.toArray())
+                .with("--reference", "refusal-" + Hex.encode(digest, 0, REFERENCE_BYTES));
     }
 
     /**

@@ -1,5 +1,7 @@
 package io.otedama.payment;
 
+import static io.otedama.operation.Operation.SIGNER_ALLOW;
+
 import io.otedama.accounting.AccountAmounts;
 import io.otedama.accounting.EarningsAccount;
 import io.otedama.accounting.RewardCredits;
@@ -204,8 +206,9 @@ final class RewardDivider {
             ledger.history().credits(missing).forEach((income, credits) -> {
                 if (credits.isEmpty()) { // Left undivided, the reward would be an intruder's for the taking.
                     LOG.warn(
-                            "The {} journal was pruned past the credits of a reward of {} base units, so the signer allows"
-                                    + " nobody a part of it. Its miners may need `signer allow`",
+                            "The {} journal was pruned past the credits of a reward of {} base units,"
+                                    + " so the signer allows nobody a part of it. Its miners may need "
+                                    + SIGNER_ALLOW.command(),
                             ledger.network().name(),
                             income.amount());
                 }

@@ -59,7 +59,8 @@ final class SkipWarnings {
     void reportUnaddressedOnce() {
         if (skipped.unaddressed() > 0 && !areUnaddressedReported) {
             areUnaddressedReported = true;
-            reports.report(new PoolException(skipped.describeUnaddressed()));
+            reports.report(new PoolException(
+                    skipped.describeUnaddressed(context.ledger().network())));
         }
     }
 

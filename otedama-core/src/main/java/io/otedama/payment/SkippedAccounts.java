@@ -1,5 +1,10 @@
 package io.otedama.payment;
 
+import static io.otedama.operation.Operation.ACCOUNT_CREATE;
+import static io.otedama.operation.Operation.ACCOUNT_RESUME;
+import static io.otedama.operation.Operation.PAYOUT_PLAN;
+
+import io.otedama.chain.Network;
 import io.otedama.payment.PayoutPlan.Skipped.Reason;
 import io.otedama.payment.context.Obstacle;
 import java.util.Optional;
@@ -33,22 +38,28 @@ record SkippedAccounts(long rejected, long unaddressed, boolean isUnaddressedDue
     }
 
     /** Describes the rejected accounts; empty if there are none. */
-    String describeRejected() {
+    String describeRejected(Network chain) {
         return rejected == 0
                 ? ""
-                : rejected + " account(s) are skipped because the node rejects every payment to them; they are retried"
-                        + " once a day, see `payout plan`";
+                : rejected + " account(s) are skipped because the node rejects every"
+                        + " payment to them; they are retried once a day, see "
+                        + PAYOUT_PLAN.command().coin(chain);
     }
 
     /**
      * Describes the accounts whose names are not addresses; empty if there are none. A custom authenticator may create
      * such accounts.
      */
-    String describeUnaddressed() {
+    String describeUnaddressed(Network chain) {
         return unaddressed == 0
                 ? ""
-                : unaddressed + " account(s) cannot be paid because their names are not addresses; see `payout plan`,"
-                        + " and register each with `account create NAME --adopt --pay-to ADDRESS`";
+                : unaddressed + " account(s) cannot be paid because their names are not addresses; see "
+                        + PAYOUT_PLAN.command().coin(chain) + ", and register each with "
+                        + ACCOUNT_CREATE
+                                .command()
+                                .with("--adopt")
+                                .with("--pay-to", "ADDRESS")
+                                .coin(chain);
     }
 
     /** Describes the accounts that wait for the operator after a restore; empty if there are none. */
@@ -56,6 +67,8 @@ record SkippedAccounts(long rejected, long unaddressed, boolean isUnaddressedDue
         return suspended == 0
                 ? ""
                 : suspended
-                        + " account(s) are skipped because payouts to named accounts are suspended after a restore; repeat the account changes that the backup lacks, then run `account resume`";
+                        + " account(s) are skipped because payouts to named accounts are suspended after a"
+                        + " restore; repeat the account changes that the backup lacks, then run "
+                        + ACCOUNT_RESUME.command();
     }
 }

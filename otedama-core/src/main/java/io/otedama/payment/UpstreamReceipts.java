@@ -1,5 +1,7 @@
 package io.otedama.payment;
 
+import static io.otedama.operation.Operation.LEDGER_EARNINGS;
+
 import io.otedama.accounting.Accounting;
 import io.otedama.accounting.Earnings;
 import io.otedama.accounting.EarningsAccount;
@@ -152,6 +154,7 @@ final class UpstreamReceipts {
                         receipt.address(),
                         recorded != null && recorded.sharedAt() != 0
                                 ? "was shared among the miners"
-                                : "cannot be matched to work yet and went to pool:unassigned; see `ledger earnings`");
+                                : "cannot be matched to work yet and went to pool:unassigned; see "
+                                        + LEDGER_EARNINGS.command());
     }
 }

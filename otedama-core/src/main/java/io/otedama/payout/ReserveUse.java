@@ -1,5 +1,7 @@
 package io.otedama.payout;
 
+import static io.otedama.operation.Operation.LEDGER_DEPOSIT;
+
 import io.otedama.annotation.Internal;
 import io.otedama.chain.Amount;
 import io.otedama.chain.Target;
@@ -15,7 +17,8 @@ import io.otedama.chain.Work;
 @Internal
 public record ReserveUse(boolean rejectsShares, boolean hasParameter) {
     /** The command that adds to the reserve under any scheme. */
-    public static final String DEPOSIT_COMMAND = "`ledger deposit --to pool:reserve`";
+    public static final String DEPOSIT_COMMAND =
+            LEDGER_DEPOSIT.command().with("--to", "pool:reserve").primaryCoin().toString();
 
     private static final int DIFFICULTY_ONE_BITS = 0x1d00ffff;
 

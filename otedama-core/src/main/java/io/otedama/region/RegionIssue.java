@@ -1,5 +1,12 @@
 package io.otedama.region;
 
+import static io.otedama.operation.Operation.LEDGER_CORRECT;
+import static io.otedama.operation.Operation.LEDGER_EXPLAIN;
+import static io.otedama.operation.Operation.PAYOUT_PAID;
+import static io.otedama.operation.Operation.PAYOUT_RELEASE;
+import static io.otedama.operation.Operation.REGIONS_ACCEPT_LOSS;
+import static io.otedama.operation.Operation.REGIONS_KEY;
+
 import io.otedama.health.HealthCode;
 import io.otedama.spi.ComponentHealth;
 import java.util.Optional;
@@ -25,22 +32,33 @@ enum RegionIssue {
             "The shares of both are credited. Stop one of them, and give it its own name and an empty data directory."),
     GAP(
             HealthCode.REGION_GAP,
-            "Restore the main pool from a newer backup, or give that server its old journal segments back. To give up those shares and book its later ones, run 'regions accept-loss NAME'."),
+            "Restore the main pool from a newer backup, or give that server its old journal"
+                    + " segments back. To give up those shares and book its later ones, run "
+                    + REGIONS_ACCEPT_LOSS.command() + "."),
     JOURNAL_REPLACED(
             HealthCode.REGION_JOURNAL_REPLACED,
-            "If its previous data directory still exists, run the server on it until its lag is gone. Otherwise compensate its miners for that period with 'ledger correct' if you wish. Then run 'regions accept-loss NAME'."),
+            "If its previous data directory still exists, run the server on it until its"
+                    + " lag is gone. Otherwise compensate its miners for that period with " + LEDGER_CORRECT.command()
+                    + " if you wish. Then run " + REGIONS_ACCEPT_LOSS.command() + "."),
     REPRICED(
             HealthCode.REGION_REPRICED,
-            "Check the blocks of that period with 'ledger explain', and compensate miners with 'ledger correct' if you wish. Then run 'regions accept-loss NAME'."),
+            "Check the blocks of that period with " + LEDGER_EXPLAIN.command() + ", and compensate miners with "
+                    + LEDGER_CORRECT.command() + " if you wish. Then run " + REGIONS_ACCEPT_LOSS.command() + "."),
     RESTORE_UNREVIEWED(
             HealthCode.REGION_RESTORE_UNREVIEWED,
-            "List and run every server that has worked since the backup, also a retired one, until none lags. Then book the lost payments, check the blocks since the backup with 'ledger explain', and correct balances if you wish. Finally run 'regions accept-loss NAME' for each server in the detail."),
+            "List and run every server that has worked since the backup, also a retired one, until"
+                    + " none lags. Then book the lost payments, check the blocks since the backup with "
+                    + LEDGER_EXPLAIN.command() + ", and correct balances if you wish. Finally run "
+                    + REGIONS_ACCEPT_LOSS.command() + " for each server in the detail."),
     COIN_REMOVED(
             HealthCode.REGION_BLOCK_COIN_REMOVED,
-            "To credit the block, add the coin to merged again until it is paid. To give it up, run 'regions accept-loss NAME' with any server's name."),
+            "To credit the block, add the coin to merged again until it is paid. To give it up, run "
+                    + REGIONS_ACCEPT_LOSS.command() + " with any server's name."),
     REJECTED_MESSAGES(
             HealthCode.REGION_MESSAGES_REJECTED,
-            "The detail gives the reason. Compare each name and key in regions.servers with what 'regions key' prints on that server. If the sender is not yours, restrict who may write to the topic."),
+            "The detail gives the reason. Compare each name and key in regions.servers with what "
+                    + REGIONS_KEY.command()
+                    + " prints on that server. If the sender is not yours, restrict who may write to the topic."),
     BOOKING_FAILS(
             HealthCode.REGION_BOOKING_FAILING,
             "If journal or pipeline reports an issue, apply its remedy. Otherwise restart the pool. The servers keep their shares meanwhile."),
@@ -50,10 +68,13 @@ enum RegionIssue {
     NO_CONTACT(HealthCode.MAIN_POOL_NO_CONTACT, MAIN_LAGS.remedy),
     DUPLICATE_MAIN(
             HealthCode.MAIN_POOL_DUPLICATE,
-            "Stop the copy that should not run, such as an old host or a test copy. On the other, book what that copy has paid with 'payout paid', and run 'payout release'."),
+            "Stop the copy that should not run, such as an old host or a test"
+                    + " copy. On the other, book what that copy has paid with " + PAYOUT_PAID.command() + ", and run "
+                    + PAYOUT_RELEASE.command() + "."),
     REJECTED_REPLIES(
             HealthCode.MAIN_POOL_REPLIES_REJECTED,
-            "Set region.mainKey to what 'regions key' prints on the main pool, and restart this server."),
+            "Set region.mainKey to what " + REGIONS_KEY.command()
+                    + " prints on the main pool, and restart this server."),
     EXPORT_FAILS(
             HealthCode.REGION_EXPORT_FAILING, "Check the disk that holds the data directory, and restart this server."),
     SETTINGS_CHANGED(HealthCode.MAIN_POOL_SETTINGS_CHANGED, "Restart this server, unless it restarts by itself.");

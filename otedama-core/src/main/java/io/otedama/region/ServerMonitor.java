@@ -1,5 +1,7 @@
 package io.otedama.region;
 
+import static io.otedama.operation.Operation.REGIONS_ACCEPT_LOSS;
+
 import io.otedama.RegionStatus;
 import io.otedama.accounting.BookedServer;
 import io.otedama.internal.RecentMap;
@@ -159,20 +161,28 @@ final class ServerMonitor {
         String component = "region " + server.name();
         return booked.gap
                 .map(gap -> RegionIssue.GAP.down(
-                        component, "its shares and blocks " + period(gap) + " are missing, and its later ones wait"))
+                        component,
+                        "its shares and blocks " + period(gap) + " are missing, and its later ones wait"
+                                + acceptance()))
                 .or(() -> duplicates.detail().map(detail -> RegionIssue.DUPLICATE_NAME.degraded(component, detail)))
                 .or(() -> clockIssue(component))
                 .or(() -> liveIssue(component))
                 .or(() -> booked.replaced.map(span -> RegionIssue.JOURNAL_REPLACED.degraded(
-                        component, "any shares and blocks that it accepted " + period(span) + " may be missing")))
+                        component,
+                        "any shares and blocks that it accepted " + period(span) + " may be missing" + acceptance())))
                 .or(() -> booked.repriced.map(span -> RegionIssue.REPRICED.degraded(
                         component,
-                        "its work " + period(span) + " counts under a scheme or fee that took effect later")))
+                        "its work " + period(span) + " counts under a scheme or fee that took effect later"
+                                + acceptance())))
                 .or(() -> reportedIssue(component))
                 .or(() -> staleWorkIssue(component))
                 .orElseGet(() -> ComponentHealth.up(
                         component, sender == 0 ? "waiting for its first batch" : "its shares are booked"))
                 .with("lagMillis", lagMillis());
+    }
+
+    private String acceptance() {
+        return ". To accept that: " + REGIONS_ACCEPT_LOSS.command(server.name());
     }
 
     private Optional<ComponentHealth> clockIssue(String component) {

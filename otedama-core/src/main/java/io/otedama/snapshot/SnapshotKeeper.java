@@ -1,5 +1,7 @@
 package io.otedama.snapshot;
 
+import static io.otedama.operation.Operation.LEDGER_VERIFY;
+
 import io.otedama.accounting.MergedBooks;
 import io.otedama.annotation.Internal;
 import io.otedama.error.ErrorHandler;
@@ -166,11 +168,13 @@ public final class SnapshotKeeper implements AutoCloseable {
             errors.guard(NAME, mismatchAction);
             health = ComponentHealth.down(
                             NAME,
-                            "the ledger differs from the journal, so snapshots and journal pruning have stopped; stop the"
-                                    + " pool and run 'ledger verify': " + e.getMessage())
+                            "the ledger differs from the journal, so snapshots and"
+                                    + " journal pruning have stopped; stop the pool and run " + LEDGER_VERIFY.command()
+                                    + ": " + e.getMessage())
                     .dueTo(
                             HealthCode.LEDGER_DIVERGED,
-                            "Stop the pool and run 'ledger verify'. Release the payouts only when the difference is explained.");
+                            "Stop the pool and run " + LEDGER_VERIFY.command()
+                                    + ". Release the payouts only when the difference is explained.");
             errors.onError(NAME, e, false);
             return true;
         } catch (RuntimeException | Error e) {

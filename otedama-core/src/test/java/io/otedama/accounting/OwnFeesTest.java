@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.entry;
 
 import io.otedama.account.Account;
 import io.otedama.chain.Hash256;
+import io.otedama.chain.Network;
 import io.otedama.chain.SeededRandom;
 import io.otedama.coin.OfflineReplay;
 import io.otedama.coin.UnpaidCredits;
@@ -182,7 +183,7 @@ class OwnFeesTest {
         mine();
         block(FIRST, Status.FOUND, Status.IN_CHAIN, Status.MATURE, Status.LOST);
         rig.fee("free", 5_000);
-        UnpaidCredits.of(new OfflineReplay(rig.journal, null), FIRST)
+        UnpaidCredits.of(new OfflineReplay(rig.journal, null), FIRST, Network.BITCOIN_REGTEST)
                 .records(1, "reorg")
                 .forEach(rig::append);
         assertThat(balances(Bucket.PAYABLE)).containsOnly(0L);

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.otedama.OfflineStatements;
 import io.otedama.chain.Hash256;
+import io.otedama.chain.Network;
 import io.otedama.coin.OfflineReplay;
 import io.otedama.coin.ReversalPlan;
 import io.otedama.coin.UnpaidCredits;
@@ -72,7 +73,7 @@ class ReversalTest {
     }
 
     private ReversalPlan plan(Hash256 block) {
-        return UnpaidCredits.of(new OfflineReplay(rig.journal, null), block);
+        return UnpaidCredits.of(new OfflineReplay(rig.journal, null), block, Network.BITCOIN_REGTEST);
     }
 
     private void reverse(Hash256 block) {

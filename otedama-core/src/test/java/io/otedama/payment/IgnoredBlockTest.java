@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.otedama.accounting.CoinbaseClaims;
 import io.otedama.chain.Hash256;
+import io.otedama.chain.Network;
 import io.otedama.chain.Sha256d;
 import io.otedama.coin.OfflineReplay;
 import io.otedama.coin.UnpaidCredits;
@@ -171,7 +172,7 @@ class IgnoredBlockTest {
     void theBlockCannotBeReversedAfterwards() {
         ignore();
 
-        assertThatThrownBy(() -> UnpaidCredits.of(new OfflineReplay(rig.journal, null), BLOCK))
+        assertThatThrownBy(() -> UnpaidCredits.of(new OfflineReplay(rig.journal, null), BLOCK, Network.BITCOIN_REGTEST))
                 .hasMessageContaining("payout ignore");
     }
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.otedama.chain.Difficulty;
 import io.otedama.chain.Hash256;
+import io.otedama.chain.Network;
 import io.otedama.chain.Sha256d;
 import io.otedama.chain.ShareTarget;
 import io.otedama.coin.OfflineReplay;
@@ -170,7 +171,8 @@ class RestoredLedgerTest {
         rig.publish(ReversalRecord.of(
                 rig.clock.epochMillis(),
                 block,
-                UnpaidCredits.of(new OfflineReplay(rig.journal, null), block).credits(),
+                UnpaidCredits.of(new OfflineReplay(rig.journal, null), block, Network.BITCOIN_REGTEST)
+                        .credits(),
                 "lost"));
 
         recordSendsAfterRestart();

@@ -80,7 +80,7 @@ class ReconcileRoutesTest {
         assertThat(call("POST", "{" + edits + ", 'dryRun': true}", 413)
                         .path("detail")
                         .asText())
-                .contains("65536", "ledger reconcile --csv", "--edits");
+                .contains("65536", "ledger reconcile --coin COIN --csv", "--edits");
     }
 
     @Test

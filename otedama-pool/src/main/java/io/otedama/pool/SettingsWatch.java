@@ -4,6 +4,7 @@ import io.otedama.chain.Chains;
 import io.otedama.error.PoolException;
 import io.otedama.health.HealthCode;
 import io.otedama.internal.Log;
+import io.otedama.operation.Operation;
 import io.otedama.pool.check.StartCheck;
 import io.otedama.pool.settings.PoolOptions;
 import io.otedama.spi.ComponentHealth;
@@ -71,7 +72,8 @@ final class SettingsWatch {
             health = ComponentHealth.degraded(COMPONENT, problem)
                     .dueTo(
                             HealthCode.SETTINGS_INVALID,
-                            "Run 'check' and correct what it reports, or undo the change. If it passes, reload or restart the pool.");
+                            "Run " + Operation.CHECK.command()
+                                    + " and correct what it reports, or undo the change. If it passes, reload or restart the pool.");
         } else if (failure.isPresent() && !isFailureOfFile) {
             health = ComponentHealth.degraded(COMPONENT, failure.get().replaceFirst("^\\d+ ", ""))
                     .dueTo(HealthCode.RELOAD_FAILED, "Correct the cause that the log gives, and reload again.");

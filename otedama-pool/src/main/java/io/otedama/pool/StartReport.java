@@ -7,6 +7,7 @@ import io.otedama.chain.Network;
 import io.otedama.error.ConfigProblem;
 import io.otedama.health.HealthCode;
 import io.otedama.internal.Log;
+import io.otedama.operation.Operation;
 import io.otedama.payment.PaymentPolicy;
 import io.otedama.pool.check.StartCheck;
 import io.otedama.pool.input.ListenAddress;
@@ -87,11 +88,14 @@ public final class StartReport {
             check.ofNotifications();
             return Optional.empty();
         } catch (RuntimeException e) {
-            LOG.warn("Post-startup checks failed to run; the pool is still running. Run `check` for details", e);
+            LOG.warn(
+                    "Post-startup checks failed to run; the pool is still running. Run " + Operation.CHECK.command()
+                            + " for details",
+                    e);
             return Optional.of(ComponentHealth.degraded("startup checks", "the log has the error")
                     .dueTo(
                             HealthCode.STARTUP_CHECKS_FAILED,
-                            "Run 'check', fix what it reports, and restart the pool."));
+                            "Run " + Operation.CHECK.command() + ", fix what it reports, and restart the pool."));
         }
     }
 

@@ -142,7 +142,8 @@ class TakeoverIT {
 
         PoolSettings settings =
                 PoolOptions.ofFile(Path.of(standby.data() + ".yaml")).load();
-        assertThatThrownBy(() -> Takeover.resume(settings)).hasMessageContaining("run `replica take-over` again");
+        assertThatThrownBy(() -> Takeover.resume(settings))
+                .hasMessageContaining("run `otedama replica take-over` again");
         assertThat(standby.launchThread().awaitExit()).isEqualTo(ExitCode.CONFIGURATION);
 
         standby.run("replica", "take-over");

@@ -35,7 +35,7 @@ final class DecisionMark {
         long marked = -1; // A wallet that was restored from its backup may have no mark.
         if (mark.find()) {
             if (!mark.group(1).equals(id)) {
-                throw log.unusable("is outdated: the wallet belongs to the data of another signer init");
+                throw log.unusable("is outdated: the wallet belongs to the data of another signer");
             }
             marked = Long.parseLong(mark.group(2));
         }

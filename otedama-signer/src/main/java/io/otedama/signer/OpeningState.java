@@ -1,5 +1,7 @@
 package io.otedama.signer;
 
+import static io.otedama.operation.Operation.SIGNER_INIT;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import io.otedama.chain.Address;
 import io.otedama.chain.Network;
@@ -28,14 +30,15 @@ final class OpeningState {
             } else if ((transaction.isSend() || transaction.amount() > config.dailyLimit())
                     && daemon.callUnless(RpcException.NOT_FOUND, "getmempoolentry", transaction.txid())
                             .isPresent()) {
-                throw new PoolException(
-                        "the wallet's transaction " + transaction.txid()
-                                + " is unconfirmed, so the opening balance is not known. Run signer init when it has confirmed");
+                throw new PoolException("the wallet's transaction " + transaction.txid()
+                        + " is unconfirmed, so the opening balance is not known. Run " + SIGNER_INIT.command()
+                        + " when it has confirmed");
             }
         }
         long balance = balance(daemon);
         if (!daemon.tip().equals(tip)) {
-            throw new PoolException("a block arrived while the wallet was read. Run signer init again");
+            throw new PoolException(
+                    "a block arrived while the wallet was read. Run " + SIGNER_INIT.command() + " again");
         }
         Object[] type = network.rules().segwit() ? new Object[] {"bech32"} : new Object[0]; // never an MWEB address
         Address change = Address.parse(daemon.call("getrawchangeaddress", type).asText(), network);
@@ -54,7 +57,8 @@ final class OpeningState {
         if ((chain.path("initialblockdownload").asBoolean() && !network.isRegtest())
                 || chain.path("headers").asInt() > chain.path("blocks").asInt()
                 || wallet.path("scanning").isObject()) {
-            throw new PoolException("the wallet is still syncing or rescanning. Run signer init when it has finished");
+            throw new PoolException("the wallet is still syncing or rescanning. Run " + SIGNER_INIT.command()
+                    + " when it has finished");
         }
         for (Address address : config.income()) {
             if (!daemon.owns(address.toString())) {

@@ -1,5 +1,8 @@
 package io.otedama.signer;
 
+import static io.otedama.operation.Operation.SIGNER_ALLOW;
+import static io.otedama.operation.Operation.SIGNER_STATUS;
+
 import io.otedama.chain.CoinUnit;
 import io.otedama.chain.Network;
 import io.otedama.error.NodeException;
@@ -82,7 +85,10 @@ final class SignerAlerts {
     synchronized void onRefused(OverBudgetException refusal) {
         String message = "A payment was refused: " + refusal.getMessage();
         if (refusal.isForFees()) {
-            sendDaily(Kind.REFUSED, "fees", message + ". See signer status, and wait or raise dailyLimit.");
+            sendDaily(
+                    Kind.REFUSED,
+                    "fees",
+                    message + ". See " + SIGNER_STATUS.command() + ", and wait or raise dailyLimit.");
             return;
         }
         List<String> payees = refusal.payees().entrySet().stream()
@@ -92,7 +98,8 @@ final class SignerAlerts {
         if (!payees.isEmpty()) {
             send(
                     Kind.REFUSED,
-                    message + ": " + list(payees) + ". Use signer allow only if you know why the pool owes that.");
+                    message + ": " + list(payees) + ". Use " + SIGNER_ALLOW.command()
+                            + " only if you know why the pool owes that.");
         }
     }
 

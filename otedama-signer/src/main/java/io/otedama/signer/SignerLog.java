@@ -1,5 +1,7 @@
 package io.otedama.signer;
 
+import static io.otedama.operation.Operation.SIGNER_INIT;
+import static io.otedama.operation.Operation.SIGNER_RUN;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.otedama.error.PoolException;
@@ -57,7 +59,8 @@ final class SignerLog {
     /** Creates the file, unless one exists. The caller must hold the data directory's run lock. */
     void create(Supplier<Event.Created> origin) throws IOException {
         if (Files.exists(file, LinkOption.NOFOLLOW_LINKS)) {
-            throw new PoolException(file + " exists, and signer init never overwrites it. Start it with signer run");
+            throw new PoolException(
+                    file + " exists, and is never overwritten. Start the signer with " + SIGNER_RUN.command());
         }
         String text = LogLine.HEADER + "\n" + LogLine.format(checksum, now(), origin.get()) + "\n";
         WholeFile.writeSecret(file, text.getBytes(UTF_8));
@@ -80,8 +83,9 @@ final class SignerLog {
             }
         } catch (NoSuchFileException e) {
             throw new PoolException(
-                    file + " does not exist. Check the setting data and that its disk is mounted. For a new signer,"
-                            + " or if the file is lost, run signer init while the pool is known to be clean",
+                    file + " does not exist. Check the setting data and that its disk is"
+                            + " mounted. For a new signer, or if the file is lost, run " + SIGNER_INIT.command()
+                            + " while the pool is known to be clean",
                     e);
         } catch (IOException e) {
             throw failure(e);
@@ -175,8 +179,9 @@ final class SignerLog {
     }
 
     PoolException unusable(String problem) {
-        return new PoolException(file + " " + problem + ". Nothing is signed. Put the current file back and restart,"
-                + " or move this one away and run signer init while the pool is known to be clean");
+        return new PoolException(file + " " + problem
+                + ". Nothing is signed. Put the current file back and restart, or move this one away and run "
+                + SIGNER_INIT.command() + " while the pool is known to be clean");
     }
 
     private PoolException failure(IOException e) {

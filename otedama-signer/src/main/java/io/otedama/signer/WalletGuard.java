@@ -169,7 +169,7 @@ final class WalletGuard {
     private void verifyWallet() {
         if (!daemon.owns(changeAddress.toString())) {
             throw new PoolException("the wallet does not have the signer's change address " + changeAddress
-                    + ", so nothing is signed. Load the wallet with which signer init was run");
+                    + ", so nothing is signed. Load the wallet with which the signer was initialised");
         }
         mark.verifyAndAdvance(log);
     }

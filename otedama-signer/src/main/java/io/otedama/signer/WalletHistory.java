@@ -1,5 +1,7 @@
 package io.otedama.signer;
 
+import static io.otedama.operation.Operation.SIGNER_INIT;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import io.otedama.chain.Address;
 import io.otedama.error.NodeException;
@@ -65,8 +67,8 @@ record WalletHistory(List<Transaction> transactions, String finalBlock) {
         } catch (NodeException e) { // The call has no pages.
             throw new NodeException(
                     "the wallet's recent history cannot be read: " + e.getMessage()
-                            + ". If it is too large, move the coins"
-                            + " to a new wallet, and run signer init while the pool is known to be clean",
+                            + ". If it is too large, move the coins to a new wallet, and run " + SIGNER_INIT.command()
+                            + " while the pool is known to be clean",
                     e);
         }
     }

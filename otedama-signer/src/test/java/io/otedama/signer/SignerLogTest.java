@@ -112,7 +112,7 @@ class SignerLogTest {
         Files.move(earlier, wallet.file(), StandardCopyOption.REPLACE_EXISTING);
         wallet.restart();
 
-        assertSignsNothing("another signer init");
+        assertSignsNothing("another signer");
     }
 
     @Test

@@ -1,5 +1,16 @@
 package io.otedama.payment.context;
 
+import static io.otedama.operation.Operation.ACCOUNT_SET;
+import static io.otedama.operation.Operation.LEDGER_RECONCILE;
+import static io.otedama.operation.Operation.LEDGER_REVERSE;
+import static io.otedama.operation.Operation.PAYOUT_BOOK;
+import static io.otedama.operation.Operation.PAYOUT_CANCEL;
+import static io.otedama.operation.Operation.PAYOUT_IGNORE;
+import static io.otedama.operation.Operation.PAYOUT_PAID;
+import static io.otedama.operation.Operation.PAYOUT_PLAN;
+import static io.otedama.operation.Operation.PAYOUT_RAISE;
+import static io.otedama.operation.Operation.PAYOUT_RELEASE;
+
 import io.otedama.error.JournalException;
 import io.otedama.error.NodeException;
 import io.otedama.error.PaymentTooDearException;
@@ -12,25 +23,32 @@ import java.nio.file.FileSystemException;
  * The reasons why payouts can stall, each with the fixed cause and remedy that {@link ComponentHealth#because} reports.
  */
 public enum Obstacle {
-    OPERATOR(HealthCode.PAYMENTS_PAUSED, "Release the hold with payout release, or POST admin/payout/release."),
+    OPERATOR(
+            HealthCode.PAYMENTS_PAUSED,
+            "Release the hold with " + PAYOUT_RELEASE.command() + ", or POST admin/payout/release."),
     SAFETY_HOLD(
-            HealthCode.PAYMENTS_HELD_BY_POOL, "Follow the steps in the detail. Then end the hold with payout release."),
+            HealthCode.PAYMENTS_HELD_BY_POOL,
+            "Follow the steps in the detail. Then end the hold with " + PAYOUT_RELEASE.command() + "."),
     UNKNOWN_SENDS(
             HealthCode.PAYMENTS_UNBOOKED,
-            "Run payout book to count them as payments, or payout ignore if they were not payouts. In an old copy, follow docs/runbooks/restore.md instead."),
+            "Run " + PAYOUT_BOOK.command("all") + " to count them as payments, or " + PAYOUT_IGNORE.command()
+                    + " for each that was not a payout. In an old copy, follow docs/runbooks/restore.md instead."),
     UNKNOWN_PAYEES(
             HealthCode.PAYMENT_PAYEES_UNKNOWN,
-            "Wait until it is confirmed, or remove it as the detail says. If it paid miners, book their amounts with payout paid. Then run payout ignore. In an old copy, follow docs/runbooks/restore.md instead."),
-    RESTORED_SENDS(UNKNOWN_SENDS.code, Obstacle.RECONCILE),
-    RESTORED_UNKNOWN_PAYEES(UNKNOWN_PAYEES.code, Obstacle.RECONCILE),
-    SHEET_OPEN(SAFETY_HOLD.code, Obstacle.RECONCILE),
+            "Wait until it is confirmed, or remove it as the detail"
+                    + " says. If it paid miners, book their amounts with " + PAYOUT_PAID.command() + ". Then run "
+                    + PAYOUT_IGNORE.command() + ". In an old copy, follow docs/runbooks/restore.md instead."),
+    RESTORED_SENDS(UNKNOWN_SENDS.code, Remedies.RECONCILE),
+    RESTORED_UNKNOWN_PAYEES(UNKNOWN_PAYEES.code, Remedies.RECONCILE),
+    SHEET_OPEN(SAFETY_HOLD.code, Remedies.RECONCILE),
     LOST_BLOCKS(
             HealthCode.PAYMENTS_HELD_FOR_LOST_BLOCKS,
-            "Run ledger reverse to take back the unpaid credits, or payout ignore to pay them at the pool's"
-                    + " expense."),
+            "Run " + LEDGER_REVERSE.command() + " to take back the unpaid credits, or " + PAYOUT_IGNORE.command("BLOCK")
+                    + " to pay them at the pool's expense."),
     LOST_RECEIPTS(
             HealthCode.PAYMENTS_HELD_FOR_LOST_RECEIPTS,
-            "Wait until they are confirmed again, or run payout ignore to pay the miners at the pool's expense."),
+            "Wait until they are confirmed again, or run " + PAYOUT_IGNORE.command()
+                    + " to pay the miners at the pool's expense."),
     UNVERIFIED_RECEIPTS(
             HealthCode.EARNINGS_UNVERIFIED,
             "Restore the connection to a node and to the wallet, and check that both are synced and allow the call in the detail."),
@@ -43,17 +61,19 @@ public enum Obstacle {
                     + " synced."),
     ABANDONED(
             HealthCode.PAYMENT_ABANDONED,
-            "Run payout book if you paid its miners manually. Otherwise run payout cancel, or payout raise"
-                    + " to send it again. While a restore is open, follow ledger reconcile instead."),
+            "Run " + PAYOUT_BOOK.command() + " if you paid its miners manually. Otherwise run "
+                    + PAYOUT_CANCEL.command() + ", or " + PAYOUT_RAISE.command()
+                    + " to send it again. While a restore is open, follow " + LEDGER_RECONCILE.command() + " instead."),
     SPENT_ELSEWHERE(
             HealthCode.PAYMENT_INPUT_SPENT,
-            "When that transaction is final, run payout book if it pays the same miners. Otherwise find out"
-                    + " who else has the wallet's keys, and run payout cancel. While a restore is open, follow ledger reconcile"
+            "When that transaction is final, run " + PAYOUT_BOOK.command()
+                    + " if it pays the same miners. Otherwise find out who else has the wallet's keys, and run "
+                    + PAYOUT_CANCEL.command() + ". While a restore is open, follow " + LEDGER_RECONCILE.command()
                     + " instead."),
     COIN_GONE(
             HealthCode.PAYMENT_INPUT_REORGANISED,
-            "When the new branch is deep enough, run payout cancel to return the amounts to the miners'"
-                    + " balances."),
+            "When the new branch is deep enough, run " + PAYOUT_CANCEL.command()
+                    + " to return the amounts to the miners' balances."),
     CANCELLED_MAY_CONFIRM(
             HealthCode.CANCELLED_PAYMENT_MAY_CONFIRM,
             "Wait for the next blocks to confirm the transaction that created that input. If it has left the mempool,"
@@ -61,14 +81,14 @@ public enum Obstacle {
     OTHER_WALLET(HealthCode.PAYMENT_FROM_OTHER_WALLET, "Configure that wallet until the payment is final."),
     UNCONFIRMED(
             HealthCode.PAYMENT_UNCONFIRMED,
-            "Wait for the next blocks, or bump its fee with payout raise. The detail says why the pool could"
-                    + " not."),
+            "Wait for the next blocks, or bump its fee with " + PAYOUT_RAISE.command()
+                    + ". The detail says why the pool could not."),
     STUCK(HealthCode.PAYMENT_STUCK, "Follow the instructions in the detail, which the log repeats."),
-    HALF_BOOKED(HealthCode.MANUAL_PAYMENT_INTERRUPTED, "Repeat payout paid."),
+    HALF_BOOKED(HealthCode.MANUAL_PAYMENT_INTERRUPTED, "Repeat " + PAYOUT_PAID.command() + "."),
     WRONG_BOOKING(
             HealthCode.MANUAL_PAYMENT_OVERBOOKED,
-            "Run payout book to correct the ledger, or payout ignore if the miners received the rest in"
-                    + " another way."),
+            "Run " + PAYOUT_BOOK.command() + " to correct the ledger, or " + PAYOUT_IGNORE.command()
+                    + " if the miners received the rest in another way."),
     WALLET_BEHIND(HealthCode.WALLET_BEHIND, "Wait until its daemon has finished syncing or rescanning."),
     WALLET_BUSY(HealthCode.WALLET_BUSY, "No action is needed; they resume automatically."),
     /**
@@ -100,12 +120,16 @@ public enum Obstacle {
     WALLET_REJECTS(HealthCode.WALLET_REJECTS_PAYMENT, "See the daemon's error in the detail."),
     PAYEE_REJECTED(
             HealthCode.PAYEE_REJECTED,
-            "Look up the node's reason in the log, and update the node or its relay policy; the pool retries once a day."
-                    + " Or pay the accounts that payout plan skips from another wallet, and book that with payout paid."),
+            "Look up the node's reason in the log, and update the node or its relay"
+                    + " policy; the pool retries once a day. Or pay the accounts that " + PAYOUT_PLAN.command()
+                    + " skips from another wallet, and book that with " + PAYOUT_PAID.command() + "."),
     OWN_ADDRESS(
             HealthCode.PAYOUT_ADDRESS_IN_WALLET,
-            "Replace that address with account set. For a commission, set the account's fee instead."),
-    NO_ADDRESS(HealthCode.PAYEE_WITHOUT_ADDRESS, "Run payout plan to list them. " + Remedies.REGISTER_OWNER),
+            "Replace that address with " + ACCOUNT_SET.command()
+                    + ". For a commission, set the account's fee instead."),
+    NO_ADDRESS(
+            HealthCode.PAYEE_WITHOUT_ADDRESS,
+            "Run " + PAYOUT_PLAN.command() + " to list them. " + Remedies.REGISTER_OWNER),
     FEE_LIMIT(
             HealthCode.PAYMENT_FEE_TOO_HIGH,
             "Wait for lower fees, or raise payments.maxFeeRate or payments.maxFee, whichever the detail names."),
@@ -121,7 +145,7 @@ public enum Obstacle {
             "Check that the wallet and its daemon respond. If they do and this persists, restart the pool."),
     OTHER(HealthCode.PAYMENTS_FAILING, "See the detail. They are retried automatically.");
 
-    public static final String RECONCILE = "Run ledger reconcile, and approve its sheet.";
+
 
     /** The key of a fact that is true if an issue waits for a reconciliation sheet, instead of its usual remedy. */
     public static final String AWAITS_SHEET = "awaitsSheet";

@@ -1,5 +1,7 @@
 package io.otedama.payment.context;
 
+import static io.otedama.operation.Operation.PAYOUT_STATUS;
+
 import io.otedama.accounting.Accounting;
 import io.otedama.accounting.MinerScripts;
 import io.otedama.chain.Hash256;
@@ -301,8 +303,8 @@ public final class PaymentLedger {
         return open().stream()
                 .filter(p -> p.id() == paymentId)
                 .findFirst()
-                .orElseThrow(() ->
-                        new PoolException("there is no open payment " + paymentId + "; `payout status` lists them"));
+                .orElseThrow(() -> new PoolException("there is no open payment " + paymentId + "; "
+                        + PAYOUT_STATUS.command().coin(network) + " lists them"));
     }
 
     public List<Payment> open() {

@@ -1,5 +1,8 @@
 package io.otedama.payment.repair;
 
+import static io.otedama.operation.Operation.LEDGER_REVERSE;
+import static io.otedama.operation.Operation.PAYOUT_IGNORE;
+
 import io.otedama.chain.Hash256;
 import io.otedama.ledger.BlockBook;
 import io.otedama.payment.context.PaymentContext;
@@ -84,11 +87,18 @@ public final class BlocksNotInChain {
         return context.isOrphaned(block.hash(), block.height());
     }
 
-    static String explain(List<BlockBook.Entry> lost) {
+    String explain(List<BlockBook.Entry> lost) {
         BlockBook.Entry first = lost.get(0);
         return "payouts are on hold: a reorganisation removed " + lost.size()
                 + " mature block(s) of this pool, starting with " + first.hash() + " at height " + first.height()
-                + ", and the wallet will never receive their rewards. `ledger reverse BLOCK` takes back the"
-                + " unpaid credits; `payout ignore BLOCK` pays them at the pool's expense";
+                + ", and the wallet will never receive their rewards. "
+                + LEDGER_REVERSE
+                        .command(first.hash())
+                        .with("--reason", "lost-block")
+                        .coin(ledger.network()) + " takes back the unpaid credits; "
+                + PAYOUT_IGNORE
+                        .command(first.hash())
+                        .with("--reason", "lost-block")
+                        .coin(ledger.network()) + " pays them at the pool's expense";
     }
 }

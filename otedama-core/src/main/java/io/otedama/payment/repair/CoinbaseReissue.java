@@ -1,5 +1,7 @@
 package io.otedama.payment.repair;
 
+import static io.otedama.operation.Operation.LEDGER_CORRECT;
+
 import io.otedama.accounting.Accounting;
 import io.otedama.error.PoolException;
 import io.otedama.internal.Log;
@@ -38,8 +40,9 @@ final class CoinbaseReissue {
         Optional<List<CoinbasePayment>> payments = ledger.history().coinbasePayments(block.hash());
         if (payments.isEmpty()) {
             LOG.warn(
-                    "The journal records of lost block {} were deleted, so the payments of its coinbase are unknown."
-                            + " Credit them with 'ledger correct'",
+                    "The journal records of lost block {} were deleted, so the"
+                            + " payments of its coinbase are unknown. Credit them with "
+                            + LEDGER_CORRECT.command().coin(ledger.network()),
                     block.hash());
         } else if (!payments.get().isEmpty()) {
             write(block, payments.get());

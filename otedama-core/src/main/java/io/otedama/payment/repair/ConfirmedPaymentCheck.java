@@ -1,9 +1,12 @@
 package io.otedama.payment.repair;
 
+import static io.otedama.operation.Operation.PAYOUT_BOOK;
+import static io.otedama.operation.Operation.PAYOUT_IGNORE;
 import static io.otedama.payment.repair.OutputMatching.byScript;
 
 import io.otedama.chain.CoinUnit;
 import io.otedama.chain.Hash256;
+import io.otedama.chain.Network;
 import io.otedama.error.PoolException;
 import io.otedama.ledger.PaymentBook.Payment;
 import io.otedama.payment.context.PaymentContext;
@@ -276,10 +279,14 @@ public final class ConfirmedPaymentCheck {
         Discrepancy attributed = wallet.find(txid)
                 .flatMap(transaction -> findDiscrepancy(transaction, discrepancy.position, payments, charges))
                 .orElseThrow(() -> new PoolException("nothing more was booked: with these charges, transaction " + txid
-                        + " pays all that was booked. Run `payout ignore " + txid + "` to keep the booking"));
+                        + " pays all that was booked. Run "
+                        + PAYOUT_IGNORE
+                                .command(txid)
+                                .with("--reason", "booking-confirmed")
+                                .coin(ledger.network()) + " to keep the booking"));
         if (!attributed.doubtful.isEmpty()) {
             throw new PoolException("nothing more was booked: transaction " + txid + " " + attributed.problem
-                    + attributed.chargeAdvice());
+                    + attributed.chargeAdvice(ledger.network()));
         }
         return attributed;
     }
@@ -324,20 +331,27 @@ public final class ConfirmedPaymentCheck {
         }
 
         /** Returns a message that explains why payouts are on hold and how to resume them. */
-        public String explain() {
-            return "payouts are on hold: transaction " + txid() + " was booked with `payout paid`, but " + problem
-                    + ". `payout book " + txid()
-                    + "` returns the shortfall to the miners' balances; use `payout ignore` if they received it in"
-                    + " another way" + chargeAdvice();
+        public String explain(Network chain) {
+            return "payouts are on hold: transaction " + txid() + " was booked as a manual payment, but " + problem
+                    + ". " + PAYOUT_BOOK.command(txid()).coin(chain)
+                    + " returns the shortfall to the miners' balances; use "
+                    + PAYOUT_IGNORE
+                            .command(txid())
+                            .with("--reason", "paid-another-way")
+                            .coin(chain) + " if they received it in another way" + chargeAdvice(chain);
         }
 
-        private String chargeAdvice() {
+        private String chargeAdvice(Network chain) {
             return doubtful.isEmpty()
                     ? ""
                     : ". The booking does not say whose money went to "
                             + String.join(
                                     ", ", doubtful.stream().limit(MAX_LISTED).toList())
-                            + ". Say so with `payout book " + txid() + " --charge ADDRESS=NAME[:AMOUNT]`, and add"
+                            + ". Say so with "
+                            + PAYOUT_BOOK
+                                    .command(txid())
+                                    .with("--charge", "ADDRESS=NAME")
+                                    .coin(chain) + ". Write NAME:AMOUNT for a part, and add"
                             + " `--charge others=pool:fee` if the remaining outputs were not the named accounts' money";
         }
     }

@@ -1,5 +1,9 @@
 package io.otedama.payment.repair;
 
+import static io.otedama.operation.Operation.LEDGER_RECONCILE;
+import static io.otedama.operation.Operation.PAYOUT_IGNORE;
+import static io.otedama.operation.Operation.PAYOUT_STATUS;
+
 import io.otedama.chain.Hash256;
 import io.otedama.error.PoolException;
 import io.otedama.ledger.BlockBook;
@@ -127,16 +131,17 @@ public final class OperatorDecisions {
         }
         boolean isUnreconciled = ledger.isUnreconciled();
         if (chosen.stream().anyMatch(send -> isUnreconciled || ofRestore.contains(send))) {
-            throw new PoolException(
-                    "nothing was booked: this ledger has an approved sheet, so only another one can book"
-                            + " the payments that a restore has lost. Run `ledger reconcile` on the running pool");
+            throw new PoolException("nothing was booked: this ledger has an approved sheet, so only"
+                    + " another one can book the payments that a restore has lost. Run "
+                    + LEDGER_RECONCILE.command().coin(ledger.network()) + " on the running pool");
         }
         for (WalletSend send : chosen) {
             if (showsUnmarkedCopy(send)) {
-                throw new PoolException("nothing was booked: transaction " + send.txid() + " looks like a payment that"
-                        + " a restore has lost, and this ledger has an approved sheet, so only another one can book it."
-                        + " Stop the pool, make journal/RESTORED in its data directory an empty file, start the pool"
-                        + " and run `ledger reconcile`");
+                throw new PoolException("nothing was booked: transaction " + send.txid()
+                        + " looks like a payment that a restore has lost, and this ledger has an"
+                        + " approved sheet, so only another one can book it. Stop the pool, make"
+                        + " journal/RESTORED in its data directory an empty file, start the pool and run "
+                        + LEDGER_RECONCILE.command().coin(ledger.network()));
             }
         }
     }
@@ -209,8 +214,11 @@ public final class OperatorDecisions {
                 && findUnrecorded().stream().noneMatch(send -> send.txid().equals(conflictingTxid))
                 && !sends.isResolved(conflictingTxid)) {
             throw new PoolException("transaction " + conflictingTxid + " replaced " + discrepancy.txid()
-                    + " and pays the same miners, who would be paid twice; run `payout ignore " + discrepancy.txid()
-                    + "` instead");
+                    + " and pays the same miners, who would be paid twice; run "
+                    + PAYOUT_IGNORE
+                            .command(discrepancy.txid())
+                            .with("--reason", "replaced")
+                            .coin(ledger.network()) + " instead");
         }
     }
 
@@ -228,13 +236,13 @@ public final class OperatorDecisions {
      *
      * @param handled ids that this command has already handled
      */
-    private static List<WalletSend> choose(List<WalletSend> unrecorded, List<Hash256> txids, Set<Hash256> handled) {
+    private List<WalletSend> choose(List<WalletSend> unrecorded, List<Hash256> txids, Set<Hash256> handled) {
         List<Hash256> missing = new ArrayList<>(txids);
         missing.removeAll(handled);
         unrecorded.forEach(send -> missing.remove(send.txid()));
         if (!missing.isEmpty()) {
-            throw new PoolException(
-                    missing.get(0) + " is not waiting to be booked or ignored; check the id against the payout status");
+            throw new PoolException(missing.get(0) + " is not waiting to be booked or ignored; check the id against "
+                    + PAYOUT_STATUS.command().coin(ledger.network()));
         }
         return unrecorded.stream()
                 .filter(send -> isSelected(txids, send.txid()))
@@ -244,7 +252,7 @@ public final class OperatorDecisions {
     private void book(WalletSend send, Charges charges, Bookings bookings) {
         if (send.payeesUnknown()) {
             canceller.requireNoneDue(account -> true);
-            throw new PoolException("nothing more was booked: " + SendsNotInJournal.explainUnknownPayees(send));
+            throw new PoolException("nothing more was booked: " + sends.explainUnknownPayees(send));
         }
         WalletTransaction transaction = wallet.find(send.txid())
                 .filter(found -> found.raw().length > 0)
@@ -330,8 +338,12 @@ public final class OperatorDecisions {
             chosen.add(send.txid());
         }
         if (txids.isEmpty() && chosen.isEmpty() && !lost.isEmpty()) {
-            throw new PoolException("no transaction is waiting to be booked or ignored, and a lost block must be named"
-                    + " explicitly: `payout ignore " + lost.get(0).hash() + "`");
+            throw new PoolException(
+                    "no transaction is waiting to be booked or ignored, and a lost block must be named explicitly: "
+                            + PAYOUT_IGNORE
+                                    .command(lost.get(0).hash())
+                                    .with("--reason", "lost-block")
+                                    .coin(ledger.network()));
         }
         for (Hash256 txid : chosen) {
             ledger.recordIgnored(txid, reason);

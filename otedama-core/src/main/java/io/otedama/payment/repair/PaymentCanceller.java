@@ -1,5 +1,8 @@
 package io.otedama.payment.repair;
 
+import static io.otedama.operation.Operation.PAYOUT_BOOK;
+import static io.otedama.operation.Operation.PAYOUT_CANCEL;
+
 import io.otedama.chain.Hash256;
 import io.otedama.error.PoolException;
 import io.otedama.ledger.PaymentBook.Payment;
@@ -68,7 +71,8 @@ final class PaymentCanceller {
             if (conflictingTxid != null && paid > 0 && !isExplained(conflictingTxid)) {
                 throw new PoolException("payment " + paymentId + " cannot be cancelled: transaction " + conflictingTxid
                         + ", which spent its input, pays " + paid
-                        + " of its payees, who would be paid twice; run `payout book " + conflictingTxid + "` instead");
+                        + " of its payees, who would be paid twice; run "
+                        + PAYOUT_BOOK.command(conflictingTxid).coin(ledger.network()) + " instead");
             }
         }
         payment.transactions().forEach(version -> wallet.abandon(version.txid()));
@@ -144,8 +148,8 @@ final class PaymentCanceller {
                     && hasLostInput(payment)
                     && unbookedConflicts(payment).isEmpty()) {
                 throw new PoolException("nothing more was booked: payment " + payment.id()
-                        + " has lost an input, and a transaction to be booked may have paid its miners instead. Run"
-                        + " `payout cancel " + payment.id() + "` first");
+                        + " has lost an input, and a transaction to be booked may have paid its miners instead. Run "
+                        + PAYOUT_CANCEL.command(payment.id()).coin(ledger.network()) + " first");
             }
         }
     }

@@ -1,5 +1,7 @@
 package io.otedama.payment.repair;
 
+import static io.otedama.operation.Operation.PAYOUT_IGNORE;
+
 import io.otedama.chain.Hash256;
 import io.otedama.ledger.PaymentBook.Payment;
 import io.otedama.payment.context.PaymentContext;
@@ -64,10 +66,14 @@ final class PaymentsNotInWallet {
         cleared.add(txid);
     }
 
-    static String explain(List<Hash256> missing) {
+    String explain(List<Hash256> missing) {
         return "payouts are on hold: the wallet is missing " + missing.size()
                 + " confirmed payment(s) that spent its coins, starting with " + missing.get(0)
-                + ". If it was restored from a backup, rescan it (Bitcoin: keypoolrefill, then rescanblockchain). If another"
-                + " wallet made the payment, run `payout ignore " + missing.get(0) + "`";
+                + ". If it was restored from a backup, rescan it (Bitcoin: keypoolrefill,"
+                + " then rescanblockchain). If another wallet made the payment, run "
+                + PAYOUT_IGNORE
+                        .command(missing.get(0))
+                        .with("--reason", "paid-by-another-wallet")
+                        .coin(ledger.network());
     }
 }

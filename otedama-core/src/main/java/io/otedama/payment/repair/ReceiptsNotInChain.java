@@ -1,5 +1,7 @@
 package io.otedama.payment.repair;
 
+import static io.otedama.operation.Operation.PAYOUT_IGNORE;
+
 import io.otedama.accounting.Earnings;
 import io.otedama.chain.CoinUnit;
 import io.otedama.chain.Hash256;
@@ -107,7 +109,10 @@ final class ReceiptsNotInChain {
         return "payouts are on hold: a reorganisation removed " + lost.size()
                 + " booked upstream payment(s), starting with " + first.txid() + " of "
                 + CoinUnit.of(chain).format(first.amount(), chain.rules().ticker())
-                + ". Payouts resume when it is confirmed again; `payout ignore TXID` pays the miners at the"
-                + " pool's expense";
+                + ". Payouts resume when it is confirmed again; "
+                + PAYOUT_IGNORE
+                        .command(first.txid())
+                        .with("--reason", "lost-upstream-payment")
+                        .coin(ledger.network()) + " pays the miners at the pool's expense";
     }
 }

@@ -1,5 +1,12 @@
 package io.otedama.payment.repair;
 
+import static io.otedama.operation.Operation.LEDGER_RECONCILE;
+import static io.otedama.operation.Operation.LEDGER_REWARDS;
+import static io.otedama.operation.Operation.PAYOUT_BOOK;
+import static io.otedama.operation.Operation.PAYOUT_IGNORE;
+import static io.otedama.operation.Operation.PAYOUT_PAID;
+import static io.otedama.operation.Operation.PAYOUT_PLAN;
+
 import io.otedama.accounting.MinerScripts;
 import io.otedama.accounting.RestoreGap;
 import io.otedama.chain.Hash256;
@@ -42,7 +49,7 @@ import org.jspecify.annotations.Nullable;
 public final class SendsNotInJournal {
     private static final String OLD_COPY_ADVICE =
             ". If this data directory is an older copy, do neither: stop the pool,"
-                    + " make journal/RESTORED in it an empty file, start the pool and run `ledger reconcile`";
+                    + " make journal/RESTORED in it an empty file, start the pool and run ";
     private static final long HOUR_MS = TimeUnit.HOURS.toMillis(1);
 
     private final PaymentContext context;
@@ -402,47 +409,65 @@ public final class SendsNotInJournal {
                 ? ". Before you book, repeat any changes of payout addresses that this data directory lacks"
                 : "";
         if (isRestored) {
-            return explainRestore(unrecorded)
-                    + ". Run `payout ignore TXID` for each one that was your own withdrawal, then `payout book all` to"
-                    + " count the others as payments" + accountAdvice;
+            return explainRestore(unrecorded) + ". Run "
+                    + PAYOUT_IGNORE.command().with("--reason", "own-withdrawal").coin(ledger.network())
+                    + " for each one that was your own withdrawal, then "
+                    + PAYOUT_BOOK.command("all").coin(ledger.network()) + " to count the others as payments"
+                    + accountAdvice;
         }
         if (paysNoMiner(first, ledger.minerScripts()) && !isPartlyRecorded(first)) {
             return "payouts are on hold: the wallet has sent " + unrecorded.size()
                     + " transaction(s) that the journal lacks, starting with "
                     + first.txid() + " at " + Instant.ofEpochMilli(first.epochMillis())
-                    + ", which pays no known miner. If that was your own withdrawal, run `payout ignore "
-                    + first.txid()
-                    + "`. If it paid a miner whom the ledger does not know, run `payout book` to count it as a payment"
-                    + accountAdvice + OLD_COPY_ADVICE;
+                    + ", which pays no known miner. If that was your own withdrawal, run "
+                    + PAYOUT_IGNORE
+                            .command(first.txid())
+                            .with("--reason", "own-withdrawal")
+                            .coin(ledger.network()) + ". If it paid a miner whom the ledger does not know, run "
+                    + PAYOUT_BOOK.command(first.txid()).coin(ledger.network()) + " to count it as a payment"
+                    + accountAdvice + OLD_COPY_ADVICE
+                    + LEDGER_RECONCILE.command().coin(ledger.network());
         }
         return "payouts are on hold: the wallet has sent " + unrecorded.size()
                 + " transaction(s) to miners that the journal lacks in whole or in part, starting with " + first.txid()
                 + " at " + Instant.ofEpochMilli(first.epochMillis())
-                + ". A `payout paid` may have been incomplete, or another program may use the wallet. Run `payout book` to"
-                + " count them as payments, or `payout ignore` if they were not payouts of this pool" + accountAdvice
-                + OLD_COPY_ADVICE;
+                + ". A manual booking may have been incomplete, or another program may use the wallet. Run "
+                + PAYOUT_BOOK.command("all").coin(ledger.network()) + " to count them as payments, or "
+                + PAYOUT_IGNORE
+                        .command(first.txid())
+                        .with("--reason", "not-a-payout")
+                        .coin(ledger.network()) + " if that one was not a payout of this pool" + accountAdvice
+                + OLD_COPY_ADVICE + LEDGER_RECONCILE.command().coin(ledger.network());
     }
 
     /** Returns a message that explains why a send with unknown payees cannot be recorded, and what to do instead. */
-    static String explainUnknownPayees(WalletSend send) {
+    String explainUnknownPayees(WalletSend send) {
         String finding =
                 "the wallet sent transaction " + send.txid() + " at " + Instant.ofEpochMilli(send.epochMillis())
                         + ", which the journal lacks, and has no record of whom it paid. ";
         if (send.height() == WalletSend.WAITS) {
             return finding
-                    + "If it paid no miner, run `payout ignore " + send.txid()
-                    + "`. Otherwise do not book it while it is not confirmed: the pool cannot track a manual booking."
+                    + "If it paid no miner, run "
+                    + PAYOUT_IGNORE
+                            .command(send.txid())
+                            .with("--reason", "not-a-payout")
+                            .coin(ledger.network())
+                    + ". Otherwise do not book it while it is not confirmed: the pool cannot track a manual booking."
                     + " If ten blocks that were not full have omitted it, remove it. For Monero, run `flush_txpool "
                     + send.txid() + "` in every monerod of the pool and of its wallet; for other coins, run"
                     + " `abandontransaction " + send.txid() + "` once it has left the mempool. The pool then pays its"
                     + " miners, so they are paid twice if another node still mines it";
         }
-        return finding + "If it paid miners,"
-                + " wait until any regional servers have caught up,"
-                + " share the rewards that `ledger rewards` lists while the pool runs,"
-                + " repeat any corrections that a restore has lost, and book their amounts with `payout paid "
-                + send.txid()
-                + "`, up to the balances that `payout plan` shows. Book a named account's money under its name, not its"
-                + " address. Then, or if it paid none, run `payout ignore " + send.txid() + "`";
+        return finding + "If it paid miners, wait until any regional servers have caught up, share the rewards that "
+                + LEDGER_REWARDS.command().coin(ledger.network())
+                + " lists while the pool runs, repeat any corrections that a"
+                + " restore has lost, and book their amounts with "
+                + PAYOUT_PAID.command(send.txid()).coin(ledger.network()) + ", up to the balances that "
+                + PAYOUT_PLAN.command().coin(ledger.network()) + " shows. Book a named account's money under its name,"
+                + " not its address. Then, or if it paid none, run "
+                + PAYOUT_IGNORE
+                        .command(send.txid())
+                        .with("--reason", "payees-reviewed")
+                        .coin(ledger.network());
     }
 }

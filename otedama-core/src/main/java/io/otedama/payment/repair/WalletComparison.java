@@ -1,8 +1,12 @@
 package io.otedama.payment.repair;
 
+import static io.otedama.operation.Operation.LEDGER_RECONCILE;
+import static io.otedama.operation.Operation.PAYOUT_PAID;
+
 import io.otedama.chain.CoinUnit;
 import io.otedama.chain.Hash256;
 import io.otedama.ledger.BlockBook;
+import io.otedama.operation.PrintedCommand;
 import io.otedama.payment.context.Obstacle;
 import io.otedama.payment.context.ObstacleException.PaymentsHeldException;
 import io.otedama.payment.context.PaymentContext;
@@ -104,7 +108,7 @@ public final class WalletComparison {
         context.requireWalletSynced();
         List<BlockBook.Entry> blocks = isForNewPayment ? blocksNotInChain.find() : List.of();
         if (!blocks.isEmpty()) {
-            throw new PaymentsHeldException(Obstacle.LOST_BLOCKS, BlocksNotInChain.explain(blocks));
+            throw new PaymentsHeldException(Obstacle.LOST_BLOCKS, blocksNotInChain.explain(blocks));
         }
         List<WalletReceipt> receipts = receiptsNotInChain.find();
         if (!receipts.isEmpty()) {
@@ -113,14 +117,17 @@ public final class WalletComparison {
         List<WalletSend> unknown = sends.find();
         List<Hash256> missing = paymentsNotInWallet.find(sends.listed());
         if (!missing.isEmpty()) {
-            throw new PaymentsHeldException(Obstacle.MISSING_PAYMENTS, PaymentsNotInWallet.explain(missing));
+            throw new PaymentsHeldException(Obstacle.MISSING_PAYMENTS, paymentsNotInWallet.explain(missing));
         }
         if (!unknown.isEmpty()) {
             WalletSend first = unknown.get(0);
             if (sends.awaitsSheet(unknown)) {
                 throw new PaymentsHeldException(
                         first.payeesUnknown() ? Obstacle.RESTORED_UNKNOWN_PAYEES : Obstacle.RESTORED_SENDS,
-                        SendsNotInJournal.explainRestore(unknown) + ". Run `ledger reconcile`");
+                        SendsNotInJournal.explainRestore(unknown) + ". Run "
+                                + LEDGER_RECONCILE
+                                        .command()
+                                        .coin(context.ledger().network()));
             }
             throw new PaymentsHeldException(
                     first.payeesUnknown() ? Obstacle.UNKNOWN_PAYEES : Obstacle.UNKNOWN_SENDS,
@@ -129,7 +136,9 @@ public final class WalletComparison {
         Optional<String> sheet = context.ledger()
                 .query(accounting -> accounting.reconciliations().whyBalancesWait());
         if (isForNewPayment && sheet.isPresent()) {
-            throw new PaymentsHeldException(Obstacle.SHEET_OPEN, "payouts are " + sheet.get());
+            throw new PaymentsHeldException(
+                    Obstacle.SHEET_OPEN,
+                    "payouts are " + PrintedCommand.forCoin(context.ledger().network(), sheet.get()));
         }
         context.ledger().markReconciled();
     }
@@ -146,7 +155,8 @@ public final class WalletComparison {
                 .find(send.txid())
                 .filter(transaction -> transaction.fee() > 0)
                 .map(transaction -> ". If the pool made it, the miners bore its fee: add `--deducted-fee "
-                        + CoinUnit.of(context.ledger().network()).format(transaction.fee()) + "` to `payout paid`")
+                        + CoinUnit.of(context.ledger().network()).format(transaction.fee()) + "` to "
+                        + PAYOUT_PAID.mention())
                 .orElse("");
     }
 }

@@ -1,5 +1,7 @@
 package io.otedama.recovery.sheet;
 
+import static io.otedama.operation.Operation.PAYOUT_BOOK;
+
 import io.otedama.accounting.Accounting;
 import io.otedama.accounting.RecoveredRewards;
 import java.util.ArrayList;
@@ -33,11 +35,11 @@ final class BookedIncome {
         }
         paid.values().removeIf(amount -> amount == 0);
         if (!items.isEmpty()) {
-            findings.note(
-                    "Payments that `payout book` booked for an earlier restore may have paid out some of the income."
-                            + " The proposal deducts " + coin.format(Proposal.sum(paid))
-                            + " from their payees' parts. If one was"
-                            + " booked to the payout address of a named account, lower that account's part yourself.");
+            findings.note("Payments that " + PAYOUT_BOOK.mention()
+                    + " booked for an earlier restore may have paid out some of the income. The proposal deducts "
+                    + coin.format(Proposal.sum(paid))
+                    + " from their payees' parts. If one was"
+                    + " booked to the payout address of a named account, lower that account's part yourself.");
         }
         return paid;
     }

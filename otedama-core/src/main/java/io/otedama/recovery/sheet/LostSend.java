@@ -1,5 +1,7 @@
 package io.otedama.recovery.sheet;
 
+import static io.otedama.operation.Operation.PAYOUT_CANCEL;
+
 import io.otedama.accounting.Accounting;
 import io.otedama.chain.Address;
 import io.otedama.chain.CoinUnit;
@@ -159,8 +161,9 @@ record LostSend(
             if (!states.contains(Status.UNKNOWN)
                     || !Collections.disjoint(spent, PaymentTransactions.inputs(List.of(payment)))
                     || payment.transactions().stream().anyMatch(version -> wallet.isAbandoned(version.txid()))) {
-                findings.waitFor("Payment " + payment.id() + " of the backup was replaced or abandoned. Run `payout"
-                        + " cancel " + payment.id() + "` once the transaction that replaced it is final.");
+                findings.waitFor("Payment " + payment.id() + " of the backup was replaced or abandoned. Run "
+                        + PAYOUT_CANCEL.command(payment.id()).coin(coin.chain())
+                        + " once the transaction that replaced it is final.");
             } else {
                 findings.note("Payment " + payment.id() + " of the backup is in no mempool, and is broadcast after the"
                         + " approval. If one of these transactions has paid its miners instead, abandon it in the wallet"

@@ -1,5 +1,9 @@
 package io.otedama.recovery.sheet;
 
+import static io.otedama.operation.Operation.LEDGER_CLOSE_RESTORE;
+import static io.otedama.operation.Operation.PAYOUT_BOOK;
+import static io.otedama.operation.Operation.REGIONS_ACCEPT_LOSS;
+
 import io.otedama.Reconciliation;
 import io.otedama.Reconciliation.Edits;
 import io.otedama.Reconciliation.WalletBalance;
@@ -8,6 +12,7 @@ import io.otedama.accounting.RegionBook;
 import io.otedama.error.PoolException;
 import io.otedama.funds.FundsAudit;
 import io.otedama.internal.FutureResults;
+import io.otedama.operation.PrintedCommand;
 import io.otedama.payment.PayoutRun;
 import io.otedama.payment.WalletAccess;
 import io.otedama.payment.repair.ApprovedBookings;
@@ -117,7 +122,7 @@ public final class Reconciler {
     }
 
     private Optional<Sheet> draft(Optional<WalletAccess> access, Edits edits) {
-        if (!coin.ledger().ask(Reconciler::hasGap)) {
+        if (!coin.ledger().ask(this::hasGap)) {
             return Optional.empty();
         }
         Findings findings = new Findings();
@@ -142,15 +147,18 @@ public final class Reconciler {
         }
     }
 
-    private static boolean hasGap(Accounting accounting) {
+    private boolean hasGap(Accounting accounting) {
         if (accounting.reconciliations().nextBooking().isPresent()) {
             throw new PoolException("payouts are "
-                    + accounting.reconciliations().whyBalancesWait().orElseThrow());
+                    + PrintedCommand.forCoin(
+                            coin.chain(),
+                            accounting.reconciliations().whyBalancesWait().orElseThrow()));
         }
         boolean hasGap = accounting.reconciliations().gap().isPresent();
         if (!hasGap && accounting.restores().openGap().isPresent()) {
-            throw new PoolException("this restore has no sheet, because `payout book` or an older version has begun it."
-                    + " Finish it as docs/project/payout-book.md describes, and run `ledger close-restore`");
+            throw new PoolException("this restore has no sheet, because " + PAYOUT_BOOK.mention()
+                    + " or an older version has begun it. Finish it as docs/project/payout-book.md describes, and run "
+                    + LEDGER_CLOSE_RESTORE.command().coin(coin.chain()));
         }
         return hasGap;
     }
@@ -187,8 +195,9 @@ public final class Reconciler {
         List<String> servers =
                 coin.primaryLedger().ask(accounting -> laggingServers(accounting.regions(), ledger.boundaryMillis));
         if (!servers.isEmpty()) {
-            findings.waitFor("The regional server(s) " + String.join(", ", servers) + " have yet to send their work"
-                    + " from before the restore. For one that is gone for good, run `regions accept-loss`.");
+            findings.waitFor("The regional server(s) " + String.join(", ", servers)
+                    + " have yet to send their work from before the restore. For one that is gone for good, run "
+                    + REGIONS_ACCEPT_LOSS.command() + ".");
         }
     }
 

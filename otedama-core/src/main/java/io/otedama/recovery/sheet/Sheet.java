@@ -1,5 +1,7 @@
 package io.otedama.recovery.sheet;
 
+import static io.otedama.operation.Operation.ACCOUNT_RESUME;
+
 import io.otedama.Reconciliation;
 import io.otedama.Reconciliation.Edits;
 import io.otedama.Reconciliation.Row;
@@ -52,7 +54,7 @@ final class Sheet {
         MinerScripts miners = new MinerScripts(coin.chain(), ledger.miners, ledger.customers);
         edits = new SheetEdits(stated, coin, ledger);
         addresses = new PaidAddresses(coin, ledger, miners, findings);
-        payments = new SheetPayments(period.sends, ledger, edits, addresses, findings);
+        payments = new SheetPayments(coin.chain(), period.sends, ledger, edits, addresses, findings);
         ExpectedParts expected = new ExpectedParts(coin, miners);
         Map<String, Long> alreadyPaid = BookedIncome.alreadyPaid(coin, period.income, expected, findings);
         Proposal.Expected parts = expected.of(period.income);
@@ -133,9 +135,9 @@ final class Sheet {
                     + " account for. Check the kinds of the transactions.");
         }
         if (ledger.areTransfersSuspended) {
-            findings.note(
-                    "Named accounts are paid again only after `account resume`. Repeat the account changes that"
-                            + " the backup lacks before you approve, because the payout addresses decide whose row is debited.");
+            findings.note("Named accounts are paid again only after " + ACCOUNT_RESUME.command()
+                    + ". Repeat the account changes that the backup lacks before you"
+                    + " approve, because the payout addresses decide whose row is debited.");
         }
     }
 

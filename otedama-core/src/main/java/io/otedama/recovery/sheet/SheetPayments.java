@@ -1,11 +1,14 @@
 package io.otedama.recovery.sheet;
 
+import static io.otedama.operation.Operation.LEDGER_WITHDRAW;
+
 import io.otedama.Reconciliation.Kind;
 import io.otedama.Reconciliation.Transaction;
 import io.otedama.Reconciliation.TransactionEdit;
 import io.otedama.accounting.SheetBooking;
 import io.otedama.accounting.SheetBooking.Debit;
 import io.otedama.chain.Hash256;
+import io.otedama.chain.Network;
 import io.otedama.error.ConfigurationException;
 import io.otedama.spi.PaymentIntentRecord;
 import io.otedama.spi.RecordView;
@@ -30,6 +33,7 @@ final class SheetPayments {
     /** Leaves room for the wrapper of a merge-mined coin's record. */
     private static final int MAX_PAYMENT_BYTES = RecordView.MAX_BYTES - 1_024;
 
+    private final Network chain;
     private final RestoredLedger ledger;
     private final SheetEdits edits;
     private final PaidAddresses addresses;
@@ -43,7 +47,13 @@ final class SheetPayments {
 
     /** @throws ConfigurationException if an edit names a transaction that it cannot apply to */
     SheetPayments(
-            List<LostSend> sends, RestoredLedger ledger, SheetEdits edits, PaidAddresses addresses, Findings findings) {
+            Network chain,
+            List<LostSend> sends,
+            RestoredLedger ledger,
+            SheetEdits edits,
+            PaidAddresses addresses,
+            Findings findings) {
+        this.chain = chain;
         this.ledger = ledger;
         this.edits = edits;
         this.addresses = addresses;
@@ -171,13 +181,15 @@ final class SheetPayments {
 
     private void bookWithdrawal(LostSend send, String account, long amount) {
         if (send.send().height() == WalletSend.WAITS) { // Unlike a payment, it cannot be cancelled once it is booked.
-            findings.waitFor("Transaction " + send.txid() + " must confirm first. To go on without it, set its kind to"
-                    + " ignore, and book it later with `ledger withdraw`.");
+            findings.waitFor("Transaction " + send.txid()
+                    + " must confirm first. To go on without it, set its kind to ignore, and book it later with "
+                    + LEDGER_WITHDRAW.command().coin(chain) + ".");
         }
         if (send.total().isEmpty()) {
             findings.note(
-                    "Only the fee of transaction " + send.txid() + " is booked, because the wallet has no record"
-                            + " of its amount. If that has left the wallet, book it with `ledger withdraw` after the approval.");
+                    "Only the fee of transaction " + send.txid() + " is booked, because the wallet has no record of its"
+                            + " amount. If that has left the wallet, book it with "
+                            + LEDGER_WITHDRAW.command().coin(chain) + " after the approval.");
         }
         if (amount > 0) {
             bookings.add(new SheetBooking.Withdrawal(send.txid(), account, amount));

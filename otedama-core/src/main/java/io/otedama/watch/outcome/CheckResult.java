@@ -1,5 +1,6 @@
 package io.otedama.watch.outcome;
 
+import io.otedama.operation.PrintedCommand;
 import io.otedama.spi.ComponentHealth;
 import java.util.Comparator;
 import java.util.List;
@@ -39,8 +40,8 @@ record CheckResult(Check check, CheckedCoin coin, String summary, List<Finding> 
                 .flatMap(finding -> finding.accounts().keySet().stream())
                 .distinct()
                 .count();
-        return worst.problem()
-                .explain(ComponentHealth.degraded(name, detail))
+        ComponentHealth issue = worst.problem().explain(ComponentHealth.degraded(name, detail));
+        return issue.withRemedy(PrintedCommand.forCoin(coin.chain(), issue.remedy()))
                 .with("atStake", atStake())
                 .with("affectedAccounts", accounts);
     }

@@ -1,5 +1,14 @@
 package io.otedama.watch.outcome;
 
+import static io.otedama.operation.Operation.LEDGER_ASSIGN;
+import static io.otedama.operation.Operation.LEDGER_EARNINGS;
+import static io.otedama.operation.Operation.LEDGER_REWARDS;
+import static io.otedama.operation.Operation.LEDGER_SHARE;
+import static io.otedama.operation.Operation.LEDGER_WITHDRAW;
+import static io.otedama.operation.Operation.LEDGER_WRITE_OFF;
+import static io.otedama.operation.Operation.PAYOUT_PAID;
+import static io.otedama.operation.Operation.PAYOUT_RUN;
+
 import io.otedama.coin.SuspendedTransfers;
 import io.otedama.health.HealthCode;
 import io.otedama.payment.context.Remedies;
@@ -14,13 +23,13 @@ enum Problem {
     REJECTED(
             Kind.UNCREDITED_WORK,
             HealthCode.CREDIT_SHARES_REJECTED,
-            "If pipeline, journal or reserve reports an issue, apply its remedy. Otherwise make sure that the pool's"
-                    + " data directory is writable, and restart the pool."),
+            "If pipeline, journal or reserve reports an issue, apply its remedy. Otherwise"
+                    + " make sure that the pool's data directory is writable, and restart the pool."),
     DROPPED(
             Kind.UNCREDITED_WORK,
             HealthCode.CREDIT_SHARES_DROPPED,
-            "If pipeline or upstreams reports an issue, apply its remedy. Otherwise raise the share difficulty of the"
-                    + " workers that the detail names."),
+            "If pipeline or upstreams reports an issue, apply its remedy. Otherwise"
+                    + " raise the share difficulty of the workers that the detail names."),
     EXPIRED(
             Kind.UNCREDITED_WORK,
             HealthCode.CREDIT_SHARES_STALE,
@@ -28,13 +37,13 @@ enum Problem {
     INVALID_HEADER(
             Kind.UNCREDITED_WORK,
             HealthCode.CREDIT_INVALID_HEADERS,
-            "If clock reports an issue, apply its remedy. Otherwise update the firmware of the workers that the detail"
-                    + " names, or widen versionMask."),
+            "If clock reports an issue, apply its remedy. Otherwise update the"
+                    + " firmware of the workers that the detail names, or widen versionMask."),
     CAPPED(
             Kind.UNCREDITED_WORK,
             HealthCode.CREDIT_CAPPED,
-            "Raise the difficulty at the upstream to the minimum of the workers that the detail names, or lower that"
-                    + " minimum."),
+            "Raise the difficulty at the upstream to the minimum of the"
+                    + " workers that the detail names, or lower that minimum."),
     NOT_IN_LEDGER(
             Kind.UNCREDITED_WORK,
             HealthCode.CREDIT_NOT_IN_LEDGER,
@@ -46,8 +55,8 @@ enum Problem {
     HARDWARE_FLOOR(
             Kind.HARDWARE_FLOOR,
             HealthCode.CREDIT_HARDWARE_FLOOR,
-            "Give the workers that the detail names a difficulty at or above their hardware's minimum: remove a fixed"
-                    + " difficulty or raise it, and raise the pool's maximum if that is lower."),
+            "Give the workers that the detail names a difficulty at or above their hardware's minimum:"
+                    + " remove a fixed difficulty or raise it, and raise the pool's maximum if that is lower."),
     NO_SCHEME(
             Kind.UNCREDITED_WORK,
             HealthCode.CREDIT_NO_SCHEME,
@@ -55,13 +64,14 @@ enum Problem {
     NOT_ACCEPTED_UPSTREAM(
             Kind.UNCREDITED_WORK,
             HealthCode.CREDIT_REJECTED_UPSTREAM,
-            "If upstreams reports an issue or an alarm names a worker, act on that. Otherwise look up the upstream's"
-                    + " reasons in the log, and remove it from upstreams until it accepts shares again."),
+            "If upstreams reports an issue or an alarm names a worker, act on"
+                    + " that. Otherwise look up the upstream's reasons in the log, and"
+                    + " remove it from upstreams until it accepts shares again."),
     STALE_TIP(
             Kind.STALE_TIP,
             HealthCode.TIP_OUTDATED,
-            "If node, upstreams or federation reports an issue, apply its remedy. Otherwise restart the daemon that is"
-                    + " behind or remove the upstream that is, and restart the pool."),
+            "If node, upstreams or federation reports an issue, apply its remedy. Otherwise restart"
+                    + " the daemon that is behind or remove the upstream that is, and restart the pool."),
     NO_WALLET(
             Kind.UNPAYABLE,
             HealthCode.UNPAYABLE_NO_WALLET,
@@ -69,8 +79,8 @@ enum Problem {
     NO_COINBASE_ROOM(
             Kind.UNPAYABLE,
             HealthCode.UNPAYABLE_COINBASE_FULL,
-            "Set wallet, fund it with what the pool's address has received for miners, and restart the pool. If you"
-                    + " pay the rest yourself, set manualPayments to true."),
+            "Set wallet, fund it with what the pool's address has received for miners, and"
+                    + " restart the pool. If you pay the rest yourself, set manualPayments to true."),
     CANNOT_SIGN(
             Kind.UNPAYABLE,
             HealthCode.UNPAYABLE_CANNOT_SIGN,
@@ -83,28 +93,28 @@ enum Problem {
     COIN_REMOVED(
             Kind.UNPAYABLE,
             HealthCode.UNPAYABLE_COIN_REMOVED,
-            "Add the coin to merged again until they are paid, or stop the pool and use payout run or payout paid with"
-                    + " --coin."),
+            "Add the coin to merged again until they are paid, or stop the pool and use " + PAYOUT_RUN.command()
+                    + " or " + PAYOUT_PAID.command() + "."),
     UNASSIGNED(
             Kind.UNPAYABLE,
             HealthCode.UNPAYABLE_UNASSIGNED,
-            "List it with ledger earnings. Share the oldest payment with ledger assign, or close days that will never"
-                    + " be paid with ledger write-off."),
+            "List it with " + LEDGER_EARNINGS.command() + ". Share the oldest payment with " + LEDGER_ASSIGN.command()
+                    + ", or close days that will never be paid with " + LEDGER_WRITE_OFF.command() + "."),
     UPSTREAM_OVERDUE(
             Kind.UNPAYABLE,
             HealthCode.UNPAYABLE_UPSTREAM_OVERDUE,
-            "If earnings reports an issue, apply its remedy. But if the wallet has received a payment that ledger"
-                    + " earnings does not list, restart the pool instead of writing that work off."),
+            "If earnings reports an issue, apply its remedy. But if the wallet has received a payment that "
+                    + LEDGER_EARNINGS.command() + " does not list, restart the pool instead of writing that work off."),
     OVERDUE(
             Kind.OVERDUE,
             HealthCode.OVERDUE_BALANCES,
-            "If payments reports an issue, apply its remedy. Otherwise check that the wallet has spendable funds, and"
-                    + " restart the pool."),
+            "If payments reports an issue, apply its remedy. Otherwise check"
+                    + " that the wallet has spendable funds, and restart the pool."),
     NOT_APPROVED(
             Kind.OVERDUE,
             HealthCode.OVERDUE_APPROVAL,
-            "If payments reports an issue, apply its remedy. Then approve the run with POST admin/payout/approve."
-                    + " If you approve runs less often than they are due, raise payments.interval."),
+            "If payments reports an issue, apply its remedy. Then approve the run with POST"
+                    + " admin/payout/approve. If you approve runs less often than they are due, raise payments.interval."),
     TRANSFERS_SUSPENDED(Kind.OVERDUE, HealthCode.TRANSFERS_SUSPENDED, SuspendedTransfers.REMEDY),
     ADDRESS_DELAY_TOO_LONG(
             Kind.OVERDUE,
@@ -113,8 +123,8 @@ enum Problem {
     UNCONFIRMED(
             Kind.OVERDUE,
             HealthCode.OVERDUE_CONFIRMATION,
-            "If payments reports an issue, apply its remedy. Otherwise check that the wallet which made the payment is"
-                    + " configured and synchronised, and restart the pool."),
+            "If payments reports an issue, apply its remedy. Otherwise check that the wallet"
+                    + " which made the payment is configured and synchronised, and restart the pool."),
     LEDGER_UNRESPONSIVE(
             Kind.OVERDUE,
             HealthCode.LEDGER_UNRESPONSIVE,
@@ -122,38 +132,46 @@ enum Problem {
     SHORTFALL(
             Kind.UNPAYABLE,
             HealthCode.FUNDS_SHORTFALL,
-            "If blocks reports an issue, pool:unassigned has money, or the wallet has made payments that are not booked,"
-                    + " resolve that first. Otherwise find out where the coins went, and send the missing amount to the wallet. If you keep coins"
-                    + " outside it, declare them in payments.coldStorage."),
+            "If blocks reports an issue, pool:unassigned has money, or the wallet has"
+                    + " made payments that are not booked, resolve that first. Otherwise find out"
+                    + " where the coins went, and send the missing amount to the wallet. If you"
+                    + " keep coins outside it, declare them in payments.coldStorage."),
     UNSPENDABLE(
             Kind.UNPAYABLE,
             HealthCode.FUNDS_UNSPENDABLE,
-            "Make them spendable as the detail says. If you have set your own fees aside, book them with ledger withdraw."),
+            "Make them spendable as the detail says. If you have set your own fees aside, book them with "
+                    + LEDGER_WITHDRAW.command() + "."),
     OUTFLOW_UNBOOKED(
             Kind.UNPAYABLE,
             HealthCode.FUNDS_OUTFLOW_UNBOOKED,
-            "If blocks or payments reports an issue, or you have paid miners by hand, resolve or book that first. Unless you sent the"
-                    + " coins or a reorganisation removed them, secure the wallet. Then book the amount with ledger withdraw, and add --from pool:settled for settled coins."),
+            "If blocks or payments reports an issue, or you have paid miners by hand,"
+                    + " resolve or book that first. Unless you sent the coins or a"
+                    + " reorganisation removed them, secure the wallet. Then book the amount with "
+                    + LEDGER_WITHDRAW.command() + ", and add --from pool:settled for settled coins."),
     REWARDS_MISSING(
             Kind.UNPAYABLE,
             HealthCode.FUNDS_REWARDS_MISSING,
-            "Check that address belongs to the wallet, and rescan the wallet if it does. Otherwise correct address or wallet, and fund the wallet"
-                    + " before these blocks mature, which ends this report. If you always fund it yourself, set payments.externalAddress to true."),
+            "Check that address belongs to the wallet, and rescan the wallet if it does. Otherwise"
+                    + " correct address or wallet, and fund the wallet before these blocks mature, which ends"
+                    + " this report. If you always fund it yourself, set payments.externalAddress to true."),
     FUNDS_UNVERIFIED(
             Kind.UNPAYABLE,
             HealthCode.FUNDS_UNVERIFIED,
-            "If payments or wallet reports an issue, apply its remedy. Otherwise make sure that the wallet is loaded and synchronised, and that"
-                    + " its daemon permits the pool's calls."),
+            "If payments or wallet reports an issue, apply its remedy. Otherwise make sure that the"
+                    + " wallet is loaded and synchronised, and that its daemon permits the pool's calls."),
     REWARDS_UNASSIGNED(
             Kind.UNPAYABLE,
             HealthCode.FUNDS_REWARDS_UNASSIGNED,
-            "While a restore is open, its reconciliation sheet divides them. Otherwise wait until any regional servers have caught up."
-                    + " Then list the rewards with ledger rewards, and share them or write them off with ledger share."),
+            "While a restore is open, its reconciliation sheet divides them. Otherwise wait"
+                    + " until any regional servers have caught up. Then list the rewards with "
+                    + LEDGER_REWARDS.command() + ", and share them with " + LEDGER_SHARE.command()
+                    + ". To write them off, replace --by-scheme with --write-off."),
     REWARDS_UNBOOKED(
             Kind.UNPAYABLE,
             HealthCode.FUNDS_REWARDS_UNBOOKED,
-            "Wait until they mature. While a restore is open, its reconciliation sheet divides them. Otherwise they go to"
-                    + " pool:unassigned, from where you can share them, once no wallet transaction is unbooked.");
+            "Wait until they mature. While a restore is open, its reconciliation"
+                    + " sheet divides them. Otherwise they go to pool:unassigned, from where"
+                    + " you can share them, once no wallet transaction is unbooked.");
 
     private final Kind effect;
     private final HealthCode code;

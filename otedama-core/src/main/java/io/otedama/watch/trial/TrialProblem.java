@@ -1,6 +1,7 @@
 package io.otedama.watch.trial;
 
 import io.otedama.health.HealthCode;
+import io.otedama.operation.Operation;
 import io.otedama.spi.ComponentHealth;
 
 /** The ways in which trial blocks fail, most serious first, each with its public cause and remedy. */
@@ -11,10 +12,10 @@ enum TrialProblem {
                     + " from blocks/trials in the data directory."),
     REJECTED(
             HealthCode.TRIAL_BLOCK_REJECTED,
-            "Run 'check', and look up the node's reason in its debug.log. Upgrade or repair the node that supplied"
-                    + " the template, or add another to nodes. If that does not help, send the miners"
-                    + " to their backup pool, and report a bug with the block from blocks/trials in the data"
-                    + " directory."),
+            "Run " + Operation.CHECK.command()
+                    + ", and look up the node's reason in its debug.log. Upgrade or repair the node that supplied"
+                    + " the template, or add another to nodes. If that does not help, send the miners to their"
+                    + " backup pool, and report a bug with the block from blocks/trials in the data directory."),
     REWARD_UNCLAIMED(
             HealthCode.TRIAL_REWARD_UNCLAIMED,
             "Upgrade or repair the node that supplied the template, and any proxy in front of it, or add another to"

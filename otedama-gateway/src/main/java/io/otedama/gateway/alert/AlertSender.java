@@ -1,5 +1,7 @@
 package io.otedama.gateway.alert;
 
+import static io.otedama.operation.Operation.NOTIFY_TEST;
+
 import io.otedama.account.Contacts;
 import io.otedama.internal.Log;
 import io.otedama.security.RepeatLog;
@@ -96,7 +98,7 @@ final class AlertSender {
             log.warn("rejected", failure + ": " + e.getMessage());
             return e.isPermanent ? Outcome.UNWANTED : Outcome.FAILED;
         } catch (IOException | RuntimeException e) { // Its message may quote the address.
-            log.warn("undelivered", failure + ". Run 'notify test' to try the server");
+            log.warn("undelivered", failure + ". Run " + NOTIFY_TEST.command() + " to try the server");
         }
         return Outcome.FAILED;
     }

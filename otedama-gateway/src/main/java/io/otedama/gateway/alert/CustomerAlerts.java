@@ -1,5 +1,7 @@
 package io.otedama.gateway.alert;
 
+import static io.otedama.operation.Operation.NOTIFY_TEST;
+
 import io.otedama.account.Contacts;
 import io.otedama.account.RegisteredAccount;
 import io.otedama.chain.Network;
@@ -220,8 +222,9 @@ public final class CustomerAlerts implements BuiltInListener, AutoCloseable {
                 : ComponentHealth.degraded(NAME, "Alerts cannot be delivered for " + names(unreached))
                         .dueTo(
                                 HealthCode.ALERTS_UNDELIVERED,
-                                "Run 'notify test', and check that the server may send to other domains. If a contact no longer"
-                                        + " exists, erase it on its account's page.");
+                                "Run " + NOTIFY_TEST.command()
+                                        + ", and check that the server may send to other domains. If a"
+                                        + " contact no longer exists, erase it on its account's page.");
     }
 
     private static String names(List<String> accounts) {

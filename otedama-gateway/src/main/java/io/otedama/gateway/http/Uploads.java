@@ -1,5 +1,7 @@
 package io.otedama.gateway.http;
 
+import static io.otedama.operation.Operation.LEDGER_RECONCILE;
+
 import io.otedama.gateway.csv.CsvFile;
 import io.otedama.internal.BoundedFile;
 import io.otedama.internal.Calls;
@@ -24,8 +26,9 @@ final class Uploads {
             "The file must not exceed " + MAX_FILE_BYTES / BoundedFile.MIB + " MiB. Split it, and send each part";
 
     private static final String TOO_MANY_EDITS = "The body must not exceed " + HttpLimits.MAX_BODY_BYTES
-            + " bytes, and nothing was booked. For more edits, write the sheet with `ledger reconcile --csv FILE` on the"
-            + " pool's host, fill them in, and give that file to --edits";
+            + " bytes, and nothing was booked. For more edits, write the sheet with "
+            + LEDGER_RECONCILE.command().with("--csv", "FILE")
+            + " on the pool's host, fill them in, and give that file to --edits";
 
     /** A file takes twice the size of its body, so a small heap has room for one. */
     private static final int MAX_CONCURRENT = MemoryBudget.SPARE_BYTES < 8L * MAX_BODY_BYTES ? 1 : 2;

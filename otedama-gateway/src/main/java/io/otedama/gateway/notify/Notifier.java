@@ -1,5 +1,7 @@
 package io.otedama.gateway.notify;
 
+import static io.otedama.operation.Operation.NOTIFY_TEST;
+
 import io.otedama.Pool;
 import io.otedama.PoolState;
 import io.otedama.annotation.Internal;
@@ -217,7 +219,7 @@ public final class Notifier implements AutoCloseable {
         Notification notification = new Notification(
                 Notification.Kind.TEST,
                 System.currentTimeMillis(),
-                "This is a test notification from 'notify test'",
+                "This is a test notification from " + NOTIFY_TEST.mention(),
                 Map.of());
         try {
             TargetQueue.createDelivery(target, PoolClock.system()).send(Digest.of(notification));

@@ -1,5 +1,7 @@
 package io.otedama.gateway.notify;
 
+import static io.otedama.operation.Operation.NOTIFY_TEST;
+
 import io.otedama.gateway.notify.Delivery.DeliveryRejectedException;
 import io.otedama.gateway.notify.Delivery.DeliveryRejectedException.Scope;
 import io.otedama.gateway.notify.Notification.Kind;
@@ -210,7 +212,8 @@ final class TargetQueue implements AutoCloseable {
         return ComponentHealth.degraded(NAME, message)
                 .dueTo(
                         HealthCode.NOTIFICATIONS_UNDELIVERED,
-                        "Check its server, and its address and secret under notify; run 'notify test' to try each recipient.");
+                        "Check its server, and its address and secret under notify; run " + NOTIFY_TEST.command()
+                                + " to try each recipient.");
     }
 
     /** Thread-safe. */

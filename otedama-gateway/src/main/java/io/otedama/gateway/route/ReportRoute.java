@@ -1,5 +1,7 @@
 package io.otedama.gateway.route;
 
+import static io.otedama.operation.Operation.LEDGER_REPORT;
+
 import io.otedama.PoolCoin;
 import io.otedama.gateway.http.ApiRequest;
 import io.otedama.gateway.http.ApiRoute;
@@ -128,7 +130,7 @@ public final class ReportRoute {
             PeriodReport report = request.store()
                     .periodReport(period.from(), period.to())
                     .orElseThrow(() -> ApiRequest.notFound(
-                            "This query store keeps no statements. Use the command 'ledger report'"));
+                            "This query store keeps no statements. Use the command " + LEDGER_REPORT.command()));
             view = ReportView.of(
                     report,
                     LedgerRoutes.findCoin(pool, request)

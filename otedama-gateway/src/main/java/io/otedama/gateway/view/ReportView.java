@@ -1,5 +1,7 @@
 package io.otedama.gateway.view;
 
+import static io.otedama.operation.Operation.STORE_REBUILD;
+
 import io.otedama.chain.CoinUnit;
 import io.otedama.ledger.AccountTable;
 import io.otedama.ledger.HistoryGap;
@@ -90,8 +92,8 @@ public record ReportView(
             notes.add(
                     "The figures are unknown, because the period starts before the pool's oldest statement line. Choose a later start");
         } else if (total.commission == null) {
-            notes.add("The fee on some earnings is unknown. If they are from before an upgrade, stop the pool and run"
-                    + " 'store rebuild'; docs/concepts/accounts.md#the-report lists the other causes");
+            notes.add("The fee on some earnings is unknown. If they are from before an upgrade, stop the pool and run "
+                    + STORE_REBUILD.command() + "; docs/concepts/accounts.md#the-report lists the other causes");
         }
         StatementView.Gap.within(gaps, report.fromMillis(), report.toMillis())
                 .forEach(gap -> notes.add(gap.describe()));

@@ -1,5 +1,7 @@
 package io.otedama.node.rpc;
 
+import static io.otedama.operation.Operation.SIGNER_RUN;
+
 import io.otedama.error.NodeException;
 import java.io.IOException;
 import java.net.ConnectException;
@@ -27,7 +29,8 @@ final class SignerOutage {
             return failure(
                     signer,
                     "cannot be reached",
-                    "Check that `otedama signer run` is running, and that this host may connect to its listen address",
+                    "Check that " + SIGNER_RUN.command()
+                            + " is running, and that this host may connect to its listen address",
                     e);
         }
         if (e instanceof SocketTimeoutException) {

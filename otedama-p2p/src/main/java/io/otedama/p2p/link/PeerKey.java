@@ -1,5 +1,7 @@
 package io.otedama.p2p.link;
 
+import static io.otedama.operation.Operation.FEDERATION_KEY;
+
 import io.otedama.chain.Hex;
 import java.util.Arrays;
 import java.util.Locale;
@@ -23,7 +25,8 @@ public record PeerKey(String text) implements Comparable<PeerKey> {
     public PeerKey {
         text = text.trim().toLowerCase(Locale.ROOT);
         if (!TEXT.matcher(text).matches()) {
-            throw new IllegalArgumentException("a pool's key has 64 hex digits: `federation key` shows it");
+            throw new IllegalArgumentException(
+                    "a pool's key has 64 hex digits: " + FEDERATION_KEY.command() + " shows it");
         }
     }
 

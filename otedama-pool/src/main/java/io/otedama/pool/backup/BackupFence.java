@@ -1,11 +1,14 @@
 package io.otedama.pool.backup;
 
+import static io.otedama.operation.Operation.REPLICA_JOIN;
+
 import io.otedama.OfflineLedger;
 import io.otedama.coin.BackupGap;
 import io.otedama.error.ConfigurationException;
 import io.otedama.error.PoolException;
 import io.otedama.internal.Log;
 import io.otedama.internal.Threads;
+import io.otedama.operation.Operation;
 import io.otedama.pool.settings.BackupSettings;
 import io.otedama.pool.settings.DataDirectory;
 import io.otedama.spi.FundsRecord;
@@ -173,8 +176,9 @@ public final class BackupFence implements AutoCloseable {
         if (!JournalPositions.contains(journal, shared.get(0))) {
             throw new PoolException(
                     "the backup in " + store.location() + " has another history than this journal, so the pool has"
-                            + " continued elsewhere. Move this data directory away, and run `replica join`. "
-                            + "If that pool is lost too, run restore into an empty directory");
+                            + " continued elsewhere. Move this data directory away, and run " + REPLICA_JOIN.command()
+                            + ". If that pool is lost too, move any files out of the data directory and run "
+                            + Operation.RESTORE.command());
         }
         return List.copyOf(missing);
     }
@@ -204,7 +208,8 @@ public final class BackupFence implements AutoCloseable {
         } catch (DamagedObjectException e) {
             throw new PoolException(
                     "the log in " + store.location() + " does not reach back to this journal's last record: "
-                            + e.getMessage() + ". Run restore into an empty directory instead",
+                            + e.getMessage() + ". Move any files out of the data directory, and run "
+                            + Operation.RESTORE.command() + " instead",
                     e);
         }
     }

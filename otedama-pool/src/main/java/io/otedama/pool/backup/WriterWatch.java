@@ -3,6 +3,7 @@ package io.otedama.pool.backup;
 import io.otedama.error.ConfigurationException;
 import io.otedama.internal.Log;
 import io.otedama.internal.Threads;
+import io.otedama.operation.Operation;
 import io.otedama.spi.PoolClock;
 import java.io.IOException;
 import java.io.InterruptedIOException;
@@ -77,7 +78,8 @@ final class WriterWatch {
                     "data",
                     "is out of date, because another copy of this pool is still backing up to " + store.location()
                             + " (started on " + writer + ")",
-                    "To move the pool here, stop that one first. Run restore into an empty directory then");
+                    "To move the pool here, stop that one first. Move any files out of the data directory, and run "
+                            + Operation.RESTORE.command());
         }
     }
 

@@ -2,6 +2,7 @@ package io.otedama.pool.check;
 
 import io.otedama.OfflineLedger;
 import io.otedama.error.JournalException;
+import io.otedama.operation.Operation;
 import io.otedama.pool.backup.BackupStore;
 import io.otedama.pool.backup.DamagedObjectException;
 import io.otedama.pool.backup.TargetProbe;
@@ -112,7 +113,8 @@ record BackupCheck(PoolSettings settings, Problems problems, Problems hints) {
             problems.add(
                     "data",
                     "is out of date, or is another pool's: it lacks the last record of the backup",
-                    "Run restore into an empty directory. If this is another pool, give it a backup.to of its own");
+                    "Move any files out of the data directory, and run " + Operation.RESTORE.command()
+                            + ". If this is another pool, give it a backup.to of its own");
         }
     }
 

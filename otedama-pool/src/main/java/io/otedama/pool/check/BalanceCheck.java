@@ -4,6 +4,7 @@ import io.otedama.chain.CoinUnit;
 import io.otedama.chain.Network;
 import io.otedama.error.PoolException;
 import io.otedama.internal.SafeClose;
+import io.otedama.operation.Operation;
 import io.otedama.payout.PayoutTerms;
 import io.otedama.pool.input.Problems;
 import io.otedama.pool.settings.PoolSettings;
@@ -47,7 +48,10 @@ final class BalanceCheck {
                         "Unless shares have used up that part, send it to the wallet, declare it in payments.coldStorage, or lower reserve=");
             }
         } catch (PoolException e) {
-            hints.add(key, "its balance cannot be read: " + e.getMessage(), "Run check again when the wallet is ready");
+            hints.add(
+                    key,
+                    "its balance cannot be read: " + e.getMessage(),
+                    "Run " + Operation.CHECK.command() + " again when the wallet is ready");
         } finally {
             SafeClose.close(wallet instanceof AutoCloseable closeable ? closeable : null);
         }

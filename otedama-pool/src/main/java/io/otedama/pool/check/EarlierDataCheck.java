@@ -1,5 +1,7 @@
 package io.otedama.pool.check;
 
+import static io.otedama.operation.Operation.LEDGER_CONFIRM_NEW;
+
 import io.otedama.OfflineCoin;
 import io.otedama.chain.Network;
 import io.otedama.error.JournalException;
@@ -65,11 +67,12 @@ public final class EarlierDataCheck {
         Wallet wallet = configured.open(null, chain);
         try {
             NewLedgerCheck.earlierPayment(wallet, Long.MAX_VALUE)
-                    .ifPresent(
-                            txid -> hints.add(
-                                    "data",
-                                    "has no ledger yet, but a pool has made payment " + txid + " from this wallet",
-                                    "If the pool has a ledger, mount its data directory or restore a backup. Otherwise start it, and run ledger confirm-new"));
+                    .ifPresent(txid -> hints.add(
+                            "data",
+                            "has no ledger yet, but a pool has made payment " + txid + " from this wallet",
+                            "If the pool has a ledger, mount its data directory or"
+                                    + " restore a backup. Otherwise start it, and run "
+                                    + LEDGER_CONFIRM_NEW.command().primaryCoin()));
         } catch (PoolException e) {
             LOG.debug("Cannot read the wallet's history: {}", e.toString()); // The wallet check has reported why.
         } finally {

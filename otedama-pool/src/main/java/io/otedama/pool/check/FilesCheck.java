@@ -4,6 +4,7 @@ import io.otedama.error.JournalException;
 import io.otedama.error.PoolException;
 import io.otedama.gateway.auth.Authenticator;
 import io.otedama.gateway.http.Logo;
+import io.otedama.operation.Operation;
 import io.otedama.pool.input.Problems;
 import io.otedama.pool.settings.DataDirectory;
 import io.otedama.pool.settings.FederationSettings;
@@ -59,7 +60,7 @@ final class FilesCheck {
                 hints.add(
                         "data",
                         "was checked as root, which bypasses file permissions",
-                        "If the pool runs as another user, run check as that user");
+                        "If the pool runs as another user, run " + Operation.CHECK.command() + " as that user");
             }
         }
         if (data != null && Files.isWritable(data)) {
@@ -164,9 +165,8 @@ final class FilesCheck {
         }
         return owner.equals(user) || owner.equals("root")
                 ? "Give that user ownership (chown), or choose another directory"
-                : "It belongs to " + owner
-                        + ". If the pool runs as that user, run check as that user too; otherwise choose another "
-                        + "directory";
+                : "It belongs to " + owner + ". If the pool runs as that user, run " + Operation.CHECK.command()
+                        + " as that user too; otherwise choose another directory";
     }
 
     private String remedyForMissing(Path directory) {

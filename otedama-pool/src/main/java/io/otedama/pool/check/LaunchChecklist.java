@@ -2,6 +2,7 @@ package io.otedama.pool.check;
 
 import io.otedama.chain.Network;
 import io.otedama.family.CoinFamilies;
+import io.otedama.operation.Operation;
 import io.otedama.pool.settings.DataDirectory;
 import io.otedama.pool.settings.PayingWallet;
 import io.otedama.pool.settings.PoolSettings;
@@ -48,9 +49,9 @@ record LaunchChecklist(PoolSettings settings, Network network) {
             return questions;
         }
         if (settings.backup().key() != null) {
-            questions.add(
-                    "backup-key: where, off this host, are backup.key, the settings and their ${NAME} values kept?"
-                            + " Without the key, nothing can be restored. Test that copy with restore --verify");
+            questions.add("backup-key: where, off this host, are backup.key, the settings and their ${NAME}"
+                    + " values kept? Without the key, nothing can be restored. Test that copy with "
+                    + Operation.RESTORE.command().with("--verify"));
         }
         if (settings.region() == null
                 && (settings.hasWallet()

@@ -1,5 +1,8 @@
 package io.otedama.pool.check;
 
+import static io.otedama.operation.Operation.REGIONS_ACCEPT_LOSS;
+import static io.otedama.operation.Operation.REGIONS_KEY;
+
 import io.otedama.chain.Network;
 import io.otedama.error.NodeException;
 import io.otedama.error.PoolException;
@@ -127,7 +130,8 @@ final class RegionCheck {
                         .isPresent()) {
             hints.add(
                     "data",
-                    "has worked for another ledger. This main pool does not book those shares, and later ones wait for 'regions accept-loss'",
+                    "has worked for another ledger. This main pool does not"
+                            + " book those shares, and later ones wait for " + REGIONS_ACCEPT_LOSS.command(),
                     "Check region.mainKey and topicPrefix, restore the main pool, or give this server an empty data directory");
         }
     }
@@ -137,7 +141,8 @@ final class RegionCheck {
             hints.add(
                     "regions.keyFile",
                     main.keyFile() + " does not exist, so the start creates a new key",
-                    "Run 'regions key', and set region.mainKey on each regional server to what it prints");
+                    "Run " + REGIONS_KEY.command()
+                            + ", and set region.mainKey on each regional server to what it prints");
             return;
         }
         load("regions.keyFile", () -> main.key(settings))
@@ -149,7 +154,7 @@ final class RegionCheck {
                             .forEach(server -> hints.add(
                                     "regions.servers",
                                     "lists this pool's own key for " + server.name(),
-                                    "Use the key that 'regions key' prints on that server"));
+                                    "Use the key that " + REGIONS_KEY.command() + " prints on that server"));
                 });
     }
 
@@ -158,7 +163,8 @@ final class RegionCheck {
             problems.add(
                     "region.keyFile",
                     region.keyFile() + " does not exist",
-                    "Run 'regions key', and add the key that it prints to regions.servers on the main pool");
+                    "Run " + REGIONS_KEY.command()
+                            + ", and add the key that it prints to regions.servers on the main pool");
             return Optional.empty();
         }
         return load("region.keyFile", () -> region.config(settings, SigningKey.load(region.keyFile()), copy));

@@ -13,6 +13,7 @@ import io.otedama.node.rpc.JsonRpcClient;
 import io.otedama.node.rpc.RpcException;
 import io.otedama.node.rpc.RpcLimits;
 import io.otedama.node.wallet.CoreWallet;
+import io.otedama.operation.Operation;
 import io.otedama.pool.input.Problems;
 import io.otedama.pool.settings.PayingWallet;
 import io.otedama.pool.settings.UpstreamSettings;
@@ -131,7 +132,10 @@ final class WalletCheck {
         try {
             return Optional.ofNullable(question.get());
         } catch (NodeException | WalletException e) {
-            hints.add(WALLET, "could not check " + subject + ": " + e.getMessage(), "Run check again later");
+            hints.add(
+                    WALLET,
+                    "could not check " + subject + ": " + e.getMessage(),
+                    "Run " + Operation.CHECK.command() + " again later");
             return Optional.empty();
         }
     }
@@ -229,7 +233,10 @@ final class WalletCheck {
     /** Reports why {@code getwalletinfo} failed, usually because the node does not know the wallet. */
     private void reportWalletError(JsonRpcClient client, RpcException error) {
         if (error.isTransient()) {
-            hints.add(WALLET, String.valueOf(error.getMessage()), "Run check again when the node is ready");
+            hints.add(
+                    WALLET,
+                    String.valueOf(error.getMessage()),
+                    "Run " + Operation.CHECK.command() + " again when the node is ready");
             return;
         }
         if (wallet.endpoint().isSigner()) { // It does not list its node's wallets.

@@ -1,8 +1,9 @@
 package io.otedama.pool.console;
 
+import io.otedama.operation.PrintedCommand;
 import java.io.File;
 
-/** The parts of a command line that is printed for the operator to paste. */
+/** The name of this program in a command that is printed for the operator to paste. */
 public final class ShellCommand {
     private ShellCommand() {}
 
@@ -17,8 +18,9 @@ public final class ShellCommand {
         return isJar ? "java -jar " + quote(classPath) : "otedama";
     }
 
-    /** Uses double quotes, which Windows shells understand too. */
-    public static String quote(String path) {
-        return path.matches("(?s).*[ '()&;].*") ? '"' + path + '"' : path;
+    /** PowerShell does not run a quoted program, so a backslash alone is no reason to quote on Windows. */
+    private static String quote(String path) {
+        String portable = path.replace(File.separatorChar, '/');
+        return PrintedCommand.quote(portable).equals(portable) ? path : PrintedCommand.quote(path);
     }
 }

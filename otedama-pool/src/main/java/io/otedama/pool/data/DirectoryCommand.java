@@ -5,10 +5,12 @@ import io.otedama.activity.ActivityLog;
 import io.otedama.activity.Actor;
 import io.otedama.error.ConfigurationException;
 import io.otedama.error.JournalException;
+import io.otedama.operation.PrintedCommand;
 import io.otedama.pool.console.ExitCode;
 import io.otedama.pool.console.Json;
 import io.otedama.pool.console.PoolCommand;
 import io.otedama.pool.console.ReplayProgress;
+import io.otedama.pool.console.ShellCommand;
 import io.otedama.pool.settings.DataDirectory;
 import io.otedama.pool.settings.PoolLocation;
 import io.otedama.spi.LedgerStore;
@@ -17,11 +19,15 @@ import io.otedama.storage.journal.FileJournal;
 import io.otedama.storage.journal.JournalReader;
 import io.otedama.storage.snapshot.FileLedgerStore;
 import java.nio.file.Path;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.LongConsumer;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
 
 /**
  * The base of commands that work on a data directory. It provides {@code --config}, {@code --data} and {@code --json},
@@ -33,6 +39,9 @@ public abstract class DirectoryCommand extends PoolCommand {
 
     @Option(names = "--json", description = "Prints JSON.")
     private boolean json;
+
+    @Spec
+    private @Nullable CommandSpec spec;
 
     @Override
     public final Integer call() {
@@ -77,6 +86,25 @@ public abstract class DirectoryCommand extends PoolCommand {
     /** Returns the options that locate the pool's settings and data directory. */
     protected final PoolLocation location() {
         return location;
+    }
+
+    /** Returns a command for the same pool and coin as this one, in the form in which this process was started. */
+    protected final PrintedCommand suggest(PrintedCommand command) {
+        PrintedCommand forCoin = given("--coin").map(command::coin).orElseGet(command::primaryCoin);
+        return withGiven(withGiven(forCoin, "--config"), "--data").startedAs(ShellCommand.program());
+    }
+
+    /** Adds an option to a command if this command line has it. */
+    protected final PrintedCommand withGiven(PrintedCommand command, String option) {
+        return given(option).map(value -> command.with(option, value)).orElse(command);
+    }
+
+    private Optional<String> given(String option) {
+        return Optional.ofNullable(Objects.requireNonNull(spec)
+                        .commandLine()
+                        .getParseResult()
+                        .matchedOption(option))
+                .map(matched -> matched.originalStringValues().get(0));
     }
 
     /** Returns whether {@code --json} was given. */

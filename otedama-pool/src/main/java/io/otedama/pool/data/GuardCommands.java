@@ -1,5 +1,7 @@
 package io.otedama.pool.data;
 
+import static io.otedama.operation.Operation.GUARD_LIST;
+
 import io.otedama.OfflineCoin;
 import io.otedama.activity.ActivityLog;
 import io.otedama.activity.Change;
@@ -210,7 +212,9 @@ public final class GuardCommands extends CommandGroup {
                     .filter(guard::unban)
                     .findFirst();
             if (banned.isEmpty()) {
-                return fail(ExitCode.FAILURE, network + " is not banned; 'guard list' shows who is");
+                return fail(
+                        ExitCode.FAILURE,
+                        network + " is not banned; " + suggest(GUARD_LIST.command()) + " shows who is");
             }
             String subject = guard.canonical(banned.get());
             return recordingActivity(

@@ -1,5 +1,7 @@
 package io.otedama.pool.data;
 
+import static io.otedama.operation.Operation.LEDGER_EARNINGS;
+
 import io.otedama.Assignment;
 import io.otedama.ReceiptStatement;
 import io.otedama.chain.CoinUnit;
@@ -54,7 +56,9 @@ public final class LedgerAssignCommand extends BookingCommand<ReceiptStatement> 
     private Assignment assignment() {
         Hash256 id = Calls.parsed(() -> Hash256.ofDisplay(txid))
                 .orElseThrow(() -> new ConfigurationException(
-                        "TXID", "is not a transaction id", "Give the 64 hexadecimal digits from 'ledger earnings'"));
+                        "TXID",
+                        "is not a transaction id",
+                        "Give the 64 hexadecimal digits from " + suggest(LEDGER_EARNINGS.command())));
         return Assignment.parse(id, address, days.from(), days.to(), reason()).withAdditional(additional.isSet());
     }
 

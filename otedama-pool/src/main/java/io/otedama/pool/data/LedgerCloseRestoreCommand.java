@@ -1,5 +1,7 @@
 package io.otedama.pool.data;
 
+import static io.otedama.operation.Operation.LEDGER_SHARE;
+
 import io.otedama.OpenRestore;
 import io.otedama.chain.Network;
 import io.otedama.operator.CloseRestoreAction;
@@ -44,7 +46,8 @@ public final class LedgerCloseRestoreCommand extends ActionCommand<Report> {
             output().printMessage(
                             "nothing was written: no restore is open. A restored pool opens one at its first start");
         } else if (restore.rewards() > 0) {
-            output().printMessage(restore.rewards() + " lost reward(s) are still to be shared with 'ledger share'");
+            output().printMessage(restore.rewards() + " lost reward(s) are still to be shared with "
+                    + suggest(LEDGER_SHARE.command()));
         }
     }
 

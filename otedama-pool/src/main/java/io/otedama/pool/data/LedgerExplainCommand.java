@@ -1,5 +1,8 @@
 package io.otedama.pool.data;
 
+import static io.otedama.operation.Operation.JOURNAL_TAIL;
+import static io.otedama.operation.Operation.LEDGER_ASSIGN;
+
 import io.otedama.BlockStatement;
 import io.otedama.EarningsReport;
 import io.otedama.OfflineLedger;
@@ -55,8 +58,8 @@ public final class LedgerExplainCommand extends LedgerDataCommand {
             throw new ConfigurationException(
                     "BLOCK",
                     block + " is not a block of this pool up to record " + ledger.sequence(),
-                    "Give the hash or height of a block that it found; 'journal tail --from 1' lists them as"
-                            + " BLOCK records");
+                    "Give the hash or height of a block that it found; "
+                            + suggest(JOURNAL_TAIL.command().with("--from", "1")) + " lists them as BLOCK records");
         }
         for (BlockBook.Entry entry : matching) {
             Optional<BlockStatement> statement = OfflineLedger.explain(
@@ -114,7 +117,8 @@ public final class LedgerExplainCommand extends LedgerDataCommand {
                 .forEach(receipt -> output().note("the payment to " + receipt.address()
                         + (receipt.shared()
                                 ? " was shared before the oldest journal record, so its division is no longer available"
-                                : " matched no work and went to pool:unassigned; share it with 'ledger assign'")));
+                                : " matched no work and went to pool:unassigned; share it with "
+                                        + suggest(LEDGER_ASSIGN.command(txid)))));
         return true;
     }
 

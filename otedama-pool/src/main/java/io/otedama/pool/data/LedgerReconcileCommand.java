@@ -1,23 +1,21 @@
 package io.otedama.pool.data;
 
+import static io.otedama.operation.Operation.LEDGER_RECONCILE;
+
 import io.otedama.Reconciliation;
 import io.otedama.Reconciliation.Edits;
 import io.otedama.chain.Network;
 import io.otedama.error.ConfigurationException;
+import io.otedama.operation.PrintedCommand;
 import io.otedama.operator.OperatorAction;
 import io.otedama.operator.ReconcileAction;
 import io.otedama.operator.ReconcileAction.Report;
-import io.otedama.pool.console.ShellCommand;
 import io.otedama.pool.data.text.SheetText;
 import java.nio.file.Path;
 import java.util.Objects;
-import java.util.Set;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** The {@code ledger reconcile} command: shows, exports and approves the sheet that reconciles a restored ledger. */
 @Command(
@@ -37,7 +35,6 @@ import picocli.CommandLine.Spec;
                     + " --coin."
         })
 public final class LedgerReconcileCommand extends ActionCommand<Report> {
-    private static final Set<String> OPTIONS_TO_REPEAT = Set.of("--config", "--data", "--coin", "--edits");
 
     @Option(
             names = "--csv",
@@ -58,9 +55,6 @@ public final class LedgerReconcileCommand extends ActionCommand<Report> {
                     "Books exactly the sheet that was shown with this id, which closes the restore and ends its hold"
                             + " on payouts.")
     private @Nullable String approve;
-
-    @Spec
-    private @Nullable CommandSpec spec;
 
     public LedgerReconcileCommand() {
         super(Report.class);
@@ -116,11 +110,11 @@ public final class LedgerReconcileCommand extends ActionCommand<Report> {
     private void printNextStep(Reconciliation sheet) {
         if (csv != null) {
             output().printResult("The sheet was written to " + csv + ". Edits in it count only with --edits "
-                    + ShellCommand.quote(csv.toString()) + ".");
+                    + PrintedCommand.quote(csv.toString()) + ".");
         }
         if (!sheet.id().isEmpty()) {
             output().printResult("Nothing is booked yet. To book exactly this sheet:");
-            output().printResult("  " + commandLine() + " --approve " + sheet.id());
+            output().printResult("  " + repeated().with("--approve", sheet.id()).line());
         } else if (!sheet.waitsFor().isEmpty()) {
             output().printResult("The sheet cannot be approved yet. Repeat this command later.");
         } else if (csv != null) {
@@ -132,12 +126,8 @@ public final class LedgerReconcileCommand extends ActionCommand<Report> {
         }
     }
 
-    private String commandLine() {
-        return Objects.requireNonNull(spec).commandLine().getParseResult().matchedOptions().stream()
-                .filter(option -> OPTIONS_TO_REPEAT.contains(option.longestName()))
-                .map(option -> " " + option.longestName() + " "
-                        + ShellCommand.quote(option.originalStringValues().get(0)))
-                .collect(Collectors.joining("", ShellCommand.program() + " ledger reconcile", ""));
+    private PrintedCommand repeated() {
+        return withGiven(suggest(LEDGER_RECONCILE.command()), "--edits");
     }
 
     @Override

@@ -1,5 +1,8 @@
 package io.otedama.pool.data;
 
+import static io.otedama.operation.Operation.LEDGER_REWARDS;
+import static io.otedama.operation.Operation.LEDGER_SHARE;
+
 import io.otedama.RewardSharing;
 import io.otedama.RewardSharing.Method;
 import io.otedama.chain.CoinUnit;
@@ -69,7 +72,7 @@ public final class LedgerShareCommand extends BookingCommand<RewardSharing.Repor
                 ? null
                 : Calls.parsed(() -> Hash256.ofDisplay(text.strip()))
                         .orElseThrow(() -> new ConfigurationException(
-                                "--block", "is not a block hash", "Copy it from `ledger rewards`"));
+                                "--block", "is not a block hash", "Copy it from " + suggest(LEDGER_REWARDS.command())));
     }
 
     private Method sharingMethod() {
@@ -78,7 +81,7 @@ public final class LedgerShareCommand extends BookingCommand<RewardSharing.Repor
                         .count()
                 != 1) {
             throw new ConfigurationException(
-                    "ledger share",
+                    String.join(" ", LEDGER_SHARE.commandWords()),
                     "needs exactly one way to share the rewards",
                     "Give --by-scheme, --write-off, or a list of ACCOUNT=AMOUNT");
         }

@@ -1,5 +1,7 @@
 package io.otedama.pool.data;
 
+import static io.otedama.operation.Operation.LEDGER_SHOW;
+
 import io.otedama.OfflineLedger;
 import io.otedama.OfflineStatements;
 import io.otedama.chain.CoinUnit;
@@ -65,7 +67,7 @@ public final class LedgerStatementCommand extends LedgerHistoryCommand {
                 .orElseThrow(() -> new ConfigurationException(
                         "ADDRESS",
                         "there is no account " + address,
-                        "Copy it from 'ledger show'; a merged coin needs --coin"))
+                        "Copy it from " + suggest(LEDGER_SHOW.command()) + "; a merged coin needs --coin"))
                 .account();
         Statement statement = readFromStore(
                         journal, ledger.sequence(), query -> query.statement(account, start, end), Statement::complete)

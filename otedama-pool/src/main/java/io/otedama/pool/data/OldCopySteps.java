@@ -1,5 +1,8 @@
 package io.otedama.pool.data;
 
+import static io.otedama.operation.Operation.ACCOUNT_RESUME;
+import static io.otedama.operation.Operation.LEDGER_RECONCILE;
+
 import io.otedama.pool.console.CommandOutput;
 import io.otedama.pool.settings.DataDirectory;
 import io.otedama.spi.JobRecord;
@@ -16,13 +19,18 @@ final class OldCopySteps {
     /** The first number of records that are searched for a job, from the end. */
     private static final long FIRST_WINDOW = 1_000;
 
-    private static final List<String> STEPS = List.of(
-            "If it has named accounts, repeat the changes that the backup lacks. Their payouts are suspended, because the backup may list an address that was since replaced.",
-            "Run 'ledger reconcile'. It shows what each account had, was paid and is proposed, or what it still waits for. Add the corrections, imported opening balances and manual payments that you made since the backup to that sheet.",
-            "Approve the sheet with the command that it prints. Until then health is degraded, and payouts are held if the wallet has a payment that the ledger lacks.",
-            "If it has named accounts, run 'account resume'.");
-
     private OldCopySteps() {}
+
+    private static List<String> steps(Path data) {
+        return List.of(
+                "If it has named accounts, repeat the changes that the backup lacks. Their payouts are suspended, because the backup may list an address that was since replaced.",
+                "Run " + LEDGER_RECONCILE.command().with("--data", data).primaryCoin()
+                        + ". It shows what each account had, was paid and is proposed, or what it"
+                        + " still waits for. Add the corrections, imported opening balances and"
+                        + " manual payments that you made since the backup to that sheet.",
+                "Approve the sheet with the command that it prints. Until then health is degraded, and payouts are held if the wallet has a payment that the ledger lacks.",
+                "If it has named accounts, run " + ACCOUNT_RESUME.command().with("--data", data) + ".");
+    }
 
     /** @param data the restored data directory */
     static void print(Path data, CommandOutput output) {
@@ -35,9 +43,11 @@ final class OldCopySteps {
                             + ". The main pool keeps the shares that it has booked, and reports any that may be lost. The following steps apply to other pools");
         }
         output.printMessage("make sure that the original pool is no longer running, then start the pool on " + data
-                + ". If it has a payout scheme, finish the restore while it runs, for each of its coins:");
-        for (int i = 0; i < STEPS.size(); i++) {
-            output.note("  " + (i + 1) + ". " + STEPS.get(i));
+                + ". If it has a payout scheme, finish the restore while it runs,"
+                + " for each of its coins (a merge-mined one needs --coin):");
+        List<String> steps = steps(data);
+        for (int i = 0; i < steps.size(); i++) {
+            output.note("  " + (i + 1) + ". " + steps.get(i));
         }
     }
 

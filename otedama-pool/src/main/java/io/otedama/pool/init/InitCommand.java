@@ -5,6 +5,8 @@ import io.otedama.chain.Network;
 import io.otedama.error.ConfigurationException;
 import io.otedama.error.NodeException;
 import io.otedama.internal.HostPorts;
+import io.otedama.operation.Operation;
+import io.otedama.operation.PrintedCommand;
 import io.otedama.pool.check.PoolCheck;
 import io.otedama.pool.console.ExitCode;
 import io.otedama.pool.console.PoolCommand;
@@ -165,8 +167,8 @@ public final class InitCommand extends PoolCommand implements ReadingCommand {
         if (Files.exists(file, LinkOption.NOFOLLOW_LINKS)) {
             return fail(
                     ExitCode.CONFIGURATION,
-                    file + " already exists, and init never overwrites a file. Start that pool with '" + command("run")
-                            + "', or name a new file with --config");
+                    file + " already exists, and init never overwrites a file. Start that pool with "
+                            + onNewFile(Operation.RUN.command()) + ", or name a new file with --config");
         }
         rejectContradictions();
         Path directory = file.toAbsolutePath().resolveSibling("");
@@ -198,12 +200,14 @@ public final class InitCommand extends PoolCommand implements ReadingCommand {
             new PoolCheck(PoolOptions.ofFile(file), output()).run();
         } catch (ConfigurationException e) {
             plan.upstreams().instructions().forEach(output()::printResult);
-            output().note("Fix the following, then run: " + command("check"));
+            output().note("Fix the following, then run: "
+                    + onNewFile(Operation.CHECK.command()).line());
             throw e;
         }
         Optional.ofNullable(plan.node()).ifPresent(found -> found.advice().forEach(this::printLines));
         output().printResult("");
-        output().printResult("Start the pool: " + command("run"));
+        output().printResult(
+                        "Start the pool: " + onNewFile(Operation.RUN.command()).line());
         new MinerInstructions(plan, LanAddresses.ofThisHost()).lines().forEach(output()::printResult);
         return ExitCode.OK;
     }
@@ -255,8 +259,9 @@ public final class InitCommand extends PoolCommand implements ReadingCommand {
         }
         throw new NodeException(
                 "no usable node was found",
-                "Start one and run init again. For another data directory add --node-dir DIR, and for a node on"
-                        + " another host --node http://user:password@HOST:PORT. "
+                "Start one and run " + Operation.INIT.command()
+                        + " again. For another data directory add --node-dir DIR, and for a"
+                        + " node on another host --node http://user:password@HOST:PORT. "
                         + (isHostingByOption()
                                 ? "A hosting pool needs one for its wallet, and to value its customers' work"
                                 : "To mine at another pool without a node, add --upstream URL"),
@@ -463,8 +468,8 @@ public final class InitCommand extends PoolCommand implements ReadingCommand {
     }
 
     /** Returns the command line that runs a command on the new file, in the form in which this process was started. */
-    private String command(String name) {
-        return ShellCommand.program() + " " + name
-                + (file.equals(DefaultSettings.LOCAL_FILE) ? "" : " --config " + ShellCommand.quote(file.toString()));
+    private PrintedCommand onNewFile(PrintedCommand command) {
+        return (file.equals(DefaultSettings.LOCAL_FILE) ? command : command.with("--config", file))
+                .startedAs(ShellCommand.program());
     }
 }

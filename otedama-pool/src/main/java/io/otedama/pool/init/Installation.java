@@ -2,6 +2,7 @@ package io.otedama.pool.init;
 
 import io.otedama.error.ConfigurationException;
 import io.otedama.internal.Directories;
+import io.otedama.operation.Operation;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -66,8 +67,8 @@ record Installation(DaemonKind kind, Path directory, Path configFile) {
                 throw new ConfigurationException(
                         option,
                         path + " cannot be reached, because this user has no permission to enter " + ancestor,
-                        "Run init as the daemon's user, or give the node's credentials with --node"
-                                + " http://user:password@127.0.0.1:PORT");
+                        "Run " + Operation.INIT.command() + " as the daemon's user, or give the node's credentials"
+                                + " with --node http://user:password@127.0.0.1:PORT");
             }
         }
     }

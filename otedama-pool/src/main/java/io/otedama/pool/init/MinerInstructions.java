@@ -1,5 +1,7 @@
 package io.otedama.pool.init;
 
+import static io.otedama.operation.Operation.ACCOUNT_IMPORT;
+
 import io.otedama.pool.input.ListenAddress;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -23,8 +25,8 @@ final class MinerInstructions {
         int port = plan.listen().getPort();
         List<String> lines = new ArrayList<>(plan.upstreams().instructions());
         if (plan.mode() == Mode.HOSTING) {
-            lines.add(
-                    "Add your customers on the Operator page, or with account import; see docs/start/host-customers.md");
+            lines.add("Add your customers on the Operator page, or with " + ACCOUNT_IMPORT.command()
+                    + "; see docs/start/host-customers.md");
         }
         lines.addAll(List.of(
                 "Enter this in your miner:",

@@ -15,6 +15,7 @@ import io.otedama.node.rpc.NodeEndpoint;
 import io.otedama.node.rpc.RpcException;
 import io.otedama.node.rpc.RpcLimits;
 import io.otedama.node.rpc.UnauthorizedException;
+import io.otedama.operation.Operation;
 import io.otedama.pool.settings.NodeReader;
 import java.nio.file.Files;
 import java.util.ArrayList;
@@ -117,8 +118,11 @@ final class NodeSearch {
                 return e.problem() + ". " + e.remedy();
             } catch (NodeException e) {
                 return "no node responds at " + login + ". " + startHint(daemon)
-                        + "\n  If it was started with -rpcport, run init --node http://127.0.0.1:PORT --cookie "
-                        + daemon.cookie();
+                        + "\n  If it was started with -rpcport, run "
+                        + Operation.INIT
+                                .command()
+                                .with("--node", "http://127.0.0.1:PORT")
+                                .with("--cookie", daemon.cookie());
             }
         }
         return failure;
@@ -147,8 +151,9 @@ final class NodeSearch {
                 : "";
         boolean isInaccessible = Files.exists(daemon.directory()) && !Files.isExecutable(daemon.directory());
         if (isInaccessible || Files.exists(daemon.cookie())) {
-            return "this user cannot read " + daemon.cookie() + ". Run init as the daemon's user, or join its group. "
-                    + addLineHint(daemon, "rpccookieperms=group") + password;
+            return "this user cannot read " + daemon.cookie() + ". Run " + Operation.INIT.command()
+                    + " as the daemon's user, or join its group. " + addLineHint(daemon, "rpccookieperms=group")
+                    + password;
         }
         if (daemon.seemsRunning() && daemon.isCookieDisabled()) {
             return "the daemon has no RPC cookie, and no valid password was given. Remove norpccookiefile from its"

@@ -2,6 +2,7 @@ package io.otedama.pool.init;
 
 import io.otedama.chain.Network;
 import io.otedama.error.ConfigurationException;
+import io.otedama.operation.Operation;
 import io.otedama.pool.input.ListenAddress;
 import java.math.BigDecimal;
 import java.net.InetSocketAddress;
@@ -78,8 +79,8 @@ record PoolPlan(
 
     String yaml() {
         List<String> lines = new ArrayList<>();
-        lines.add(
-                "# Otedama settings, written by init. docs/reference/settings.md lists every key; run check after a change.");
+        lines.add("# Otedama settings, written by init. docs/reference/settings.md lists every key; run "
+                + Operation.CHECK.command() + " after a change.");
         lines.add("");
         if (node != null) {
             addNode(lines, node);

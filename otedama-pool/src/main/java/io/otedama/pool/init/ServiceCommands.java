@@ -1,6 +1,7 @@
 package io.otedama.pool.init;
 
 import io.otedama.error.ConfigurationException;
+import io.otedama.operation.Operation;
 import io.otedama.pool.console.CommandGroup;
 import io.otedama.pool.console.ExitCode;
 import io.otedama.pool.console.PoolCommand;
@@ -106,7 +107,8 @@ public final class ServiceCommands extends CommandGroup {
             }
             settings.backupDirectory().ifPresent(this::printBackupSteps);
             output().printResult("Then check and start the service:");
-            output().printResult("    sudo -u otedama otedama check");
+            output().printResult(
+                            "    sudo -u otedama " + Operation.CHECK.command().line());
             output().printResult("    sudo systemctl enable --now otedama");
         }
     }

@@ -1,10 +1,14 @@
 package io.otedama.pool.replica;
 
+import static io.otedama.operation.Operation.REPLICA_FOUND;
+import static io.otedama.operation.Operation.REPLICA_JOIN;
+
 import io.otedama.chain.Hex;
 import io.otedama.error.ConfigurationException;
 import io.otedama.internal.ByteArrays;
 import io.otedama.internal.Directories;
 import io.otedama.internal.WholeFile;
+import io.otedama.operation.PrintedCommand;
 import io.otedama.pool.settings.DataDirectory;
 import io.otedama.security.SecretFile;
 import io.otedama.security.TlsFiles;
@@ -55,7 +59,7 @@ public final class ClusterKey {
         Matcher key = KEY_PATTERN.matcher(text);
         if (!key.find()) {
             throw new ConfigurationException(
-                    "KEY", "is not a cluster key", "Copy the whole line that `replica found` printed");
+                    "KEY", "is not a cluster key", "Copy the whole line that " + REPLICA_FOUND.command() + " printed");
         }
         return new ClusterKey(key.group(1).toLowerCase(Locale.ROOT));
     }
@@ -75,7 +79,8 @@ public final class ClusterKey {
             throw new ConfigurationException(
                     "replica",
                     "has no cluster key in " + data,
-                    "Run `replica found` on the first node, then run the line that it prints on every other " + "node");
+                    "Run " + REPLICA_FOUND.command()
+                            + " on the first node, then run the line that it prints on every other node");
         } catch (IOException e) {
             throw new ConfigurationException("replica", "cannot read " + file + ": " + e, "Check its permissions");
         }
@@ -111,7 +116,9 @@ public final class ClusterKey {
         return new ConfigurationException(
                 "replica",
                 "this node was removed from its cluster",
-                "To rejoin, run `replica join --data " + data + " - < " + DataDirectory.GROUP_KEY.in(data) + "`");
+                "To rejoin, run `"
+                        + REPLICA_JOIN.command("-").with("--data", data).line() + " < "
+                        + PrintedCommand.quote(DataDirectory.GROUP_KEY.in(data).toString()) + "`");
     }
 
     /**

@@ -3,6 +3,7 @@ package io.otedama.pool.replica;
 import io.otedama.error.ConfigurationException;
 import io.otedama.error.PoolException;
 import io.otedama.internal.Directories;
+import io.otedama.operation.PrintedCommand;
 import io.otedama.pool.console.CommandGroup;
 import io.otedama.pool.console.ExitCode;
 import io.otedama.pool.console.PoolCommand;
@@ -69,7 +70,8 @@ public final class ReplicaCommands extends CommandGroup {
             Path data = location.data();
             ClusterKey key = Files.exists(DataDirectory.GROUP_KEY.in(data)) ? ClusterKey.of(data) : ClusterKey.create();
             key.store(data, true);
-            output().printResult("otedama-pool replica join --data " + data + " " + key.text());
+            output().printResult("otedama-pool replica join --data " + PrintedCommand.quote(data.toString()) + " "
+                    + key.text());
             return ExitCode.OK;
         }
     }

@@ -1,8 +1,11 @@
 package io.otedama.pool.replica;
 
+import static io.otedama.operation.Operation.REPLICA_FOUND;
+
 import io.otedama.error.ConfigurationException;
 import io.otedama.error.PoolException;
 import io.otedama.internal.Threads;
+import io.otedama.operation.Operation;
 import io.otedama.pool.console.ExitCode;
 import io.otedama.pool.console.PoolCommand;
 import io.otedama.pool.request.TakeoverInbox;
@@ -51,9 +54,8 @@ final class TakeOverCommand extends PoolCommand {
         output().printResult(report.line());
         output().printMessage(report.describe());
         output().printMessage(isRunning ? awaitPool(data, journal) : "Start this node now");
-        output().printMessage(
-                        "Update replica.members, and remove `votes: false`. `replica found` prints the new key, with which other"
-                                + " nodes join from empty data directories");
+        output().printMessage("Update replica.members, and remove `votes: false`. " + REPLICA_FOUND.command()
+                + " prints the new key, with which other nodes join from empty data directories");
         return ExitCode.OK;
     }
 
@@ -93,8 +95,8 @@ final class TakeOverCommand extends PoolCommand {
                 START_WAIT,
                 POLL_NS);
         if (!Files.exists(inbox)) {
-            throw new PoolException(
-                    "this node has taken over, but its pool has not started. See its log, and run `check`");
+            throw new PoolException("this node has taken over, but its pool has not started. See its log, and run "
+                    + Operation.CHECK.command());
         }
         return "The pool is running on this node";
     }

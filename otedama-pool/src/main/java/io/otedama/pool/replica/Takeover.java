@@ -1,5 +1,8 @@
 package io.otedama.pool.replica;
 
+import static io.otedama.operation.Operation.REPLICA_JOIN;
+import static io.otedama.operation.Operation.REPLICA_TAKE_OVER;
+
 import io.otedama.coin.BackupGap;
 import io.otedama.error.ConfigurationException;
 import io.otedama.error.PoolException;
@@ -107,15 +110,16 @@ public final class Takeover {
         try {
             return Optional.of(resume(settings, marker));
         } catch (IOException e) {
-            throw new PoolException(marker + " cannot be used: " + e + ". Run `replica take-over` again", e);
+            throw new PoolException(
+                    marker + " cannot be used: " + e + ". Run " + REPLICA_TAKE_OVER.command() + " again", e);
         }
     }
 
     private static Report resume(PoolSettings settings, Path marker) throws IOException {
         String state = Files.readString(marker);
         if (!state.equals(HALTED)) {
-            LOG.warn(
-                    "Resuming an interrupted takeover. To abandon it, move the data directory away, and run `replica join`");
+            LOG.warn("Resuming an interrupted takeover. To abandon it, move the data directory away, and run "
+                    + REPLICA_JOIN.command());
             try {
                 return ofStoppedNode(settings, !state.equals(UNFENCED));
             } catch (AliveException e) {
@@ -126,7 +130,8 @@ public final class Takeover {
         throw new ConfigurationException(
                 "data",
                 settings.data() + " has an unfinished takeover, and other nodes have run since",
-                "To follow them, move this directory away, and run `replica join`. If they are lost, run `replica take-over` again");
+                "To follow them, move this directory away, and run " + REPLICA_JOIN.command()
+                        + ". If they are lost, run " + REPLICA_TAKE_OVER.command() + " again");
     }
 
     static Report ofStoppedNode(PoolSettings settings, boolean isFenced) {

@@ -1,9 +1,12 @@
 package io.otedama.pool.run;
 
+import static io.otedama.operation.Operation.REPLICA_JOIN;
+
 import io.otedama.PoolHealth;
 import io.otedama.error.ConfigurationException;
 import io.otedama.error.PoolException;
 import io.otedama.internal.Log;
+import io.otedama.operation.Operation;
 import io.otedama.pool.backup.BackupFence;
 import io.otedama.pool.console.CommandOutput;
 import io.otedama.pool.console.StopSignal;
@@ -262,8 +265,9 @@ public final class ClusterNode implements AutoCloseable {
                     data + " is out of date, or is another pool's: its cluster lacks record "
                             + backedUp.get().sequence() + " of the backup in "
                             + settings.backup().location(),
-                    "If another node has taken over, move this directory away, and run `replica join` with that node's key."
-                            + " Otherwise run restore into an empty directory, or give this pool a backup.to of its own");
+                    "If another node has taken over, move this directory away, and run " + REPLICA_JOIN.command()
+                            + " with that node's key. Otherwise move any files out of the data directory and run "
+                            + Operation.RESTORE.command() + ", or give this pool a backup.to of its own");
         }
     }
 

@@ -1,5 +1,7 @@
 package io.otedama.pool.run;
 
+import static io.otedama.operation.Operation.FEDERATION_SHOW;
+
 import io.otedama.internal.Log;
 import io.otedama.internal.Threads;
 import io.otedama.internal.WholeFile;
@@ -51,7 +53,10 @@ public final class FederationStatusFile implements AutoCloseable {
         try {
             Files.deleteIfExists(file);
         } catch (IOException e) {
-            LOG.warn("Cannot delete {}; `federation show` will report outdated state: {}", file, e.toString());
+            LOG.warn(
+                    "Cannot delete {}; " + FEDERATION_SHOW.mention() + " will report outdated state: {}",
+                    file,
+                    e.toString());
         }
     }
 
@@ -85,7 +90,10 @@ public final class FederationStatusFile implements AutoCloseable {
         try {
             WholeFile.writeUnforced(file, json + "\n");
         } catch (IOException e) {
-            LOG.warn("Cannot write {}; `federation show` will report outdated state: {}", file, e.toString());
+            LOG.warn(
+                    "Cannot write {}; " + FEDERATION_SHOW.mention() + " will report outdated state: {}",
+                    file,
+                    e.toString());
         }
         lastWritten = json;
     }

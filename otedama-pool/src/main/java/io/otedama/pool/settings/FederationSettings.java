@@ -1,5 +1,7 @@
 package io.otedama.pool.settings;
 
+import static io.otedama.operation.Operation.FEDERATION_KEY;
+
 import io.otedama.error.ConfigurationException;
 import io.otedama.internal.HostPorts;
 import io.otedama.p2p.Federation;
@@ -126,7 +128,7 @@ public record FederationSettings(
             section.addProblem(
                     "members",
                     "lists no peer pool",
-                    "List each peer as KEY@HOST:PORT; `federation key` prints a pool's key");
+                    "List each peer as KEY@HOST:PORT; " + FEDERATION_KEY.command() + " prints a pool's key");
         }
         read.builder().problems().forEach(p -> root.addProblem(p.key(), p.problem(), p.remedy()));
         if (read.publicHost() != null) {

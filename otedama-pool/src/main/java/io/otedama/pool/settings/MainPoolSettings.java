@@ -1,5 +1,7 @@
 package io.otedama.pool.settings;
 
+import static io.otedama.operation.Operation.REGIONS_KEY;
+
 import io.otedama.error.ConfigurationException;
 import io.otedama.pool.input.Section;
 import io.otedama.region.MainConfig;
@@ -78,7 +80,7 @@ public record MainPoolSettings(@Nullable KafkaSettings kafka, Path keyFile, List
             throw new ConfigurationException(
                     "regions.keyFile",
                     keyFile + " does not exist",
-                    "Run 'regions key' on one cluster node, and copy that file to all the others");
+                    "Run " + REGIONS_KEY.command() + " on one cluster node, and copy that file to all the others");
         }
         return SigningKey.loadOrCreate(keyFile);
     }

@@ -3,6 +3,7 @@ package io.otedama.pool.settings;
 import io.otedama.internal.Log;
 import io.otedama.internal.OptionalLibrary;
 import io.otedama.node.rpc.NodeEndpoint;
+import io.otedama.operation.Operation;
 import io.otedama.pool.input.CodeSettings;
 import io.otedama.pool.input.EnvironmentSettings;
 import io.otedama.pool.input.EnvironmentText;
@@ -273,7 +274,8 @@ public final class PoolOptions extends SharedOptions {
                     file.toAbsolutePath(),
                     file);
         } else if (nodes == null && !variables().has("nodes")) {
-            LOG.warn("There is no {} in the working directory. Run init to write one", file);
+            LOG.warn(
+                    "There is no {} in the working directory. Run " + Operation.INIT.command() + " to write one", file);
         }
     }
 

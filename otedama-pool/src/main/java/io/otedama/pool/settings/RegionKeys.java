@@ -1,5 +1,7 @@
 package io.otedama.pool.settings;
 
+import static io.otedama.operation.Operation.REGIONS_KEY;
+
 import io.otedama.pool.input.Section;
 import io.otedama.region.ServerConfig;
 import io.otedama.region.VerifyingKey;
@@ -36,7 +38,7 @@ final class RegionKeys {
 
     /** Returns null after recording that the key is missing or invalid. The value may be a misplaced private key. */
     static @Nullable VerifyingKey publicKey(Section section, String name, String owner) {
-        String remedy = "Copy the 64 hexadecimal digits that 'regions key' prints on " + owner;
+        String remedy = "Copy the 64 hexadecimal digits that " + REGIONS_KEY.command() + " prints on " + owner;
         section.require(name, remedy);
         String text = section.text(name);
         try {

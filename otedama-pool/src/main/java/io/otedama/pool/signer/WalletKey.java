@@ -1,5 +1,7 @@
 package io.otedama.pool.signer;
 
+import static io.otedama.operation.Operation.SIGNER_INIT;
+
 import io.otedama.chain.Hex;
 import io.otedama.chain.SavedText;
 import io.otedama.error.ConfigurationException;
@@ -29,7 +31,8 @@ import javax.net.ssl.TrustManagerFactory;
  */
 public final class WalletKey {
     private static final String SETTING = "walletKey";
-    private static final String COPY = "Copy wallet.key, which `signer init` creates in the signer's data directory";
+    private static final String COPY =
+            "Copy wallet.key, which " + SIGNER_INIT.mention() + " creates in the signer's data directory";
     private static final int BYTES = 32;
     private static final int MAX_FILE_BYTES = 1_024;
     private static final Pattern KEY = Pattern.compile("[\\s\\h\"']*(\\p{XDigit}{" + 2 * BYTES + "})[\\s\\h\"']*");

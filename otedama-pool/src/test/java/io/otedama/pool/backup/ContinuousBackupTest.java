@@ -280,7 +280,7 @@ class ContinuousBackupTest {
         } catch (ConfigurationException e) {
             failure = e;
         }
-        assertThat(failure).hasMessageContaining("out of date").hasMessageContaining("Run restore");
+        assertThat(failure).hasMessageContaining("out of date").hasMessageContaining("`otedama restore`");
     }
 
     @Test

@@ -113,7 +113,7 @@ class BackupCheckTest {
             assertThat(check("pool", backedUp(KEY)).out())
                     .contains("check: ok")
                     .anyMatch(line -> line.matches("check: backup .* records=[1-9]\\d*"));
-            assertRejected(check("empty", backedUp(KEY)), "data: is out of date", "Run restore");
+            assertRejected(check("empty", backedUp(KEY)), "data: is out of date", "`otedama restore`");
             assertRejected(check("pool", backedUp("b2".repeat(32))), "another key");
 
             pool.accounts().put(Account.named("bob")).join();

@@ -1,5 +1,6 @@
 package io.otedama.signer.policy;
 
+import static io.otedama.operation.Operation.SIGNER_STATUS;
 import static io.otedama.signer.policy.RejectedRequestException.require;
 
 import io.otedama.chain.Hex;
@@ -86,7 +87,8 @@ public final class SignerPolicy {
                 .filter(candidate -> candidate.id().equals(id))
                 .findAny()
                 .orElseThrow(() -> new RejectedRequestException(id
-                        + " is not a reward: a confirmed coinbase or payment to an income address since signer init"));
+                        + " is not a reward: a confirmed coinbase or payment to an"
+                        + " income address since the signer was initialised"));
         long total = Amounts.total(amounts);
         require(total <= reward.amount(), "the amounts total " + total + ", but the reward is " + reward.amount());
         return Optional.of(new Event.Divided(reward, amounts));
@@ -114,8 +116,9 @@ public final class SignerPolicy {
                                         + each.payees().size())
                                 .sum()
                         <= MAX_OPEN_ENTRIES,
-                "the open signatures would have more than " + MAX_OPEN_ENTRIES + " inputs and payees; wait for their"
-                        + " confirmations, or spend the open inputs of signer status on the signer's host");
+                "the open signatures would have more than " + MAX_OPEN_ENTRIES
+                        + " inputs and payees; wait for their confirmations, or spend the open inputs that "
+                        + SIGNER_STATUS.command() + " lists on the signer's host");
         Outflow outflow = Outflow.of(all);
         if (outflow.exposure(allowances) > budget) {
             throw refusal(spend, outflow);

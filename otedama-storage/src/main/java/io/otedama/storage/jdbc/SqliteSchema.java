@@ -1,5 +1,7 @@
 package io.otedama.storage.jdbc;
 
+import static io.otedama.operation.Operation.STORE_REBUILD;
+
 import io.otedama.error.StoreException;
 import io.otedama.internal.StoreFailure;
 import java.sql.SQLException;
@@ -99,7 +101,7 @@ enum SqliteSchema {
         boolean needsMigration = needsMigration(sql, file);
         int version = sql.queryInt("PRAGMA user_version");
         if (needsMigration && version == 0) {
-            throw new StoreException(file + " has no tables yet: start the pool, or use `store rebuild`");
+            throw new StoreException(file + " has no tables yet: start the pool, or use " + STORE_REBUILD.command());
         }
 
         for (Map.Entry<String, Integer> view : COMPATIBILITY_VIEWS.entrySet()) {

@@ -1,5 +1,7 @@
 package io.otedama.storage.replica;
 
+import static io.otedama.operation.Operation.REPLICA_JOIN;
+
 import io.otedama.error.JournalException;
 import io.otedama.internal.LittleEndian;
 import io.otedama.spi.JournalCursor;
@@ -130,9 +132,9 @@ final class BatchEntry {
      */
     void requireMatchingRecord(ShareJournal journal, long last) {
         if (last > 0 && !matchesJournal(journal, last)) {
-            throw new JournalException(
-                    "record " + last
-                            + " of this node's journal differs from the cluster's: move the journal away, and run `replica join`");
+            throw new JournalException("record " + last
+                    + " of this node's journal differs from the cluster's: move the journal away, and run "
+                    + REPLICA_JOIN.command());
         }
     }
 

@@ -1,6 +1,12 @@
 package io.otedama.storage.replica;
 
+import static io.otedama.operation.Operation.REPLICA_FOUND;
+import static io.otedama.operation.Operation.REPLICA_JOIN;
+import static io.otedama.operation.Operation.REPLICA_REMOVE;
+import static io.otedama.operation.Operation.REPLICA_TAKE_OVER;
+
 import io.otedama.health.HealthCode;
+import io.otedama.operation.Operation;
 import io.otedama.spi.ComponentHealth;
 import io.otedama.spi.ComponentHealth.Status;
 
@@ -12,8 +18,8 @@ enum ClusterProblem {
     AWAY(
             Status.DOWN,
             HealthCode.CLUSTER_NODE_DOWN,
-            "Start it, and open its port to the other nodes; if it is permanently gone, run `replica"
-                    + " remove NAME`."),
+            "Start it, and open its port to the other nodes; if it is permanently gone, run " + REPLICA_REMOVE.command()
+                    + "."),
     BEHIND(
             Status.DEGRADED,
             HealthCode.CLUSTER_NODE_BEHIND,
@@ -31,29 +37,33 @@ enum ClusterProblem {
     NOT_COPIED(
             Status.DEGRADED,
             HealthCode.CLUSTER_CANNOT_COPY,
-            "Start the node that was the last leader; if it is the leader now, empty this node's data"
-                    + " directory and run `replica join`."),
+            "Start the node that was the last leader; if it is the"
+                    + " leader now, empty this node's data directory and run " + REPLICA_JOIN.command() + "."),
     CANNOT_LEAD(
             Status.DEGRADED,
             HealthCode.CLUSTER_NODE_CANNOT_LEAD,
-            "Run `check` with its settings, and fix what it reports."),
+            "Run " + Operation.CHECK.command() + " with its settings, and fix what it reports."),
     NO_LEADER(
             Status.DEGRADED,
             HealthCode.CLUSTER_NO_LEADER,
-            "Start the nodes that are down, and open their ports to each other. If their majority is lost, run"
-                    + " `replica take-over` on a remaining node."),
+            "Start the nodes that are down, and open their ports to" + " each other. If their majority is lost, run "
+                    + REPLICA_TAKE_OVER.command() + " on a remaining node."),
     WITNESS_LEADS(
             Status.DEGRADED,
             HealthCode.CLUSTER_WITNESS_LEADS,
             "If this persists, start the node that was the last leader."),
     FAILED(Status.DOWN, HealthCode.CLUSTER_NODE_FAILED, "If this persists, free space on its disk and read its log."),
     OLDER(Status.DOWN, HealthCode.CLUSTER_NODE_OUTDATED, "Upgrade Otedama on that node."),
-    REMOVED(Status.DOWN, HealthCode.CLUSTER_NODE_REMOVED, "To rejoin it, run `replica join` on that node."),
+    REMOVED(
+            Status.DOWN,
+            HealthCode.CLUSTER_NODE_REMOVED,
+            "To rejoin it, run " + REPLICA_JOIN.command() + " on that node."),
     OTHER_JOURNAL(
             Status.DOWN,
             HealthCode.CLUSTER_RECORDS_LOST,
-            "Stop the pool before it pays again, and start a new cluster from this node with `replica"
-                    + " found`; or discard these records: move its data directory away, and run `replica join`.");
+            "Stop the pool before it pays again, and start a new cluster from this node with " + REPLICA_FOUND.command()
+                    + "; or discard these records: move its data directory away, and run " + REPLICA_JOIN.command()
+                    + ".");
 
     private final Status status;
     private final HealthCode code;

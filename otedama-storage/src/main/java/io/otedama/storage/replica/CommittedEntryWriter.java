@@ -1,5 +1,7 @@
 package io.otedama.storage.replica;
 
+import static io.otedama.operation.Operation.REPLICA_JOIN;
+
 import io.otedama.error.JournalException;
 import io.otedama.internal.Log;
 import io.otedama.internal.Threads;
@@ -126,7 +128,7 @@ final class CommittedEntryWriter {
         long last = journal.durableSequence();
         if (entry.first() > last + 1) {
             throw new IllegalStateException("the journal of this cluster node lacks records " + (last + 1) + " to "
-                    + (entry.first() - 1) + ": empty it, and run `replica join`");
+                    + (entry.first() - 1) + ": empty it, and run " + REPLICA_JOIN.command());
         }
         entry.readFrom(last + 1, this::requireSupported);
         while (true) {

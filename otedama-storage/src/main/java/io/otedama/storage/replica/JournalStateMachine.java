@@ -1,5 +1,7 @@
 package io.otedama.storage.replica;
 
+import static io.otedama.operation.Operation.REPLICA_TAKE_OVER;
+
 import io.otedama.error.JournalException;
 import io.otedama.internal.Log;
 import io.otedama.internal.Threads;
@@ -307,8 +309,8 @@ final class JournalStateMachine extends BaseStateMachine {
         if (journal.durableSequence() < previousLastSequence) {
             throw new IOException(
                     "its journal lacks records " + (journal.durableSequence() + 1) + " to " + previousLastSequence
-                            + ", and no other cluster node provides them. Start another node first. If none has them,"
-                            + " run `replica take-over`");
+                            + ", and no other cluster node provides them. Start another node first. If none has them, run "
+                            + REPLICA_TAKE_OVER.command());
         }
     }
 

@@ -1,5 +1,8 @@
 package io.otedama.storage.replica;
 
+import static io.otedama.operation.Operation.REPLICA_FOUND;
+import static io.otedama.operation.Operation.REPLICA_JOIN;
+
 import io.otedama.error.PoolException;
 import io.otedama.internal.WholeFile;
 import io.otedama.storage.journal.FileJournal;
@@ -106,8 +109,8 @@ final class ReplicaDirectory {
             throw new PoolException("cluster node " + config.self() + " founds the cluster, so it must be a voter");
         }
         if (start == StartMode.GO_ON && !isMember()) {
-            throw new PoolException(config.directory()
-                    + " has no state of this cluster: run `replica join`, or `replica found` to start a new cluster");
+            throw new PoolException(config.directory() + " has no state of this cluster: run " + REPLICA_JOIN.command()
+                    + ", or " + REPLICA_FOUND.command() + " to start a new cluster");
         }
         if (start != StartMode.GO_ON && isMember()) {
             throw new PoolException(config.directory() + " already belongs to a cluster node: start that node instead");

@@ -1,5 +1,7 @@
 package io.otedama.storage.replica;
 
+import static io.otedama.operation.Operation.REPLICA_STATUS;
+
 import io.otedama.annotation.Internal;
 import io.otedama.error.JournalException;
 import io.otedama.health.HealthCode;
@@ -205,8 +207,8 @@ public final class ReplicatedJournal implements ShareJournal {
                 ? ComponentHealth.down("journal", notLeaderMessage())
                         .dueTo(
                                 HealthCode.CLUSTER_LEADERSHIP_LOST,
-                                "Check with `replica status` that another node is the leader, and see the log for why this"
-                                        + " one stepped down.")
+                                "Check with " + REPLICA_STATUS.command()
+                                        + " that another node is the leader, and see the log for why this one stepped down.")
                 : local.health();
     }
 

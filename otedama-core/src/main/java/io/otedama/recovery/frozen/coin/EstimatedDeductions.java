@@ -1,5 +1,7 @@
 package io.otedama.recovery.frozen.coin;
 
+import static io.otedama.operation.Operation.LEDGER_CORRECT;
+
 import io.otedama.accounting.CoinbaseClaims.Payment;
 import io.otedama.chain.CoinUnit;
 import io.otedama.chain.Hash256;
@@ -57,8 +59,10 @@ final class EstimatedDeductions {
                                 + byBlock.keySet().iterator().next())
                 .dueTo(
                         HealthCode.RESTORE_COINBASES_ESTIMATED,
-                        "Compare the deductions that the log lists with those miners' usual part of a block, and credit what"
-                                + " they are still owed with ledger correct --additional. This report ends after a day.");
+                        "Compare the deductions that the log lists with those miners' usual"
+                                + " part of a block, and credit what they are still owed with "
+                                + LEDGER_CORRECT.command().with("--additional").coin(coin.chain())
+                                + ". This report ends after a day.");
     }
 
     private String format(long amount) {

@@ -1,5 +1,7 @@
 package io.otedama.recovery.frozen.coin;
 
+import static io.otedama.operation.Operation.PAYOUT_PAID;
+
 import io.otedama.accounting.Accounting;
 import io.otedama.accounting.CoinbaseClaims.Payment;
 import io.otedama.accounting.LastJob;
@@ -186,8 +188,8 @@ public final class MissingCoinbases implements AutoCloseable {
                 .dueTo(
                         HealthCode.RESTORE_COINBASES_UNVERIFIED,
                         "Connect a synchronized node that has not pruned those blocks; the check is retried"
-                                + " automatically. Setting a wallet skips the check, so first book what those coinbases"
-                                + " paid with payout paid.");
+                                + " automatically. Setting a wallet skips the check, so first book what those coinbases paid with "
+                                + PAYOUT_PAID.command().coin(coin.chain()) + ".");
         if (!problem.equals(health)) {
             coin.warn(LOG, problem.detail() + ". " + problem.remedy());
         }

@@ -1,5 +1,8 @@
 package io.otedama.recovery.frozen.coin;
 
+import static io.otedama.operation.Operation.LEDGER_CORRECT;
+import static io.otedama.operation.Operation.LEDGER_DEPOSIT;
+
 import io.otedama.accounting.RestoreOffsets;
 import io.otedama.chain.CoinUnit;
 import io.otedama.chain.Network;
@@ -15,9 +18,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class OffsetCredits {
     private static final String COMPONENT = "offset credits";
-    private static final String REMEDY = "Check the accounts that the log names. If a credit was new, and no repeat of"
-            + " one that the backup lacks, credit that amount again with ledger correct --additional. Otherwise this"
-            + " report ends after a day.";
+    private static final String REMEDY = "Check the accounts that the log names. If a credit was new, and no"
+            + " repeat of one that the backup lacks, credit that amount again with "
+            + LEDGER_CORRECT.command().with("--additional") + ". Otherwise this report ends after a day.";
     private static final String REDUCED_CAUSE = "the wallet had paid that money to other miners before a restore";
     private static final Log LOG = Log.of(OffsetCredits.class);
 
@@ -98,9 +101,10 @@ public final class OffsetCredits {
                                 + ", because " + REDUCED_CAUSE)
                 .dueTo(
                         HealthCode.CREDITS_REDUCED,
-                        "First share or assign all that is in pool:unassigned, which may refund them. To have the pool bear"
-                                + " what is left, credit the base units that the log names with ledger correct --additional,"
-                                + " after a ledger deposit if pool:fee is too low. Otherwise this report ends after a day.");
+                        "First share or assign all that is in pool:unassigned, which may refund them. To have"
+                                + " the pool bear what is left, credit the base units that the log names with "
+                                + LEDGER_CORRECT.command().with("--additional") + ", after " + LEDGER_DEPOSIT.command()
+                                + " if pool:fee is too low. Otherwise this report ends after a day.");
     }
 
     private ComponentHealth doubledHealth(Map<String, Long> twice) {
@@ -109,8 +113,9 @@ public final class OffsetCredits {
                         twice.size() + " account(s) may have been credited up to " + formatSum(twice) + " twice")
                 .dueTo(
                         HealthCode.CREDITS_DOUBLED,
-                        "Hold the accounts that the log names. If the additional credit made up for the offset, take it"
-                                + " back with ledger correct. Otherwise this report ends after a day.");
+                        "Hold the accounts that the log names. If the additional"
+                                + " credit made up for the offset, take it back with " + LEDGER_CORRECT.command()
+                                + ". Otherwise this report ends after a day.");
     }
 
     private @Nullable ComponentHealth offsetHealth() {

@@ -1,5 +1,7 @@
 package io.otedama.pool.data.account;
 
+import static io.otedama.operation.Operation.ACCOUNT_LIST;
+
 import io.otedama.OfflineCoin;
 import io.otedama.error.ConfigurationException;
 import io.otedama.gateway.csv.AccountExport;
@@ -21,7 +23,9 @@ final class AccountExportCommand extends LedgerDataCommand {
         requireNoCoin();
         if (isJson()) {
             throw new ConfigurationException(
-                    "--json", "does not apply, because an export is CSV", "Use 'account list --json'");
+                    "--json",
+                    "does not apply, because an export is CSV",
+                    "Use " + suggest(ACCOUNT_LIST.command().with("--json")));
         }
         output().out().print(AccountExport.of(loadLedger(journal).customers().all(), tickers(journal)));
         // A cut-off export would look like a complete one with fewer accounts.

@@ -1,5 +1,7 @@
 package io.otedama.pool.data.account;
 
+import static io.otedama.operation.Operation.ACCOUNT_SET;
+
 import io.otedama.chain.Network;
 import io.otedama.error.ConfigurationException;
 import io.otedama.operator.EditAccountAction;
@@ -29,7 +31,7 @@ final class AccountSetCommand extends AccountWriteCommand {
     protected OperatorAction<PutAccountsAction.Report> action(Network chain) {
         if (options.isEmpty()) {
             throw new ConfigurationException(
-                    "account set",
+                    String.join(" ", ACCOUNT_SET.commandWords()),
                     "has nothing to change",
                     "Give --fee, --pay-to, --threshold, --schedule, --held or --closed");
         }

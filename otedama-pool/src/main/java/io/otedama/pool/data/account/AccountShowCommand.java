@@ -1,5 +1,7 @@
 package io.otedama.pool.data.account;
 
+import static io.otedama.operation.Operation.ACCOUNT_LIST;
+
 import io.otedama.OfflineLedger;
 import io.otedama.account.RegisteredAccount;
 import io.otedama.chain.CoinUnit;
@@ -26,7 +28,9 @@ final class AccountShowCommand extends LedgerDataCommand {
         RegisteredAccount account = ledger.customers().find(canonicalAccount(ledger, name));
         if (account == null) {
             return fail(
-                    ExitCode.FAILURE, "there is no account '" + name + "'. 'account list' shows the registered ones");
+                    ExitCode.FAILURE,
+                    "there is no account '" + name + "'. " + suggest(ACCOUNT_LIST.command())
+                            + " shows the registered ones");
         }
         long now = PoolClock.system().epochMillis();
         AccountBalance balance = AccountBalance.of(account, ledger, now);

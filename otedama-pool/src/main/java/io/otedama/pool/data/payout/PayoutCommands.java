@@ -1,5 +1,7 @@
 package io.otedama.pool.data.payout;
 
+import static io.otedama.operation.Operation.PAYOUT_RELEASE;
+
 import io.otedama.chain.CoinUnit;
 import io.otedama.chain.Hash256;
 import io.otedama.chain.Network;
@@ -107,7 +109,7 @@ public final class PayoutCommands extends CommandGroup {
                                 + CoinUnit.of(chain).format(p.output().amount())));
             } else {
                 output().printMessage("not everything is paid: " + status.reason()
-                        + (run.isHeldByOperator() ? ". End the hold with payout release" : ""));
+                        + (run.isHeldByOperator() ? ". End the hold with " + suggest(PAYOUT_RELEASE.command()) : ""));
             }
             return paid ? ExitCode.OK : ExitCode.FAILURE;
         }

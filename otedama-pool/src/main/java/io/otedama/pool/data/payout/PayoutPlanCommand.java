@@ -1,5 +1,8 @@
 package io.otedama.pool.data.payout;
 
+import static io.otedama.operation.Operation.LEDGER_RECONCILE;
+import static io.otedama.operation.Operation.PAYOUT_STATUS;
+
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyOrder;
 import io.otedama.OfflineCoin;
@@ -44,9 +47,9 @@ public final class PayoutPlanCommand extends LedgerDataCommand {
         }
         awaitBackup(journal, ledger.sequence());
         if (ledger.hasOpenRestore()) {
-            output().printMessage(
-                            "the ledger is an old copy, so this plan may list balances that you have already paid."
-                                    + " Finish the restore with 'ledger reconcile' before you pay from it");
+            output().printMessage("the ledger is an old copy, so this plan may list balances"
+                    + " that you have already paid. Finish the restore with " + suggest(LEDGER_RECONCILE.command())
+                    + " before you pay from it");
         }
         Network chain = coin().network(ledger).orElse(null);
         PaymentPolicy policy = chain == null ? options.policy() : options.policy(location(), coin(), chain);
@@ -54,7 +57,7 @@ public final class PayoutPlanCommand extends LedgerDataCommand {
         long rejectedSinceMillis = now - PaymentPlanner.REFUSED_REST.toMillis();
         PayoutPlan plan = chain == null
                 ? new PayoutPlan(List.of(), List.of())
-                : new PaymentPlanner(policy, chain).plan(ledger.payables(rejectedSinceMillis), now);
+                : new PaymentPlanner(policy, chain).plan(ledger.payables(rejectedSinceMillis, chain), now);
         List<Row> rows = rows(plan);
         if (isJson()) {
             output().json(new Report(
@@ -82,7 +85,8 @@ public final class PayoutPlanCommand extends LedgerDataCommand {
                 .mapToLong(PayoutStatusCommand::debited)
                 .sum();
         if (pending > 0) {
-            output().note("not listed: " + coinUnit.format(pending) + " in pending payments, see payout status");
+            output().note("not listed: " + coinUnit.format(pending) + " in pending payments, see "
+                    + suggest(PAYOUT_STATUS.command()));
         }
         return ExitCode.OK;
     }

@@ -1,5 +1,7 @@
 package io.otedama.pool.data.simulate;
 
+import static io.otedama.operation.Operation.LEDGER_VERIFY;
+
 import io.otedama.error.ConfigurationException;
 import io.otedama.error.JournalException;
 import io.otedama.error.PoolException;
@@ -171,8 +173,8 @@ public final class SimulateCommand extends DirectoryCommand implements ReadingCo
             ReplayReport report = PayoutReplay.run(journal, snapshots, schemes, start, end, progress(journal));
             return new Result(report, ReplayDocument.of(report));
         } catch (IllegalStateException | IllegalArgumentException | ArithmeticException e) {
-            throw new JournalException(
-                    "the recorded ledger cannot be recomputed: " + e.getMessage() + ". Check it with ledger verify");
+            throw new JournalException("the recorded ledger cannot be recomputed: " + e.getMessage()
+                    + ". Check it with " + suggest(LEDGER_VERIFY.command()));
         }
     }
 

@@ -1,5 +1,8 @@
 package io.otedama.pool.signer.command;
 
+import static io.otedama.operation.Operation.SIGNER_INIT;
+import static io.otedama.operation.Operation.SIGNER_RUN;
+
 import io.otedama.chain.Network;
 import io.otedama.error.ConfigurationException;
 import io.otedama.pool.console.ExitCode;
@@ -46,7 +49,7 @@ abstract class SignerCommand extends PoolCommand {
                 .orElseThrow(() -> new ConfigurationException(
                         "chains",
                         "does not define " + name + ", the chain of " + settings.data(),
-                        "Name the chain definition file that `signer init` had"));
+                        "Name the chain definition file that " + SIGNER_INIT.mention() + " had"));
     }
 
     /** Returns the signer's key. A missing one is created, which is how an operator revokes a stolen key. */
@@ -64,7 +67,7 @@ abstract class SignerCommand extends PoolCommand {
             throw new ConfigurationException(
                     "data",
                     e.problems().get(0).problem(),
-                    "Correct that, or delete the file: `signer run` then creates a new key");
+                    "Correct that, or delete the file: " + SIGNER_RUN.command() + " then creates a new key");
         }
     }
 }

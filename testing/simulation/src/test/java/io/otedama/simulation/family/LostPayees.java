@@ -28,7 +28,7 @@ import java.util.regex.Pattern;
  * the miners what they have received, and records it manually.
  */
 final class LostPayees implements Feature {
-    private static final Pattern BOOKING = Pattern.compile("(?:`payout paid|starting with) ([0-9a-f]{64})");
+    private static final Pattern BOOKING = Pattern.compile("(?:`otedama payout paid|starting with) ([0-9a-f]{64})");
 
     private final FamilyCoin coin;
     private final Map<String, Long> unbookable = new HashMap<>();

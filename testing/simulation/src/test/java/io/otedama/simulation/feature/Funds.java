@@ -113,7 +113,8 @@ public final class Funds implements Feature {
                     .isTrue();
         } catch (AssertionError e) {
             assertThat(e)
-                    .hasMessageContaining(world.choices().isChosen("ownStorage") ? "Call restore()" : "Run restore");
+                    .hasMessageContaining(
+                            world.choices().isChosen("ownStorage") ? "Call restore()" : "`otedama restore`");
         }
         world.host().stop();
     }

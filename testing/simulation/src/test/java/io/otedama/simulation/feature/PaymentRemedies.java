@@ -90,9 +90,9 @@ public final class PaymentRemedies implements Feature {
     }
 
     private void reverseLostBlocks(Issue issue) {
-        matches(HASH, issue).forEach(match -> {
-            world.note("the operator reverses block " + match.group());
-            Reversal reversal = new Reversal(Hash256.ofDisplay(match.group()), "reorganisation");
+        matches(HASH, issue).map(MatchResult::group).distinct().forEach(block -> {
+            world.note("the operator reverses block " + block);
+            Reversal reversal = new Reversal(Hash256.ofDisplay(block), "reorganisation");
             world.operator().attempt(() -> coin(issue).treasury().reverse(reversal));
         });
     }

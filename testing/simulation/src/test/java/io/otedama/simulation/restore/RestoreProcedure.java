@@ -16,7 +16,7 @@ import java.util.regex.Pattern;
 
 /** What the operator does when health asks for {@code ledger reconcile}. */
 public final class RestoreProcedure implements Feature {
-    private static final Pattern CANCEL = Pattern.compile("Run `payout cancel (\\d+)`");
+    private static final Pattern CANCEL = Pattern.compile("Run `otedama payout cancel (\\d+)");
 
     private World world;
 

@@ -90,7 +90,7 @@ final class SignerHost implements AutoCloseable {
             isInitialised = true;
             earlierSends = coin.sendsOfWallet().keySet();
         } catch (PoolException e) {
-            if (!e.getMessage().contains("Run signer init when it has confirmed")) {
+            if (!e.getMessage().contains("Run `otedama signer init` when it has confirmed")) {
                 throw e;
             }
         }

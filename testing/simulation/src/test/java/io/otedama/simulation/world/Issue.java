@@ -25,6 +25,11 @@ public record Issue(String component, String code, Map<String, String> facts, St
     /** A component that names a cause speaks for its subcomponents, as it does on the dashboard. */
     private static void collect(String path, ComponentHealth health, List<Issue> issues) {
         boolean isUp = health.status() == ComponentHealth.Status.UP;
+        // Only an issue of the regions may concern every coin.
+        if ((health.remedy() + health.detail()).contains("--coin COIN")
+                && !health.code().matches("(REGION|MAIN_POOL)_.*")) {
+            throw new AssertionError("a command does not name its coin: " + health);
+        }
         int before = issues.size();
         if (isUp || health.cause().isEmpty()) {
             health.parts().forEach(part -> collect(path + "/" + part.component(), part, issues));
