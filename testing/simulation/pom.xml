@@ -16,7 +16,6 @@
     <maven.javadoc.skip>true</maven.javadoc.skip>
     <maven.source.skip>true</maven.source.skip>
     <cyclonedx.skip>true</cyclonedx.skip>
-    <test.forks>1</test.forks>
     <test.jvm.args>-Dsun.net.httpserver.nodelay=true</test.jvm.args>
   </properties>
 
