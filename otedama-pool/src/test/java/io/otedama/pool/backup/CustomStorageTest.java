@@ -78,6 +78,11 @@ class CustomStorageTest {
         return pool.use(Otedama.builder()).size("small").data(directory.resolve("original"));
     }
 
+    /** A restored copy waits for its original's upload interval before it starts; see {@link WriterWatch}. */
+    private OtedamaBuilder backedUpOriginal() {
+        return original().backup(target).backup(b -> b.interval(Duration.ofSeconds(1)));
+    }
+
     private OtedamaBuilder builder(String data) {
         return withoutData().payout(PAYOUT).data(directory.resolve(data));
     }
@@ -162,7 +167,7 @@ class CustomStorageTest {
 
     @Test
     void backupMovesALedgerBetweenBothKindsOfJournal() throws IOException {
-        original().backup(target);
+        backedUpOriginal();
         mine();
         Balance paid = payAndStop();
         try (FileJournal other = journal("other")) {
@@ -190,7 +195,7 @@ class CustomStorageTest {
 
     @Test
     void mirrorThatIsDamagedOrForeignIsRebuilt() throws IOException {
-        original().journal(journal("original")).backup(target);
+        backedUpOriginal().journal(journal("original"));
         mine();
         Balance paid = payAndStop();
         Path mirror = directory.resolve("original/custom-journal/copy");
@@ -236,7 +241,7 @@ class CustomStorageTest {
     void restoreDestroysNothingAndAcceptsAnIntactJournal() {
         assertRejected(builder("new")::restore, "backup", "missing");
         assertRejected(builder("new").backup(target)::restore, "backup.to", "no backup");
-        original().journal(journal("original")).backup(target);
+        backedUpOriginal().journal(journal("original"));
         mine();
         Balance paid = payAndStop();
         builder("foreign").journal(journal("foreign")).start().close();
@@ -254,7 +259,7 @@ class CustomStorageTest {
 
     @Test
     void restoreFollowsARejectedStartAndResumesAfterAFailure() {
-        original().journal(journal("original")).backup(target);
+        backedUpOriginal().journal(journal("original"));
         mine();
         Balance paid = payAndStop();
         assertRejected(builder("new").journal(journal("new")).backup(target)::start, "data", "out of date");
@@ -269,7 +274,7 @@ class CustomStorageTest {
 
     @Test
     void restoreCanBeRepeatedOnAJournalThatFailedWithinABatch() {
-        original().backup(target);
+        backedUpOriginal();
         mine();
         Balance paid = payAndStop();
         FaultyJournal journal = new FaultyJournal();
@@ -305,7 +310,7 @@ class CustomStorageTest {
     @Test
     void emptyDirectoryBesideAnIntactJournalCannotReplaceTheBackedUpKeys() {
         FaultyJournal journal = new FaultyJournal();
-        original().journal(journal).backup(target).sv2("127.0.0.1:0");
+        backedUpOriginal().journal(journal).sv2("127.0.0.1:0");
         mine();
         var key = pool.instance(Otedama.class).sv2PublicKey();
         payAndStop();
