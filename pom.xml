@@ -127,8 +127,10 @@
     <tags.excluded.integration>${tags.excluded}</tags.excluded.integration>
     <!-- forked test JVMs per module; many tests spend their time waiting for a daemon or a timeout -->
     <test.forks>2</test.forks>
-    <!-- unit tests do not wait, and other modules build in parallel, so a second fork would only add warm-up time -->
+    <!-- while other modules build in parallel, a second fork would only add warm-up time -->
     <test.unit.forks>1</test.unit.forks>
+    <!-- the order of the integration tests; if a long class comes last, its JVM works alone at the end -->
+    <test.order>reversealphabetical</test.order>
     <!-- test output goes to target/…-reports/CLASS-output.txt, so that failures stand out in the build log -->
     <test.output.file>true</test.output.file>
     <!-- replaces ~/.cache, where JNA unpacks its native library -->
@@ -709,8 +711,7 @@
           <additionalClasspathElements>
             <additionalClasspathElement>${test.settings}</additionalClasspathElement>
           </additionalClasspathElements>
-          <!-- the longest tests of the pool come early, so that no JVM works alone at the end -->
-          <runOrder>reversealphabetical</runOrder>
+          <runOrder>${test.order}</runOrder>
           <trimStackTrace>false</trimStackTrace>
           <redirectTestOutputToFile>${test.output.file}</redirectTestOutputToFile>
           <!-- results come over a loopback socket, so output from a test or a library cannot corrupt them -->
@@ -827,7 +828,8 @@
             <executions>
               <execution>
                 <!-- Leaves the tests of these modules to the profile ci, unless the command selects modules or tests.
-                     Tags cannot do that: users copy the samples, which therefore know neither our tags nor this POM. -->
+                     Tags cannot do that: users copy the samples, which therefore know neither our tags nor this POM.
+                     A release leaves the standalone samples to ReleaseCheck, which runs the same tests on its jars. -->
                 <id>leave-samples-to-ci</id>
                 <inherited>false</inherited>
                 <goals>
@@ -836,10 +838,12 @@
                 <configuration>
                   <source>
                     belowCi = "${tags.excluded.unit}".contains("${tags.ci}") @and "${tags.excluded.integration}".contains("${tags.ci}");
-                    if (belowCi @and session.getRequest().getSelectedProjects().isEmpty()) {
+                    releases = session.getGoals().contains("deploy") @and session.getRequest().getActiveProfiles().contains("release");
+                    if (session.getRequest().getSelectedProjects().isEmpty()) {
                       for (module : session.getProjects()) {
                         path = project.getBasedir().toURI().relativize(module.getBasedir().toURI()).getPath();
-                        if (path.matches("examples/.+|release/spring-boot-oldest/|benchmarks/")) {
+                        if ((belowCi @and path.matches("examples/.+|release/spring-boot-oldest/|benchmarks/"))
+                            || (releases @and module.getGroupId().equals("io.otedama.examples"))) {
                           module.getProperties().setProperty("skipTests", "true");
                           module.getProperties().setProperty("skipITs", "true");
                         }

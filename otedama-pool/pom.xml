@@ -11,9 +11,11 @@
   <description>The complete pool, assembled from settings, and its command line.</description>
 
   <properties>
-    <!-- most of these tests wait for processes that they started -->
-    <test.forks>4</test.forks>
-    <test.unit.forks>2</test.unit.forks>
+    <!-- this module builds alone, and most of its tests wait for a process or for the timers of a pool -->
+    <test.forks>5</test.forks>
+    <test.unit.forks>4</test.unit.forks>
+    <!-- BackupOnS3IT waits for minutes, so it must start early -->
+    <test.order>alphabetical</test.order>
     <!-- the JDK's HTTP server reads this once per JVM; without it every response of a test node waits 40 ms -->
     <test.jvm.args>-Dsun.net.httpserver.nodelay=true</test.jvm.args>
   </properties>
