@@ -179,6 +179,7 @@ class ModuleArchitectureTest {
                                 "io.otedama.error",
                                 "io.otedama.internal",
                                 "io.otedama.node.rpc",
+                                "io.otedama.operation",
                                 "io.otedama.spi")))
                 .check(CLASSES);
         noClasses()

@@ -1,5 +1,7 @@
 package io.otedama.watch.outcome;
 
+import static io.otedama.operation.Operation.LEDGER_WITHDRAW;
+
 import io.otedama.funds.FundsReading;
 import io.otedama.funds.Liabilities;
 import java.util.Map;
@@ -67,12 +69,13 @@ final class FundsGap {
                 + reading.unspendable().entrySet().stream()
                         .map(coins -> "; " + coin.format(coins.getValue()) + " is " + coins.getKey())
                         .collect(Collectors.joining());
-        return new Finding(
-                Finding.total(reading.unspendable()) >= gap ? Problem.UNSPENDABLE : problem,
-                detail,
-                gap,
-                Map.of(),
-                true);
+        Problem found = Finding.total(reading.unspendable()) >= gap ? Problem.UNSPENDABLE : problem;
+        // Only the operator knows how much of an outflow was settled coins.
+        if (found == Problem.OUTFLOW_UNBOOKED && reading.liabilities().settled() == 0) {
+            detail += ". To book it: "
+                    + LEDGER_WITHDRAW.command().with("--amount", gap).coin(coin.chain());
+        }
+        return new Finding(found, detail, gap, Map.of(), true);
     }
 
     private String describeDebts(Liabilities owed, long shortfall) {
