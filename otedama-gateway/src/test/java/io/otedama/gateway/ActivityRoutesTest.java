@@ -100,12 +100,12 @@ class ActivityRoutesTest {
 
         assertThat(lines("?search=NIGHT", "source", "actor", "action", "outcome"))
                 .containsExactly(
-                        "KEY|night shift|Deletes a key|DONE",
-                        "KEY|night shift|Deletes a key|FAILED",
-                        "KEY|night shift|Revokes a token|FAILED",
-                        "TOKEN|night shift|Pauses payouts|DONE",
-                        "KEY|night shift|Creates a token|DONE",
-                        "KEY|first admin key|Creates an API key|DONE");
+                        "KEY|night shift|Delete an API key|DONE",
+                        "KEY|night shift|Delete an API key|FAILED",
+                        "KEY|night shift|Revoke a token|FAILED",
+                        "TOKEN|night shift|Pause payouts|DONE",
+                        "KEY|night shift|Create a token|DONE",
+                        "KEY|first admin key|Create an API key|DONE");
         assertThat(stored())
                 .doesNotContain(secret.substring(secret.length() - 12), token.substring(token.length() - 12));
     }
@@ -195,9 +195,7 @@ class ActivityRoutesTest {
 
         rig.admin("PUT", ADMIN + "accounts/carol", "{\"version\":0,\"dryRun\":false}");
         rig.admin("POST", ADMIN + "payout/raise", "{\"payment\":7}");
-        assertThat(lines("", "action", "outcome"))
-                .containsExactly(
-                        "Bumps the fee of an unconfirmed payment (RBF)|FAILED", "Creates or changes an account|DONE");
+        assertThat(lines("", "action", "outcome")).containsExactly("Bump a fee|FAILED", "Save an account|DONE");
         assertThat(lines("?outcome=FAILED", "note")).singleElement().asString().contains("no open payment 7");
     }
 

@@ -127,12 +127,12 @@ class ApprovalAndActivityIT extends BrowserSession {
         DashboardDialog.open(page, "hold").type(Map.of("reason", "audit")).finish();
 
         page.openTab("activity");
-        page.awaitText("main", "Pauses payouts");
+        page.awaitText("main", "Pause payouts");
         assertThat(page.column("Change"))
                 .hasSize(6)
                 .element(1)
                 .asString()
-                .contains("Approves a previewed payout", "49.50100000 BTC to 2 payees");
+                .contains("Approve a previewed payout", "49.50100000 BTC to 2 payees");
         checkAtBothWidths("activity");
 
         page.type("main [name=search]", "203.0.113");

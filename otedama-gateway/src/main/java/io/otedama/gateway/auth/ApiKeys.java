@@ -25,9 +25,6 @@ public final class ApiKeys {
     /** The maximum number of keys. */
     public static final int MAX_KEYS = 1_000;
 
-    /** The maximum length of a key's name. */
-    public static final int MAX_NAME_CHARS = 100;
-
     private static final int ID_BYTES = 6;
     private static final int SECRET_BYTES = 32;
 

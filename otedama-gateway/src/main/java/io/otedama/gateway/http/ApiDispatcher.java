@@ -184,7 +184,8 @@ final class ApiDispatcher {
             query.computeIfPresent(
                     "account", (n, spelling) -> apiContext.access().canonicalName(spelling));
             Reply reply = route.handler()
-                    .handle(new ApiRequest(path, query, json, caller, clientRequest.access, apiContext.coins()));
+                    .handle(new ApiRequest(
+                            path, query, json, route.bodySchema(), caller, clientRequest.access, apiContext.coins()));
             // An owner's request may have contact details. The activity log has what it changed in the account.
             if (!route.isRead() && route.permission() != Permission.OWNER) {
                 audit(clientRequest.request, json, caller, reply);

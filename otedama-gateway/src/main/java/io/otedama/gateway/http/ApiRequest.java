@@ -12,15 +12,12 @@ import io.otedama.gateway.view.Page;
 import io.otedama.internal.Calls;
 import io.otedama.spi.PoolQuery;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Base64;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BiFunction;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
@@ -32,12 +29,14 @@ import org.jspecify.annotations.Nullable;
  * @param path the decoded path parameters
  * @param query the decoded query parameters
  * @param body a JSON object; null if the route takes no body
+ * @param bodySchema the name of the body's schema
  * @param coins the pool's coins, one of which the query may select
  */
 public record ApiRequest(
         Map<String, String> path,
         Map<String, String> query,
         @Nullable JsonNode body,
+        String bodySchema,
         Caller caller,
         AccessRule access,
         CoinList coins) {
@@ -195,75 +194,26 @@ public record ApiRequest(
         }
     }
 
-    /** Returns a required string field of the body. */
-    public String bodyText(String name, int maxChars) {
-        return optionalBodyText(name, maxChars).orElseThrow(() -> badRequest("the body needs a string '" + name + "'"));
+    /** Returns the body as a record that has a component for each field of its schema, apart from {@code dryRun}. */
+    public <T extends Record> T bodyAs(Class<T> type) {
+        return BodyBinder.bind(Objects.requireNonNull(body), Schemas.named(bodySchema), type);
     }
 
-    /** Returns a decimal field of the body as text. Clients send it either as a string or as a number. */
-    public String bodyDecimal(String name, int maxChars) {
-        JsonNode node = node(name);
-        return node != null && node.isNumber() ? node.asText() : bodyText(name, maxChars);
+    /** Returns whether the body asks only for a preview. */
+    public boolean isDryRun() {
+        if (body instanceof ObjectNode fields && fields.has(ApiRoute.DRY_RUN)) {
+            BodyShape.checkField("", fields, ApiRoute.DRY_RUN, Schemas.named(bodySchema));
+            return fields.get(ApiRoute.DRY_RUN).booleanValue();
+        }
+        return false;
     }
 
-    public Optional<String> optionalBodyText(String name, int maxChars) {
-        Predicate<String> fits = text -> !text.isEmpty() && text.length() <= maxChars;
-        String expected = "a string of 1 to " + maxChars + " characters";
-        return field(name, expected, node -> node.isTextual() && fits.test(node.textValue()))
-                .map(JsonNode::textValue);
-    }
-
-    public Optional<Long> bodyNumber(String name) {
-        return field(name, "a whole number", node -> node.isIntegralNumber() && node.canConvertToLong())
-                .map(JsonNode::longValue);
-    }
-
-    /** Returns the body's {@code seconds} field as a duration. */
-    public Duration bodySeconds(Duration max) {
-        long seconds = bodyNumber("seconds").orElse(0L);
+    /** Returns the value of a body's {@code seconds} field as a duration. */
+    public static Duration seconds(long seconds, Duration max) {
         if (seconds < 1 || seconds > max.toSeconds()) {
             throw badRequest("'seconds' must be 1 to " + max.toSeconds());
         }
         return Duration.ofSeconds(seconds);
-    }
-
-    /** Returns a boolean field of the body, or false if it is absent. */
-    public boolean bodyFlag(String name) {
-        return field(name, "true or false", JsonNode::isBoolean)
-                .map(JsonNode::booleanValue)
-                .orElse(false);
-    }
-
-    /** Returns a required body field that is a list of strings. */
-    public List<String> bodyTexts(String name, int maxTexts) {
-        JsonNode node = node(name);
-        if (node == null || !node.isArray() || node.size() > maxTexts) {
-            throw badRequest("the body needs a list '" + name + "' of at most " + maxTexts + " strings");
-        }
-        List<String> texts = new ArrayList<>();
-        for (JsonNode item : node) {
-            if (!item.isTextual()) {
-                throw badRequest("'" + name + "' must be a list of strings");
-            }
-            texts.add(item.textValue());
-        }
-        return texts;
-    }
-
-    /** Returns a required object of the body that maps names to whole numbers, in the order given. */
-    public Map<String, Long> bodyAmounts(String name) {
-        String expected = "an object of names and whole numbers";
-        JsonNode object = field(name, expected, JsonNode::isObject)
-                .orElseThrow(() -> badRequest("the body needs '" + name + "', " + expected));
-        Map<String, Long> amounts = new LinkedHashMap<>();
-        for (Map.Entry<String, JsonNode> entry : object.properties()) {
-            JsonNode amount = entry.getValue();
-            if (!amount.isIntegralNumber() || !amount.canConvertToLong()) {
-                throw badRequest("'" + name + "' must be " + expected);
-            }
-            amounts.put(entry.getKey(), amount.longValue());
-        }
-        return amounts;
     }
 
     /** Returns the uploaded file, and removes it from the body, which is logged afterwards. */
@@ -280,23 +230,6 @@ public record ApiRequest(
             throw new ProblemException(ProblemType.BODY_TOO_LARGE, Uploads.TOO_LARGE);
         }
         return content;
-    }
-
-    public boolean hasBodyField(String name) {
-        return node(name) != null;
-    }
-
-    /** Returns a body field, or empty if it is absent. A value of the wrong type is rejected. */
-    private Optional<JsonNode> field(String name, String expected, Predicate<JsonNode> isValid) {
-        JsonNode node = node(name);
-        if (node != null && !isValid.test(node)) {
-            throw ProblemException.invalid(name, "'" + name + "' must be " + expected);
-        }
-        return Optional.ofNullable(node);
-    }
-
-    private @Nullable JsonNode node(String name) {
-        return body == null ? null : body.get(name);
     }
 
     /** Creates a 400 Bad Request error. */

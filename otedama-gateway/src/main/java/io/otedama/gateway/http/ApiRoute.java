@@ -1,12 +1,14 @@
 package io.otedama.gateway.http;
 
 import io.otedama.gateway.view.Page;
+import io.otedama.operation.Operation;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One operation of the API. Its declaration drives the router, the validation of requests and the {@link OpenApi} document.
@@ -21,6 +23,9 @@ public final class ApiRoute {
 
     /** The body field with the edits of a reconciliation sheet, which cannot be split among several requests. */
     public static final String EDITS = "edits";
+
+    /** The body field that turns a change into its preview. */
+    public static final String DRY_RUN = "dryRun";
 
     private static final Pattern PARAMETER = Pattern.compile("\\{([a-zA-Z]+)}");
 
@@ -37,6 +42,7 @@ public final class ApiRoute {
     private final String path;
     private Permission permission;
     private Handler handler;
+    private @Nullable Operation operation;
     private String summary = "";
     private String operationId = "";
     private boolean isDeprecated;
@@ -55,6 +61,7 @@ public final class ApiRoute {
 
     private ApiRoute with(Consumer<ApiRoute> change) {
         ApiRoute copy = new ApiRoute(method, path, permission, handler);
+        copy.operation = operation;
         copy.summary = summary;
         copy.operationId = operationId;
         copy.isDeprecated = isDeprecated;
@@ -86,22 +93,18 @@ public final class ApiRoute {
         return new ApiRoute("GET", path, permission, handler);
     }
 
-    /** Creates a POST route that requires {@code admin:write}. */
-    public static ApiRoute post(String path, Handler handler) {
-        return new ApiRoute("POST", path, Permission.ADMIN_WRITE, handler);
+    /** Creates the route of an operation, which requires {@code admin:write}. */
+    public static ApiRoute of(Operation operation, Handler handler) {
+        Operation.Route route = operation.route().orElseThrow();
+        return new ApiRoute(route.method(), route.path(), Permission.ADMIN_WRITE, handler)
+                .with(copy -> copy.operation = operation);
     }
 
-    /** Creates a PUT route that requires {@code admin:write}. */
-    public static ApiRoute put(String path, Handler handler) {
-        return new ApiRoute("PUT", path, Permission.ADMIN_WRITE, handler);
+    /** Creates a route with which the owner of an account changes it. */
+    public static ApiRoute ofOwner(String method, String path, Handler handler) {
+        return new ApiRoute(method, path, Permission.OWNER, handler);
     }
 
-    /** Creates a DELETE route that requires {@code admin:write}. */
-    public static ApiRoute delete(String path, Handler handler) {
-        return new ApiRoute("DELETE", path, Permission.ADMIN_WRITE, handler);
-    }
-
-    /** Says what the route does. The first sentence also names a change in the activity log. */
     public ApiRoute withSummary(String text) {
         return with(copy -> copy.summary = text);
     }
@@ -168,6 +171,11 @@ public final class ApiRoute {
         return path;
     }
 
+    /** Returns empty for a read and for an owner's route. */
+    public Optional<Operation> operation() {
+        return Optional.ofNullable(operation);
+    }
+
     public Permission permission() {
         return permission;
     }
@@ -232,7 +240,7 @@ public final class ApiRoute {
 
     /** Returns the fields that its JSON body may have; empty if it takes no body. */
     public List<String> keys() {
-        return takesBody() ? Schemas.fieldsOf(bodySchema) : List.of();
+        return takesBody() ? Schemas.fieldsOf(Schemas.named(bodySchema)) : List.of();
     }
 
     /** Returns whether the route accepts the {@code coin} parameter. */

@@ -1,6 +1,8 @@
 package io.otedama.gateway.http;
 
+import io.otedama.error.ConfigurationException;
 import java.util.List;
+import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
@@ -34,6 +36,19 @@ public final class ProblemException extends RuntimeException {
                 detail,
                 0,
                 List.of(new FieldError(field, detail.replaceFirst("^'" + Pattern.quote(field) + "' ", ""))));
+    }
+
+    /** Like {@link #invalid(List)}, with the fields that the keys of a rejection stand for. */
+    public static ProblemException invalid(ConfigurationException rejection, UnaryOperator<String> fieldOfKey) {
+        return invalid(rejection.problems().stream()
+                .map(problem ->
+                        new FieldError(fieldOfKey.apply(problem.key()), problem.problem() + ". " + problem.remedy()))
+                .toList());
+    }
+
+    /** Creates a 400 Bad Request error about one field, from a problem such as "is listed twice". */
+    public static ProblemException ofField(String path, String problem) {
+        return invalid(List.of(new FieldError(path, problem)));
     }
 
     /** Creates a 409 Conflict error that another value of one field would avoid. */

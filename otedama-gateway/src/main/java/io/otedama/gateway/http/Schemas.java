@@ -36,13 +36,19 @@ final class Schemas {
         return Map.of("$ref", "#/components/schemas/" + name);
     }
 
-    static List<String> fieldsOf(String name) {
-        return named(name).path("properties").properties().stream()
+    static List<String> fieldsOf(JsonNode schema) {
+        return schema.path("properties").properties().stream()
                 .map(Map.Entry::getKey)
                 .toList();
     }
 
-    private static JsonNode named(String name) {
+    /** Returns the schema that this one refers to, or else this one. */
+    static JsonNode resolve(JsonNode schema) {
+        String reference = schema.path("$ref").asText();
+        return reference.isEmpty() ? schema : named(reference.substring(reference.lastIndexOf('/') + 1));
+    }
+
+    static JsonNode named(String name) {
         return Objects.requireNonNull(BY_NAME.get(name), () -> "No file in openapi/ has the schema " + name);
     }
 }

@@ -4,7 +4,6 @@ import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.otedama.Accounts;
 import io.otedama.account.Account;
 import io.otedama.account.RegisteredAccount;
-import io.otedama.error.ConfigProblem;
 import io.otedama.error.ConfigurationException;
 import io.otedama.error.StaleVersionException;
 import io.otedama.gateway.auth.Scope;
@@ -15,12 +14,12 @@ import io.otedama.gateway.http.ApiRoute;
 import io.otedama.gateway.http.Parameter;
 import io.otedama.gateway.http.Permission;
 import io.otedama.gateway.http.ProblemException;
-import io.otedama.gateway.http.ProblemException.FieldError;
 import io.otedama.gateway.http.ProblemType;
 import io.otedama.gateway.http.Reply;
 import io.otedama.gateway.http.Response;
 import io.otedama.gateway.view.AccountView;
 import io.otedama.gateway.view.PoolSource;
+import io.otedama.operation.Operation;
 import io.otedama.operator.AccountOutcome;
 import io.otedama.operator.ImportAccountsAction;
 import io.otedama.operator.LinkKind;
@@ -60,7 +59,7 @@ public final class AccountRoutes {
                         .withSummary("The account that a watcher link or a credential with the scope miner reads.")
                         .returning("Watched", "The account that the credential reads.")
                         .failingWith(404),
-                ApiRoute.put(ACCOUNT, this::put)
+                ApiRoute.of(Operation.ACCOUNT_SET, this::put)
                         .requiring(Permission.ACCOUNTS_WRITE)
                         .withSummary("Creates or changes an account, or previews that. Needs accounts:write. Responds "
                                 + "with 409 to a stale version (stale-version) and to a name that needs adopt "
@@ -69,20 +68,20 @@ public final class AccountRoutes {
                         .withParameters(name)
                         .withBody("AccountChange")
                         .returning("StoredAccount", "The account after the change."),
-                ApiRoute.post(ACCOUNT + "/watcher", this::newWatcher)
+                ApiRoute.of(Operation.ACCOUNT_WATCHER, this::newWatcher)
                         .requiring(Permission.ACCOUNTS_WRITE)
                         .withSummary("Creates a watcher link and revokes the previous one. Needs accounts:write.")
                         .withOperationId("postAdminAccountWatcher")
                         .withParameters(name)
                         .returning(Response.json(
                                 201, "WatcherLink", "A new watcher link. Its secret is shown only once.")),
-                ApiRoute.delete(ACCOUNT + "/watcher", this::revokeWatcher)
+                ApiRoute.of(Operation.ACCOUNT_WATCHER_REVOKE, this::revokeWatcher)
                         .requiring(Permission.ACCOUNTS_WRITE)
                         .withSummary("Revokes the watcher link. Needs accounts:write.")
                         .withOperationId("deleteAdminAccountWatcher")
                         .withParameters(name)
                         .returning(Response.NO_CONTENT),
-                ApiRoute.post(ACCOUNT + "/settle", this::settle)
+                ApiRoute.of(Operation.ACCOUNT_SETTLE, this::settle)
                         .withSummary("Records that the application has credited the customer in its own ledger, or "
                                 + "previews that.")
                         .withOperationId("postAdminAccountSettle")
@@ -91,14 +90,14 @@ public final class AccountRoutes {
                         .withBody("NewSettlement")
                         .returning("Settlement", "The effect of a settlement."),
                 // No route posts to an account's own path, so an account may be called "import" or "resume".
-                ApiRoute.post(ACCOUNTS + "/import", this::importFile)
+                ApiRoute.of(Operation.ACCOUNT_IMPORT, this::importFile)
                         .requiring(Permission.ACCOUNTS_WRITE)
                         .withSummary(
                                 "Creates and changes accounts from a CSV file, or previews that. Needs accounts:write.")
                         .withBody("AccountImport")
                         .returning("ImportSummary", "What the import changes.")
                         .failingWith(404),
-                ApiRoute.post(ACCOUNTS + "/resume", this::resume)
+                ApiRoute.of(Operation.ACCOUNT_RESUME, this::resume)
                         .withSummary("Resumes the payouts of named accounts after a restore, or previews that.")
                         .withBody("ResumeTransfers")
                         .returning("TransfersResumed", "The result of resuming transfers.")
@@ -120,28 +119,15 @@ public final class AccountRoutes {
      */
     record Stored(@JsonUnwrapped AccountView account, boolean changed) {}
 
-    /** Returns the stored settings with the changes in a request's body, at the version that the body names. */
-    static Account patched(ApiRequest request, Account stored) {
-        long version = request.bodyNumber("version")
-                .filter(number -> number >= 0)
-                .orElseThrow(() ->
-                        BodyFields.invalid("version", "must be the version that you read, or 0 to create the account"));
-        Account changed = AccountPatch.apply(Objects.requireNonNull(request.body()), stored);
-        // The omitted settings were taken from the stored version, so the change must not replace a later one.
-        if (version > stored.version()) {
-            throw stale(new StaleVersionException(stored.name(), version, stored.version()));
-        }
-        return changed.withVersion(version);
-    }
-
     private Reply put(ApiRequest request) {
         String name = request.param("name");
-        List<Account> accounts =
-                List.of(patched(request, accounts(pool).find(name).orElse(Account.named(name))));
+        Account stored = accounts(pool).find(name).orElse(Account.named(name));
+        AccountPatch patch = request.bodyAs(AccountPatch.class);
+        List<Account> accounts = List.of(patch.applyTo(stored));
         try {
             boolean isOperator = request.caller().has(Scope.ADMIN_WRITE);
-            PutAccountsAction action = new PutAccountsAction(
-                    accounts, request.bodyFlag("adopt"), isOperator && request.hasBodyField("held"));
+            PutAccountsAction action =
+                    new PutAccountsAction(accounts, patch.adopt(), isOperator && patch.held() != null);
             if (!isOperator
                     && changesMinersAddress(
                             request,
@@ -172,7 +158,7 @@ public final class AccountRoutes {
 
     /** One at a time, because each may take the memory that its limits allow. */
     private synchronized Reply importFile(ApiRequest request) {
-        boolean isDryRun = request.bodyFlag("dryRun");
+        boolean isDryRun = request.isDryRun();
         try {
             AccountImport file = new AccountImport(
                     "the file",
@@ -192,9 +178,7 @@ public final class AccountRoutes {
                 throw file.located(e);
             }
         } catch (ConfigurationException e) {
-            throw ProblemException.invalid(e.problems().stream()
-                    .map(problem -> new FieldError(ApiRoute.FILE, problem.problem() + ". " + problem.remedy()))
-                    .toList());
+            throw ProblemException.invalid(e, key -> ApiRoute.FILE);
         }
     }
 
@@ -268,11 +252,14 @@ public final class AccountRoutes {
         return Reply.noContent();
     }
 
+    record NewSettlement(long total) {}
+
     private Reply settle(ApiRequest request) {
-        long total = request.bodyNumber("total")
-                .filter(number -> number >= 0)
-                .orElseThrow(() -> BodyFields.invalid(
-                        "total", "must be the total ever settled for this account and coin, in base units"));
+        long total = request.bodyAs(NewSettlement.class).total();
+        if (total < 0) {
+            throw ProblemException.ofField(
+                    "total", "must be the total ever settled for this account and coin, in base units");
+        }
         OperatorLedger ledger = LedgerRoutes.coinOf(pool, request).treasury().operatorLedger();
         return Reply.ok(perform(
                 request, ledger, new SettlementAction(existing(pool, request).name(), total)));
@@ -286,7 +273,7 @@ public final class AccountRoutes {
     }
 
     static <R> R perform(ApiRequest request, OperatorLedger ledger, OperatorAction<R> action) {
-        return translated(() -> request.bodyFlag("dryRun") ? ledger.preview(action) : ledger.apply(action));
+        return translated(() -> request.isDryRun() ? ledger.preview(action) : ledger.apply(action));
     }
 
     /** Calls the ledger, and turns its rejections into problem responses. */
@@ -296,20 +283,12 @@ public final class AccountRoutes {
         } catch (StaleVersionException e) {
             throw stale(e);
         } catch (ConfigurationException e) {
-            throw invalid(e.problems());
+            throw ProblemException.invalid(e, key -> key.equals("fee") ? AccountPatch.FEE : key);
         }
     }
 
-    private static ProblemException stale(StaleVersionException e) {
+    static ProblemException stale(StaleVersionException e) {
         return new ProblemException(ProblemType.STALE_VERSION, String.valueOf(e.getMessage()));
-    }
-
-    private static ProblemException invalid(List<ConfigProblem> problems) {
-        return ProblemException.invalid(problems.stream()
-                .map(problem -> new FieldError(
-                        problem.key().equals("fee") ? AccountPatch.FEE : problem.key(),
-                        problem.problem() + ". " + problem.remedy()))
-                .toList());
     }
 
     static RegisteredAccount existing(PoolSource pool, ApiRequest request) {

@@ -10,7 +10,6 @@ import io.otedama.gateway.auth.Authenticator;
 import io.otedama.gateway.auth.Scope;
 import io.otedama.gateway.http.ApiRequest;
 import io.otedama.gateway.http.ApiRoute;
-import io.otedama.gateway.http.Permission;
 import io.otedama.gateway.http.ProblemException;
 import io.otedama.gateway.http.Reply;
 import java.util.Map;
@@ -21,11 +20,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Records the requests that may change something in the activity log. The gateway passes every route through it, and the
- * entry's title comes from the route's summary, so a new route is recorded without any code of its own. Thread-safe.
+ * entry's title comes from the route's operation, so a new route is recorded without any code of its own. Thread-safe.
  */
 public final class ActivityRecorder {
-    private static final String DRY_RUN = "dryRun";
-
     private final Supplier<ActivityLog> log;
     private final Authenticator authenticator;
 
@@ -38,7 +35,7 @@ public final class ActivityRecorder {
     public ApiRoute recording(ApiRoute route) {
         // An owner's requests may hold contact details, and must not flood the log. The ledger records what they
         // change.
-        return route.isRead() || route.permission() == Permission.OWNER
+        return route.operation().isEmpty()
                 ? route
                 : route.withHandler(
                         request -> isDryRun(request) ? route.handler().handle(request) : record(route, request));
@@ -46,8 +43,8 @@ public final class ActivityRecorder {
 
     private static boolean isDryRun(ApiRequest request) {
         JsonNode body = request.body();
-        return (body != null && body.path(DRY_RUN).booleanValue())
-                || "true".equals(request.query().get(DRY_RUN));
+        return (body != null && body.path(ApiRoute.DRY_RUN).booleanValue())
+                || "true".equals(request.query().get(ApiRoute.DRY_RUN));
     }
 
     private Reply record(ApiRoute route, ApiRequest request) {
@@ -55,7 +52,7 @@ public final class ActivityRecorder {
         ActivityLog.Recording recording = log.get()
                 .begin(
                         authenticator.actorOf(request.caller()),
-                        new Change(titleOf(route), describe(route, request)),
+                        new Change(route.operation().orElseThrow().title(), describe(route, request)),
                         retention);
         try {
             Reply reply = recording.quietly(() -> route.handler().handle(request));
@@ -95,10 +92,5 @@ public final class ActivityRecorder {
         return body instanceof ObjectNode fields
                 ? fields.objectNode().<ObjectNode>setAll(fields).without(ApiRoute.FILE)
                 : body;
-    }
-
-    /** Returns the first sentence of the route's summary. */
-    private static String titleOf(ApiRoute route) {
-        return route.summary().replaceFirst("(, or previews \\w+)?\\.( .*)?$", "");
     }
 }

@@ -12,6 +12,7 @@ import io.otedama.gateway.http.ProblemType;
 import io.otedama.gateway.http.Reply;
 import io.otedama.gateway.http.Response;
 import io.otedama.gateway.view.PoolSource;
+import io.otedama.operation.Operation;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.BiConsumer;
@@ -22,7 +23,6 @@ import org.jspecify.annotations.Nullable;
 public final class ContactRoutes {
     private static final String OWN = "/api/v1/owner/contacts";
     private static final String OF_ACCOUNT = AccountRoutes.ACCOUNT + "/contacts";
-    private static final int MAX_CODE_CHARS = 32;
 
     private final PoolSource pool;
     private final @Nullable Subscriptions subscriptions;
@@ -42,13 +42,7 @@ public final class ContactRoutes {
                         .withSummary("The account's contacts, with masked addresses.")
                         .returning("Contacts")
                         .failingWith(409),
-                ownerRoute(
-                                OWN,
-                                (contacts, request) -> contacts.subscribe(
-                                        owner(request),
-                                        request.bodyText("address", Channel.MAX_ADDRESS_CHARS),
-                                        request.bodyFlag("workers"),
-                                        request.bodyFlag("payouts")))
+                ownerRoute(OWN, ContactRoutes::subscribe)
                         .withSummary("Sends a code that adds a contact, or changes its alerts.")
                         .withBody("NewContact"),
                 ownerRoute(
@@ -57,23 +51,33 @@ public final class ContactRoutes {
                         .withSummary("Sends a code that erases a contact."),
                 ownerRoute(
                                 OWN + "/confirm",
-                                (contacts, request) ->
-                                        contacts.confirm(owner(request), request.bodyText("code", MAX_CODE_CHARS)))
+                                (contacts, request) -> contacts.confirm(
+                                        owner(request),
+                                        request.bodyAs(ContactCode.class).code()))
                         .withSummary("Makes the change for which the latest code was sent.")
                         .withBody("ContactCode"),
                 ApiRoute.get(OF_ACCOUNT, Permission.ADMIN_READ, request -> list(named(request), contact -> contact))
                         .withSummary("The contacts at which a customer gets alerts.")
                         .returning("Contacts")
                         .failingWith(409),
-                ApiRoute.delete(
-                                OF_ACCOUNT + "/{id}",
+                ApiRoute.of(
+                                Operation.ACCOUNT_ERASE_CONTACT,
                                 changing((contacts, request) -> contacts.erase(named(request), request.param("id"))))
                         .withSummary("Erases a customer's contact.")
                         .returning(Response.NO_CONTENT));
     }
 
+    record ContactCode(String code) {}
+
+    record NewContact(String address, boolean workers, boolean payouts) {}
+
+    private static void subscribe(Contacts contacts, ApiRequest request) {
+        NewContact body = request.bodyAs(NewContact.class);
+        contacts.subscribe(owner(request), body.address(), body.workers(), body.payouts());
+    }
+
     private ApiRoute ownerRoute(String path, BiConsumer<Contacts, ApiRequest> change) {
-        return ApiRoute.post(path, changing(change)).requiring(Permission.OWNER).returning(Response.NO_CONTENT);
+        return ApiRoute.ofOwner("POST", path, changing(change)).returning(Response.NO_CONTENT);
     }
 
     private static String owner(ApiRequest request) {

@@ -8,6 +8,7 @@ import io.otedama.gateway.http.Reply;
 import io.otedama.gateway.http.Response;
 import io.otedama.gateway.view.PoolSource;
 import io.otedama.metrics.WorkerCondition;
+import io.otedama.operation.Operation;
 import io.otedama.spi.MergedName;
 import io.otedama.spi.PoolControl;
 import java.time.Duration;
@@ -19,7 +20,6 @@ import org.jspecify.annotations.Nullable;
 /** Admin routes that control the running pool: bans, alarms, workers' addresses, pinned difficulties and draining. */
 public final class ControlRoutes {
     private static final Duration MAX_BAN = Duration.ofDays(365);
-    private static final int MAX_REASON_CHARS = 200;
 
     private final PoolSource pool;
 
@@ -28,17 +28,18 @@ public final class ControlRoutes {
     }
 
     public List<ApiRoute> routes() {
-        String bans = "/api/v1/admin/bans";
-        String difficulty = "/api/v1/admin/workers/{name}/difficulty";
         return List.of(
-                ApiRoute.list(bans, Permission.ADMIN_READ, request -> control().bans())
+                ApiRoute.list(
+                                "/api/v1/admin/bans",
+                                Permission.ADMIN_READ,
+                                request -> control().bans())
                         .withSummary("Active bans.")
                         .returning("Bans"),
-                ApiRoute.post(bans, this::ban)
+                ApiRoute.of(Operation.GUARD_BAN, this::ban)
                         .withSummary("Bans an address or network.")
                         .withBody("NewBan")
                         .returning(Response.json(201, "Ban", "")),
-                ApiRoute.delete(bans + "/{network}", this::unban)
+                ApiRoute.of(Operation.GUARD_UNBAN, this::unban)
                         .withSummary("Lifts a ban.")
                         .returning(Response.NO_CONTENT),
                 ApiRoute.get("/api/v1/admin/guard/{subject}", Permission.ADMIN_READ, this::standing)
@@ -56,14 +57,14 @@ public final class ControlRoutes {
                 ApiRoute.get("/api/v1/admin/workers/{name}", Permission.ADMIN_READ, this::worker)
                         .withSummary("A worker's IP addresses and pinned difficulty.")
                         .returning("AdminWorker"),
-                ApiRoute.put(difficulty, this::fixDifficulty)
+                ApiRoute.of(Operation.WORKER_PIN, this::fixDifficulty)
                         .withSummary("Pins a worker's difficulty.")
                         .withBody("NewDifficulty")
                         .returning("FixedDifficulty"),
-                ApiRoute.delete(difficulty, request -> Reply.ok(setDifficulty(request.param("name"), null)))
+                ApiRoute.of(Operation.WORKER_UNPIN, request -> Reply.ok(setDifficulty(request.param("name"), null)))
                         .withSummary("Returns a worker to vardiff.")
                         .returning("FixedDifficulty"),
-                ApiRoute.post("/api/v1/admin/drain", this::drain)
+                ApiRoute.of(Operation.DRAIN, this::drain)
                         .withSummary("Stops accepting new miners.")
                         .returning(Response.json(202, "Order", "")));
     }
@@ -72,12 +73,14 @@ public final class ControlRoutes {
         return pool.control().orElseThrow(ApiRequest::notStarted);
     }
 
+    record NewBan(String network, String reason, long seconds) {}
+
     private Reply ban(ApiRequest request) {
-        String input = request.bodyText("network", ApiRequest.MAX_TEXT_CHARS);
+        NewBan body = request.bodyAs(NewBan.class);
+        String input = body.network();
         String network = input.contains(" ") ? request.access().canonicalName(input) : input;
-        String reason = request.optionalBodyText("reason", MAX_REASON_CHARS).orElse("by the operator");
-        Duration duration = request.bodySeconds(MAX_BAN);
-        return Reply.created(ApiRequest.validated("network", () -> control().ban(network, duration, reason)));
+        Duration duration = ApiRequest.seconds(body.seconds(), MAX_BAN);
+        return Reply.created(ApiRequest.validated("network", () -> control().ban(network, duration, body.reason())));
     }
 
     private Reply unban(ApiRequest request) {
@@ -158,8 +161,10 @@ public final class ControlRoutes {
         }
     }
 
+    record NewDifficulty(String difficulty) {}
+
     private Reply fixDifficulty(ApiRequest request) {
-        String text = request.bodyDecimal("difficulty", 40);
+        String text = request.bodyAs(NewDifficulty.class).difficulty();
         Difficulty difficulty = ApiRequest.validated("difficulty", () -> Difficulty.of(text));
         return Reply.ok(setDifficulty(request.param("name"), difficulty));
     }

@@ -7,8 +7,11 @@ import io.otedama.gateway.http.Reply;
 import io.otedama.gateway.view.FleetView;
 import io.otedama.gateway.view.PoolSource;
 import io.otedama.metrics.Fleet;
+import io.otedama.operation.Operation;
 import io.otedama.spi.MergedName;
 import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /** Admin routes for the workers that need attention. */
 public final class FleetRoutes {
@@ -25,7 +28,7 @@ public final class FleetRoutes {
                 ApiRoute.get(FLEET, Permission.ADMIN_READ, request -> FleetView.of(fleet().latest()))
                         .withSummary("Offline and underperforming workers, by account.")
                         .returning("Fleet"),
-                ApiRoute.post(FLEET + "/dismiss", this::dismiss)
+                ApiRoute.of(Operation.FLEET_DISMISS, this::dismiss)
                         .withSummary("Dismisses workers that need attention.")
                         .withBody("NewDismissal")
                         .returning("Dismissal"));
@@ -35,14 +38,16 @@ public final class FleetRoutes {
         return pool.fleet().orElseThrow(ApiRequest::notStarted);
     }
 
+    record NewDismissal(@Nullable String worker, @Nullable String account) {}
+
     private Reply dismiss(ApiRequest request) {
-        boolean isWorker = request.hasBodyField("worker");
-        if (isWorker == request.hasBodyField("account")) {
+        NewDismissal body = request.bodyAs(NewDismissal.class);
+        boolean isWorker = body.worker() != null;
+        if (isWorker == (body.account() != null)) {
             throw ApiRequest.badRequest(
                     "Give either worker, such as alice.rig1, or account, which is * for all accounts");
         }
-        String name = request.access()
-                .canonicalName(request.bodyText(isWorker ? "worker" : "account", ApiRequest.MAX_TEXT_CHARS));
+        String name = request.access().canonicalName(Objects.requireNonNull(isWorker ? body.worker() : body.account()));
         return Reply.ok(new Dismissal(
                 isWorker ? fleet().dismissWorker(MergedName.worker(name)) : fleet().dismissAccount(name)));
     }

@@ -15,6 +15,7 @@ import io.otedama.gateway.http.Response;
 import io.otedama.gateway.view.CoinList;
 import io.otedama.gateway.view.CoinViews.AddressView;
 import io.otedama.gateway.view.PoolSource;
+import io.otedama.operation.Operation;
 import io.otedama.spi.PoolClock;
 import java.time.Duration;
 import java.util.List;
@@ -24,7 +25,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Admin routes for API keys and tokens. A credential can grant only scopes that it has, and only for its own lifetime. */
 public final class KeyRoutes {
-    private static final int MAX_SUBJECT_CHARS = 127;
     private static final String KEYS = "/api/v1/admin/keys";
     private static final String TOKENS = "/api/v1/admin/tokens";
 
@@ -50,11 +50,11 @@ public final class KeyRoutes {
                                 request -> authenticator.keys().list())
                         .withSummary("API keys.")
                         .returning("Keys"),
-                ApiRoute.post(KEYS, this::createKey)
+                ApiRoute.of(Operation.KEY_CREATE, this::createKey)
                         .withSummary("Creates an API key.")
                         .withBody("NewKey")
                         .returning(Response.json(201, "MadeKey", "")),
-                ApiRoute.delete(KEYS + "/{id}", this::deleteKey)
+                ApiRoute.of(Operation.KEY_DELETE, this::deleteKey)
                         .withSummary("Deletes a key.")
                         .returning(Response.NO_CONTENT),
                 ApiRoute.list(
@@ -63,11 +63,11 @@ public final class KeyRoutes {
                                 request -> authenticator.tokens().list())
                         .withSummary("Valid tokens.")
                         .returning("Tokens"),
-                ApiRoute.post(TOKENS, this::issueToken)
+                ApiRoute.of(Operation.TOKEN_CREATE, this::issueToken)
                         .withSummary("Creates a token.")
                         .withBody("NewToken")
                         .returning(Response.json(201, "MadeToken", "")),
-                ApiRoute.delete(TOKENS + "/{id}", this::revokeToken)
+                ApiRoute.of(Operation.TOKEN_REVOKE, this::revokeToken)
                         .withSummary("Revokes a token.")
                         .returning(Response.NO_CONTENT));
     }
@@ -80,18 +80,23 @@ public final class KeyRoutes {
                 request.caller().id(), Scope.wireNames(request.caller().scopes()));
     }
 
+    record NewKey(
+            String name,
+            List<String> scopes,
+            @Nullable String subject,
+            @Nullable Long expiresAt) {}
+
     private Reply createKey(ApiRequest request) {
-        String name = request.bodyText("name", ApiKeys.MAX_NAME_CHARS);
-        Set<Scope> scopes = scopes(request);
-        String subject = subject(request, scopes);
-        Optional<Long> expiresAt = request.bodyNumber("expiresAt");
+        NewKey body = request.bodyAs(NewKey.class);
+        Set<Scope> scopes = scopes(body.scopes(), body.subject(), request);
+        Optional<Long> expiresAt = Optional.ofNullable(body.expiresAt());
         if (expiresAt.isPresent() && expiresAt.get() <= clock.epochMillis()) {
             throw ApiRequest.badRequest("'expiresAt' is in the past");
         }
         requireMayGrant(request, scopes, expiresAt.orElse(Long.MAX_VALUE));
         String creatorId = request.caller().id();
         ApiKeys.CreatedKey created =
-                authenticator.keys().create(name, scopes, subject, expiresAt.orElse(null), creatorId);
+                authenticator.keys().create(body.name(), scopes, body.subject(), body.expiresAt(), creatorId);
         return Reply.created(created).auditNote("made key " + created.id());
     }
 
@@ -103,17 +108,11 @@ public final class KeyRoutes {
         }
     }
 
-    private static Set<Scope> scopes(ApiRequest request) {
-        List<String> scopeNames = request.bodyTexts("scopes", Scope.values().length);
+    private static Set<Scope> scopes(List<String> scopeNames, @Nullable String subject, ApiRequest request) {
         Set<Scope> scopes = ApiRequest.validated(() -> Scope.parse(scopeNames));
         if (scopes.isEmpty()) {
             throw ProblemException.invalid("scopes", "'scopes' is empty");
         }
-        return scopes;
-    }
-
-    private @Nullable String subject(ApiRequest request, Set<Scope> scopes) {
-        String subject = request.optionalBodyText("subject", MAX_SUBJECT_CHARS).orElse(null);
         if (scopes.contains(Scope.MINER)) {
             if (subject == null) {
                 throw ProblemException.invalid(
@@ -121,7 +120,7 @@ public final class KeyRoutes {
             }
             requireAccount(request.access().canonicalName(subject), request.coins());
         }
-        return subject;
+        return scopes;
     }
 
     /**
@@ -165,13 +164,15 @@ public final class KeyRoutes {
         return others.isEmpty() ? "" : "also deleted: " + String.join(", ", others);
     }
 
+    record NewToken(List<String> scopes, @Nullable String subject, long seconds) {}
+
     private Reply issueToken(ApiRequest request) {
-        Set<Scope> scopes = scopes(request);
-        String subject = subject(request, scopes);
-        Duration lifetime = request.bodySeconds(Tokens.MAX_LIFETIME);
+        NewToken body = request.bodyAs(NewToken.class);
+        Set<Scope> scopes = scopes(body.scopes(), body.subject(), request);
+        Duration lifetime = ApiRequest.seconds(body.seconds(), Tokens.MAX_LIFETIME);
         requireMayGrant(request, scopes, clock.epochMillis() + lifetime.toMillis());
         String creatorId = request.caller().id();
-        Tokens.IssuedToken created = authenticator.tokens().issue(scopes, subject, lifetime, creatorId);
+        Tokens.IssuedToken created = authenticator.tokens().issue(scopes, body.subject(), lifetime, creatorId);
         return Reply.created(created).auditNote("made token " + created.id());
     }
 

@@ -28,9 +28,9 @@ import io.otedama.gateway.view.PoolSource;
 import io.otedama.gateway.view.Prospects;
 import io.otedama.gateway.view.StatementCsv;
 import io.otedama.gateway.view.StatementView;
-import io.otedama.internal.Calls;
 import io.otedama.internal.FutureResults;
 import io.otedama.ledger.HistoryGap;
+import io.otedama.operation.Operation;
 import io.otedama.operator.AssignmentAction;
 import io.otedama.operator.HandPaymentAction;
 import io.otedama.operator.OperatorAction;
@@ -38,7 +38,6 @@ import io.otedama.operator.OperatorLedger;
 import io.otedama.operator.ReversalAction;
 import io.otedama.operator.WithdrawalAction;
 import io.otedama.operator.WriteOffAction;
-import io.otedama.spi.CorrectionRecord;
 import io.otedama.spi.PoolClock;
 import io.otedama.spi.PoolQuery;
 import io.otedama.spi.Statement;
@@ -48,6 +47,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -72,22 +72,22 @@ public final class LedgerRoutes {
                                 "Each coin's finances: fees earned, reserve, owed to miners, wallet funds and next payout.")
                         .returning("CoinBalances")
                         .failingWith(404),
-                ApiRoute.post("/api/v1/admin/ledger/correct", this::correct)
+                ApiRoute.of(Operation.LEDGER_CORRECT, this::correct)
                         .withSummary("Posts a manual ledger correction, or previews it.")
                         .withCoins()
                         .withBody("Correction")
                         .returning("Corrected", "Balances before and after."),
-                ApiRoute.post("/api/v1/admin/ledger/withdraw", this::withdraw)
+                ApiRoute.of(Operation.LEDGER_WITHDRAW, running(pool, WithdrawalBody.class, WithdrawalBody::action))
                         .withSummary("Books a withdrawal from one of the pool's own accounts. Sends nothing.")
                         .withCoins()
                         .withBody("Withdrawal")
                         .returning("Withdrawn", "The effect of a withdrawal, in base units."),
-                ApiRoute.post("/api/v1/admin/ledger/reverse", this::reverse)
+                ApiRoute.of(Operation.LEDGER_REVERSE, running(pool, Reversal.class, ReversalAction::new))
                         .withSummary("Takes back the unpaid credits of a lost block.")
                         .withCoins()
                         .withBody("Reversal")
                         .returning("Reversed", "The effect of a reversal, in base units."),
-                ApiRoute.post("/api/v1/admin/payout/paid", this::bookPayment)
+                ApiRoute.of(Operation.PAYOUT_PAID, this::bookPayment)
                         .withSummary("Books a payment that the operator made manually. Sends nothing.")
                         .withCoins()
                         .withBody("ManualPayment")
@@ -96,12 +96,12 @@ public final class LedgerRoutes {
                         .withSummary("The earnings accounts of upstream pools, and their payments.")
                         .returning("Earnings", "What upstream pools have paid and have yet to pay for, in base units.")
                         .failingWith(404),
-                ApiRoute.post("/api/v1/admin/ledger/assign", this::assign)
+                ApiRoute.of(Operation.LEDGER_ASSIGN, running(pool, Assignment.class, AssignmentAction::new))
                         .withSummary("Shares an unassigned upstream payment over a range of days.")
                         .withBody("Assignment")
                         .returning("ReceiptStatement", "How an upstream payment is divided, in base units.")
                         .failingWith(404),
-                ApiRoute.post("/api/v1/admin/ledger/write-off", this::writeOff)
+                ApiRoute.of(Operation.LEDGER_WRITE_OFF, running(pool, WriteOff.class, WriteOffAction::new))
                         .withSummary("Settles days that an upstream pool will never pay for.")
                         .withBody("WriteOff")
                         .returning("WrittenOff", "The days that are written off.")
@@ -151,66 +151,27 @@ public final class LedgerRoutes {
                 .map(text -> ApiRequest.validated(() -> StatementView.parseTime(text, name.equals("to"))));
     }
 
-    private Reply withdraw(ApiRequest request) {
-        String account =
-                request.optionalBodyText("from", ApiRequest.MAX_TEXT_CHARS).orElse(Withdrawal.FEE_ACCOUNT);
-        long amount = request.bodyNumber("amount")
-                .orElseThrow(() -> ApiRequest.badRequest("the body needs 'amount' in base units"));
-        String reason = request.bodyText("reason", CorrectionRecord.MAX_REASON_CHARS);
-        return validated(() -> Reply.ok(perform(
-                pool, request, new WithdrawalAction(new Withdrawal(account, amount, reason, reference(request))))));
-    }
-
-    static @Nullable String reference(ApiRequest request) {
-        return request.optionalBodyText("reference", Correction.MAX_REFERENCE_CHARS)
-                .orElse(null);
-    }
-
-    static Hash256 blockHash(String text) {
-        return Calls.parsed(() -> Hash256.ofDisplay(text))
-                .orElseThrow(() -> ApiRequest.badRequest("'block' must be a block hash of 64 hexadecimal digits"));
-    }
-
-    private Reply reverse(ApiRequest request) {
-        Hash256 block = blockHash(request.bodyText("block", ApiRequest.MAX_TEXT_CHARS));
-        String reason = request.bodyText("reason", CorrectionRecord.MAX_REASON_CHARS);
-        Reversal reversal = validated(() -> new Reversal(block, reason));
-        return Reply.ok(perform(pool, request, new ReversalAction(reversal)));
-    }
-
     private Reply earnings(ApiRequest request) {
         return Reply.ok(FutureResults.await(
                 treasury(request).earnings(), "the ledger did not respond; the pool is overloaded or has stopped"));
     }
 
-    private Reply assign(ApiRequest request) {
-        Hash256 txid = txid(request);
-        String address =
-                request.optionalBodyText("address", ApiRequest.MAX_TEXT_CHARS).orElse(null);
-        String from = request.bodyText("from", ApiRequest.MAX_TEXT_CHARS);
-        String to = request.bodyText("to", ApiRequest.MAX_TEXT_CHARS);
-        String reason = request.bodyText("reason", CorrectionRecord.MAX_REASON_CHARS);
-        Assignment assignment = validated(() -> Assignment.parse(txid, address, from, to, reason))
-                .withAdditional(request.bodyFlag("additional"));
-        return Reply.ok(perform(pool, request, new AssignmentAction(assignment)));
+    record WithdrawalBody(
+            String from,
+            long amount,
+            String reason,
+            @Nullable String reference) {
+        WithdrawalAction action() {
+            return new WithdrawalAction(new Withdrawal(from, amount, reason, reference));
+        }
     }
 
-    private Reply writeOff(ApiRequest request) {
-        String address =
-                request.optionalBodyText("address", ApiRequest.MAX_TEXT_CHARS).orElse(null);
-        String from = request.bodyText("from", ApiRequest.MAX_TEXT_CHARS);
-        String to = request.bodyText("to", ApiRequest.MAX_TEXT_CHARS);
-        String reason = request.bodyText("reason", CorrectionRecord.MAX_REASON_CHARS);
-        WriteOff writeOff = validated(() -> WriteOff.parse(address, from, to, reason));
-        return Reply.ok(perform(pool, request, new WriteOffAction(writeOff)));
-    }
+    record ManualPayment(Hash256 txid, Map<String, Long> amounts, long deductedFee) {}
 
     private Reply bookPayment(ApiRequest request) {
-        Hash256 txid = txid(request);
-        Map<String, Long> amounts = request.bodyAmounts("amounts");
-        long deductedFee = request.bodyNumber("deductedFee").orElse(0L);
-        long total = perform(pool, request, new HandPaymentAction(txid, amounts, deductedFee));
-        return Reply.ok(new BookedPayment(txid.toString(), amounts.size(), total, !request.bodyFlag("dryRun")));
+        ManualPayment body = request.bodyAs(ManualPayment.class);
+        long total = perform(pool, request, new HandPaymentAction(body.txid(), body.amounts(), body.deductedFee()));
+        return Reply.ok(new BookedPayment(body.txid().toString(), body.amounts().size(), total, !request.isDryRun()));
     }
 
     /**
@@ -221,17 +182,16 @@ public final class LedgerRoutes {
      */
     record BookedPayment(String txid, int payees, long amount, boolean booked) {}
 
-    private static Hash256 txid(ApiRequest request) {
-        String id = request.bodyText("txid", ApiRequest.MAX_TEXT_CHARS);
-        return Calls.parsed(() -> Hash256.ofDisplay(id))
-                .orElseThrow(() ->
-                        ProblemException.invalid("txid", "'txid' must be a transaction id of 64 hexadecimal digits"));
+    /** Returns a handler that performs the action of a body, and responds with its report. */
+    static <B extends Record> ApiRoute.Handler running(
+            PoolSource pool, Class<B> body, Function<B, OperatorAction<?>> action) {
+        return request -> validated(() -> Reply.ok(perform(pool, request, action.apply(request.bodyAs(body)))));
     }
 
     /** Applies the action, or only previews it if the body sets {@code dryRun}. */
     static <R> R perform(PoolSource pool, ApiRequest request, OperatorAction<R> action) {
         OperatorLedger ledger = coinOf(pool, request).treasury().operatorLedger();
-        return request.bodyFlag("dryRun") ? ledger.preview(action) : ledger.apply(action);
+        return request.isDryRun() ? ledger.preview(action) : ledger.apply(action);
     }
 
     private Treasury treasury(ApiRequest request) {
@@ -252,25 +212,27 @@ public final class LedgerRoutes {
         try {
             return action.get();
         } catch (ConfigurationException e) {
-            throw ProblemException.invalid(e.problems().stream()
-                    .map(problem ->
-                            new ProblemException.FieldError(problem.key(), problem.problem() + ". " + problem.remedy()))
-                    .toList());
+            throw ProblemException.invalid(e, key -> key);
         }
     }
 
+    record CorrectionBody(
+            String from,
+            String to,
+            @Nullable Long amount,
+            String reason,
+            @Nullable String reference,
+            boolean dryRun,
+            boolean additional) {}
+
     private Reply correct(ApiRequest request) {
         LedgerCorrections corrections = request.coin().corrections().orElseThrow(ApiRequest::notStarted);
-        String from = request.bodyText("from", ApiRequest.MAX_TEXT_CHARS);
-        String to = request.bodyText("to", ApiRequest.MAX_TEXT_CHARS);
-        Long amount = request.bodyNumber("amount").orElse(null);
-        String reason = request.bodyText("reason", CorrectionRecord.MAX_REASON_CHARS);
-        String reference = reference(request);
-        boolean dryRun = request.bodyFlag("dryRun");
+        CorrectionBody body = request.bodyAs(CorrectionBody.class);
         return validated(() -> {
-            Correction correction = new Correction(from, to, amount, reason, request.bodyFlag("additional"), reference);
-            return Reply.ok(
-                    CorrectionResponse.of(dryRun ? corrections.preview(correction) : corrections.write(correction)));
+            Correction correction = new Correction(
+                    body.from(), body.to(), body.amount(), body.reason(), body.additional(), body.reference());
+            return Reply.ok(CorrectionResponse.of(
+                    body.dryRun() ? corrections.preview(correction) : corrections.write(correction)));
         });
     }
 

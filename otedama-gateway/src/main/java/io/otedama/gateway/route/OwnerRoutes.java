@@ -12,7 +12,7 @@ import io.otedama.gateway.http.ProblemType;
 import io.otedama.gateway.http.Reply;
 import io.otedama.gateway.view.AccountView;
 import io.otedama.gateway.view.PoolSource;
-import io.otedama.internal.Calls;
+import io.otedama.operation.Operation;
 import io.otedama.operator.AccountOutcome;
 import io.otedama.operator.ApproveAddressAction;
 import io.otedama.operator.LinkKind;
@@ -35,7 +35,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class OwnerRoutes {
     private static final String OWNER = "/api/v1/owner";
-    private static final int MAX_NAMED_ACCOUNTS = 1_000;
 
     private final PoolSource pool;
     private final PoolClock clock;
@@ -51,21 +50,20 @@ public final class OwnerRoutes {
                         .withSummary("The account of an owner's link, and what its owner can choose.")
                         .returning("OwnedAccount")
                         .failingWith(404, 405, 409),
-                ApiRoute.put(OWNER, this::change)
-                        .requiring(Permission.OWNER)
+                ApiRoute.ofOwner("PUT", OWNER, this::change)
                         .withSummary(
                                 "Changes the account of an owner's link, or previews that. A new address waits for "
                                         + "the address delay, and sending the previous one cancels it.")
                         .withBody("OwnerChange")
                         .returning("StoredAccount")
                         .failingWith(404, 405),
-                ApiRoute.post(AccountRoutes.ACCOUNT + "/approve", this::approve)
+                ApiRoute.of(Operation.ACCOUNT_APPROVE, this::approve)
                         .withSummary(
                                 "Approves the payout address that an account's owner has requested, or previews that.")
                         .withBody("AddressApproval")
                         .withCoins()
                         .returning("StoredAccount"),
-                ApiRoute.post(AccountRoutes.ACCOUNTS + "/links", this::links)
+                ApiRoute.of(Operation.ACCOUNT_LINKS, this::links)
                         .withSummary("Issues or revokes links of customers, or previews that.")
                         .withBody("LinksChange")
                         .returning("IssuedLinks")
@@ -105,12 +103,12 @@ public final class OwnerRoutes {
     private Reply change(ApiRequest request) {
         OwnerChangeAction action = new OwnerChangeAction(
                 Watchers.linkHash(request.caller()),
-                AccountRoutes.patched(request, owned(request).settings()));
+                request.bodyAs(AccountPatch.class).applyTo(owned(request).settings()));
         OperatorLedger ledger = AccountRoutes.ledger(pool);
         try {
             // Only a real change may occupy a thread until it is backed up, because only those are limited.
             AccountOutcome planned = AccountRoutes.translated(() -> ledger.preview(action));
-            AccountOutcome outcome = request.bodyFlag("dryRun") || !planned.isChanged()
+            AccountOutcome outcome = request.isDryRun() || !planned.isChanged()
                     ? planned
                     : AccountRoutes.translated(() -> ledger.applyAsOwner(action).join());
             return Reply.ok(view(outcome.account(), outcome.isChanged()));
@@ -122,11 +120,13 @@ public final class OwnerRoutes {
         }
     }
 
+    record AddressApproval(String address) {}
+
     private Reply approve(ApiRequest request) {
         ApproveAddressAction action = new ApproveAddressAction(
                 AccountRoutes.existing(pool, request).name(),
                 LedgerRoutes.coinOf(pool, request).ticker(),
-                request.bodyText("address", ApiRequest.MAX_TEXT_CHARS));
+                request.bodyAs(AddressApproval.class).address());
         AccountOutcome outcome = AccountRoutes.perform(request, AccountRoutes.ledger(pool), action);
         return Reply.ok(view(outcome.account(), outcome.isChanged()));
     }
@@ -143,25 +143,30 @@ public final class OwnerRoutes {
             Map<String, String> links,
             @Nullable String csv) {}
 
+    record LinksChange(
+            LinkKind kind,
+            @Nullable String url,
+            boolean csv,
+            boolean replace,
+            boolean revoke,
+            @Nullable List<String> accounts) {}
+
     /** One at a time, because the links of all customers take much memory. */
     private synchronized Reply links(ApiRequest request) {
-        String word = request.bodyText("kind", ApiRequest.MAX_TEXT_CHARS);
-        LinkKind kind = Calls.parsed(() -> LinkKind.valueOf(word))
-                .orElseThrow(() -> BodyFields.invalid("kind", "must be OWNER or WATCHER"));
-        LinkExport export = AccountRoutes.translated(() -> new LinkExport(
-                kind, request.optionalBodyText("url", ApiRequest.MAX_TEXT_CHARS).orElse("")));
-        boolean isCsv = request.bodyFlag("csv");
-        LinkRequest links = new LinkRequest(kind, request.bodyFlag("replace"), request.bodyFlag("revoke"));
-        LinksAction action = Objects.requireNonNull(request.body()).has("accounts")
-                ? links.forNames(request.bodyTexts("accounts", MAX_NAMED_ACCOUNTS))
+        LinksChange body = request.bodyAs(LinksChange.class);
+        LinkExport export =
+                AccountRoutes.translated(() -> new LinkExport(body.kind(), Objects.requireNonNullElse(body.url(), "")));
+        LinkRequest links = new LinkRequest(body.kind(), body.replace(), body.revoke());
+        LinksAction action = body.accounts() != null
+                ? links.forNames(body.accounts())
                 : links.forAll(AccountRoutes.accounts(pool).customers());
         LinksAction.Report report = AccountRoutes.perform(request, AccountRoutes.ledger(pool), action);
-        Map<String, String> secrets = request.bodyFlag("dryRun") ? Map.of() : links.issued(report);
+        Map<String, String> secrets = request.isDryRun() ? Map.of() : links.issued(report);
         return Reply.ok(new Issued(
                 report.changed().size(),
                 report.revoked(),
                 report.cancelledRequests(),
-                isCsv ? Map.of() : export.links(secrets),
-                isCsv ? export.csv(secrets) : null));
+                body.csv() ? Map.of() : export.links(secrets),
+                body.csv() ? export.csv(secrets) : null));
     }
 }

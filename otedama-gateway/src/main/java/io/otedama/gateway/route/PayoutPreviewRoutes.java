@@ -13,6 +13,7 @@ import io.otedama.gateway.view.Page;
 import io.otedama.gateway.view.PaymentViews;
 import io.otedama.gateway.view.PoolSource;
 import io.otedama.gateway.view.PreviewViews;
+import io.otedama.operation.Operation;
 import io.otedama.payment.PayoutPlan;
 import io.otedama.payment.PayoutPreview;
 import io.otedama.payment.PayoutPreview.Excess;
@@ -79,7 +80,7 @@ public final class PayoutPreviewRoutes {
                         .withCoins()
                         .returning("PreviewSkipped", "The accounts, largest balance first.")
                         .failingWith(409),
-                ApiRoute.post(PATH + "/{id}/approve", this::approve)
+                ApiRoute.of(Operation.PAYOUT_APPROVE_PREVIEW, this::approve)
                         .withSummary("Approves a previewed payout. The run pays nobody else, and nobody more. Responds "
                                 + "with 409, and sends nothing, if more is due, the preview is no longer valid, or no"
                                 + " run can start.")
@@ -111,10 +112,12 @@ public final class PayoutPreviewRoutes {
                                 PaymentViews.Status.of(run.status()), PreviewViews.Run.of(preview, perShare))));
     }
 
+    record ApprovalOrder(boolean deferExcess) {}
+
     private Reply approve(ApiRequest request) {
         PayoutRun run = PayoutRoutes.payoutRun(request);
         String id = request.param("id");
-        Excess excess = request.bodyFlag("deferExcess") ? Excess.DEFER : Excess.REJECT;
+        Excess excess = request.bodyAs(ApprovalOrder.class).deferExcess() ? Excess.DEFER : Excess.REJECT;
         String note = run.findPreview(id)
                 .map(preview -> describe(preview.plan(), request))
                 .orElse("");

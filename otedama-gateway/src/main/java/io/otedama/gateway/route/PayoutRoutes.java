@@ -1,12 +1,8 @@
 package io.otedama.gateway.route;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.otedama.activity.ActivityLog;
 import io.otedama.chain.Hash256;
 import io.otedama.error.BackupPendingException;
-import io.otedama.error.ConfigProblem;
-import io.otedama.error.ConfigurationException;
-import io.otedama.error.PoolException;
 import io.otedama.gateway.http.ApiRequest;
 import io.otedama.gateway.http.ApiRoute;
 import io.otedama.gateway.http.Permission;
@@ -18,6 +14,7 @@ import io.otedama.gateway.view.PaymentViews;
 import io.otedama.gateway.view.PoolSource;
 import io.otedama.gateway.view.PreviewViews;
 import io.otedama.internal.Threads;
+import io.otedama.operation.Operation;
 import io.otedama.operator.BookSendsAction;
 import io.otedama.operator.CancelPaymentAction;
 import io.otedama.operator.FeeBumpAction;
@@ -35,7 +32,8 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
-import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Admin routes for payouts: status, approval, pausing, fee bumps, cancellation, and wallet transactions that the ledger does
@@ -45,9 +43,7 @@ public final class PayoutRoutes {
     /** How long a request waits for its command to finish. After that, the command continues in the background. */
     private static final long WAIT_MS = 5_000;
 
-    private static final int MAX_REASON_CHARS = 200;
     private static final String PATH = "/api/v1/admin/payout";
-    private static final int MAX_TRANSACTIONS = 900;
 
     private final PoolSource pool;
     private final RunningPreview runningPreview;
@@ -63,21 +59,23 @@ public final class PayoutRoutes {
                         .withSummary("The payout status, and whom a run would pay now.")
                         .withCoins()
                         .returning("Payout"),
-                commandRoute("approve", (run, request) -> run.approve())
+                commandRoute(Operation.PAYOUT_APPROVE, (run, request) -> run.approve())
                         .withSummary("Approves a payout run and starts it.")
                         .returning("PayoutStatus"),
-                commandRoute("run", (run, request) -> run.runNow())
+                commandRoute(Operation.PAYOUT_RUN, (run, request) -> run.runNow())
                         .withSummary("Makes a payout run due now. With held approval it still waits for approval.")
                         .returning("PayoutStatus"),
-                commandRoute("hold", PayoutRoutes::hold)
+                commandRoute(
+                                Operation.PAYOUT_HOLD,
+                                (run, request) -> request.bodyAs(Hold.class).submit(run))
                         .withSummary("Pauses payouts.")
                         .withBody("Hold")
                         .returning("PayoutStatus"),
-                commandRoute("release", PayoutRoutes::release)
+                commandRoute(Operation.PAYOUT_RELEASE, (run, request) -> changeHold(run, run::release))
                         .withSummary("Resumes payouts that the operator paused.")
                         .returning("PayoutStatus"),
                 previewedRoute(
-                                "raise",
+                                Operation.PAYOUT_RAISE,
                                 applying(request -> new FeeBumpAction(paymentId(request))),
                                 (run, request) ->
                                         run.previewRaise(paymentId(request)).thenApply(PreviewViews.FeeBump::of))
@@ -85,7 +83,7 @@ public final class PayoutRoutes {
                         .withBody("PaymentOrder")
                         .returning("FeeBumpOutcome"),
                 previewedRoute(
-                                "cancel",
+                                Operation.PAYOUT_CANCEL,
                                 applying(request -> new CancelPaymentAction(paymentId(request))),
                                 (run, request) ->
                                         run.previewCancel(paymentId(request)).thenApply(PreviewViews.Balances::of))
@@ -93,14 +91,18 @@ public final class PayoutRoutes {
                         .withBody("PaymentOrder")
                         .returning("BalanceOutcome"),
                 previewedRoute(
-                                "book",
-                                applying(request -> new BookSendsAction(transactions(request), charges(request))),
-                                (run, request) -> run.previewBooking(transactions(request), charges(request))
-                                        .thenApply(PreviewViews.Balances::of))
+                                Operation.PAYOUT_BOOK,
+                                applying(request ->
+                                        request.bodyAs(SendOrder.class).action()),
+                                (run, request) ->
+                                        request.bodyAs(SendOrder.class).preview(run))
                         .withSummary("Records wallet transactions that are missing from the ledger as payments.")
                         .withBody("SendOrder")
                         .returning("BalanceOutcome"),
-                commandRoute("ignore", applying(PayoutRoutes::ignore))
+                commandRoute(
+                                Operation.PAYOUT_IGNORE,
+                                applying(request ->
+                                        request.bodyAs(IgnoreOrder.class).action()))
                         .withSummary("Marks wallet transactions as unrelated to this pool's payouts.")
                         .withBody("IgnoreOrder")
                         .returning("PayoutStatus"));
@@ -118,22 +120,21 @@ public final class PayoutRoutes {
         CompletableFuture<?> start(PayoutRun run, ApiRequest request);
     }
 
-    private ApiRoute commandRoute(String name, Command command) {
-        return actionRoute(name, request -> runCommand(request, command));
+    private ApiRoute commandRoute(Operation operation, Command command) {
+        return actionRoute(operation, request -> runCommand(request, command));
     }
 
-    private static ApiRoute actionRoute(String name, ApiRoute.Handler handler) {
-        return ApiRoute.post(PATH + "/" + name, handler)
+    private static ApiRoute actionRoute(Operation operation, ApiRoute.Handler handler) {
+        return ApiRoute.of(operation, handler)
                 .withCoins()
                 .returning(Response.json(202, "PayoutStatus", "Accepted; the operation is still in progress."));
     }
 
     /** Like {@link #commandRoute}, for a command that moves money and so takes {@code dryRun}. */
-    private ApiRoute previewedRoute(String name, Command command, Preview preview) {
+    private ApiRoute previewedRoute(Operation operation, Command command, Preview preview) {
         return actionRoute(
-                name,
-                request ->
-                        request.bodyFlag("dryRun") ? runPreview(name, request, preview) : runCommand(request, command));
+                operation,
+                request -> request.isDryRun() ? runPreview(operation, request, preview) : runCommand(request, command));
     }
 
     /**
@@ -152,54 +153,45 @@ public final class PayoutRoutes {
         };
     }
 
+    record PaymentOrder(long payment) {}
+
     private static long paymentId(ApiRequest request) {
-        return request.bodyNumber("payment")
-                .orElseThrow(() -> ApiRequest.badRequest("the body needs a number 'payment'"));
+        return request.bodyAs(PaymentOrder.class).payment();
     }
 
-    /**
-     * Returns the transactions that the body names. An empty list means all transactions that are holding up payments.
-     */
-    private static List<Hash256> transactions(ApiRequest request) {
-        JsonNode body = Objects.requireNonNull(request.body());
-        List<String> txids = request.optionalBodyText("txid", ApiRequest.MAX_TEXT_CHARS)
-                .map(List::of)
-                .orElse(List.of());
-        if (body.has("txids")) {
-            BodyFields.require(txids.isEmpty(), "txids", "cannot be combined with 'txid'");
-            txids = request.bodyTexts("txids", MAX_TRANSACTIONS);
-            BodyFields.require(!txids.isEmpty(), "txids", "is empty. Omit it to select all transactions");
+    /** Without a transaction, it means all that are holding up payments. */
+    record SendOrder(@Nullable Hash256 txid, @Nullable List<Hash256> txids, List<Charge> charge) {
+        BookSendsAction action() {
+            if (txids != null && (txid != null || txids.isEmpty())) {
+                throw ProblemException.ofField(
+                        "txids",
+                        txid != null
+                                ? "cannot be combined with 'txid'"
+                                : "is empty. Omit it to select all transactions");
+            }
+            return new BookSendsAction(txids == null ? Stream.ofNullable(txid).toList() : txids, charge);
         }
-        return txids.stream()
-                .map(text -> ApiRequest.validated(() -> Hash256.ofDisplay(text)))
-                .toList();
-    }
 
-    /** Returns the body's statements of whose money a transaction paid. */
-    private static List<Charge> charges(ApiRequest request) {
-        JsonNode list = Objects.requireNonNull(request.body()).path("charge");
-        BodyFields.require(list.isMissingNode() || list.isArray(), "charge", "must be a list");
-        return IntStream.range(0, list.size())
-                .mapToObj(i -> charge("charge[" + i + "]", list.get(i)))
-                .toList();
-    }
-
-    private static Charge charge(String path, JsonNode node) {
-        BodyFields.requireObject(path, node, List.of("address", "account", "amount"));
-        JsonNode amount = node.get("amount");
-        BodyFields.require(
-                amount == null || (amount.isIntegralNumber() && amount.canConvertToLong()),
-                path + ".amount",
-                "must be a whole number of base units");
-        try {
-            return new Charge(
-                    BodyFields.text(path, node, "address"),
-                    BodyFields.text(path, node, "account"),
-                    amount == null ? null : amount.longValue());
-        } catch (ConfigurationException e) {
-            ConfigProblem first = e.problems().get(0);
-            throw BodyFields.invalid(path, first.problem() + ". " + first.remedy());
+        CompletableFuture<?> preview(PayoutRun run) {
+            return run.previewBooking(action().transactions(), charge).thenApply(PreviewViews.Balances::of);
         }
+    }
+
+    record IgnoreOrder(@Nullable Hash256 txid, String reason) {
+        IgnoreSendsAction action() {
+            return new IgnoreSendsAction(Stream.ofNullable(txid).toList(), reason);
+        }
+    }
+
+    record Hold(@Nullable String reason) {
+        CompletableFuture<PayoutStatus> submit(PayoutRun run) {
+            return changeHold(run, () -> run.hold(Objects.requireNonNullElse(reason, "")));
+        }
+    }
+
+    private static CompletableFuture<PayoutStatus> changeHold(PayoutRun run, Runnable change) {
+        change.run();
+        return run.refresh();
     }
 
     /** Returns the payout service of the coin that the query names, or of the pool's main coin. */
@@ -216,28 +208,6 @@ public final class PayoutRoutes {
                 PaymentViews.Status.of(payments.status()), PaymentViews.Plan.of(payments.plan()));
     }
 
-    private static CompletableFuture<PayoutStatus> hold(PayoutRun run, ApiRequest request) {
-        String reason = request.optionalBodyText("reason", MAX_REASON_CHARS).orElse("");
-        return changeHold(run, () -> run.hold(reason));
-    }
-
-    private static CompletableFuture<PayoutStatus> release(PayoutRun run, ApiRequest request) {
-        return changeHold(run, run::release);
-    }
-
-    private static CompletableFuture<PayoutStatus> changeHold(PayoutRun run, Runnable change) {
-        try {
-            change.run();
-        } catch (PoolException e) {
-            return CompletableFuture.failedFuture(e);
-        }
-        return run.refresh();
-    }
-
-    private static PayoutAction ignore(ApiRequest request) {
-        return new IgnoreSendsAction(transactions(request), request.bodyText("reason", MAX_REASON_CHARS));
-    }
-
     private Reply runCommand(ApiRequest request, Command command) {
         PayoutRun payments = payoutRun(request);
         return await(command.execute(payments, request))
@@ -245,9 +215,9 @@ public final class PayoutRoutes {
                 .orElseGet(() -> Reply.accepted(PaymentViews.Status.of(payments.status())));
     }
 
-    private Reply runPreview(String name, ApiRequest request, Preview preview) {
+    private Reply runPreview(Operation operation, ApiRequest request, Preview preview) {
         PayoutRun payments = payoutRun(request);
-        Object key = List.of(payments, name, Objects.requireNonNull(request.body()));
+        Object key = List.of(payments, operation, Objects.requireNonNull(request.body()));
         CompletableFuture<?> running = runningPreview.resumeOrStart(key, () -> preview.start(payments, request));
         Optional<?> result = await(running);
         PaymentViews.Status status = PaymentViews.Status.of(payments.status());

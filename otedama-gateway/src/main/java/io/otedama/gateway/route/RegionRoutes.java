@@ -10,6 +10,7 @@ import io.otedama.gateway.http.ProblemType;
 import io.otedama.gateway.http.Reply;
 import io.otedama.gateway.view.PoolSource;
 import io.otedama.gateway.view.RegionalRole;
+import io.otedama.operation.Operation;
 import io.otedama.operator.AcceptRegionLossAction;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -30,7 +31,7 @@ public final class RegionRoutes {
                 ApiRoute.list("/api/v1/regions", Permission.POOL, this::regions)
                         .withSummary("The regional servers, in configuration order. Empty unless this is a main pool.")
                         .returning("Regions", "Regional servers."),
-                ApiRoute.post("/api/v1/admin/regions/{server}/accept-loss", this::acceptLoss)
+                ApiRoute.of(Operation.REGIONS_ACCEPT_LOSS, this::acceptLoss)
                         .withSummary(
                                 "Gives up the shares that a regional server has lost, so that its later ones are booked.")
                         .withOperationId("postAdminRegionAcceptLoss")

@@ -2,6 +2,7 @@ package io.otedama.gateway.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.otedama.operation.Operation;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -18,14 +19,13 @@ class RequestPoolsTest {
             try {
                 for (int i = 0; i < HttpLimits.WORKER_THREADS; i++) {
                     for (ApiRoute change : List.of(
-                            ApiRoute.put("/api/v1/admin/accounts/{name}", OK),
-                            ApiRoute.post("/api/v1/admin/accounts/{name}/settle", OK))) {
+                            ApiRoute.of(Operation.ACCOUNT_SET, OK), ApiRoute.of(Operation.ACCOUNT_SETTLE, OK))) {
                         assertThat(pools.offer(change, true, upload::join)).isTrue();
                     }
                 }
 
                 for (ApiRoute other : List.of(
-                        ApiRoute.post("/api/v1/admin/payout/hold", OK),
+                        ApiRoute.of(Operation.PAYOUT_HOLD, OK),
                         ApiRoute.read("/api/v1/admin/accounts/{name}", Permission.ACCOUNTS_READ, OK))) {
                     CompletableFuture<Void> handled = new CompletableFuture<>();
                     assertThat(pools.offer(other, true, () -> handled.complete(null)))
