@@ -2,13 +2,16 @@ package io.otedama;
 
 import io.otedama.annotation.Internal;
 import io.otedama.chain.Hash256;
+import io.otedama.operator.AcceptRegionLossAction;
 import io.otedama.operator.AccountPayoutQuery;
 import io.otedama.operator.AssignmentAction;
 import io.otedama.operator.CloseRestoreAction;
 import io.otedama.operator.ConfirmNewLedgerAction;
 import io.otedama.operator.DepositAction;
 import io.otedama.operator.HandPaymentAction;
+import io.otedama.operator.IgnoreSendsAction;
 import io.otedama.operator.OperatorLedger;
+import io.otedama.operator.PayoutHoldAction;
 import io.otedama.operator.ReconcileAction;
 import io.otedama.operator.RecoveredRewardsQuery;
 import io.otedama.operator.ReversalAction;
@@ -185,6 +188,26 @@ public final class Treasury {
      */
     public void bookPayment(Hash256 txid, Map<String, Long> paid, long deductedFee) {
         ledger.apply(new HandPaymentAction(txid, paid, deductedFee));
+    }
+
+    /** Pauses this coin's payouts, with or without a wallet, and returns whether they were paused already. */
+    public boolean holdPayouts(String reason) {
+        return ledger.apply(new PayoutHoldAction(true, reason));
+    }
+
+    /** Ends your pause or the pool's own hold, with or without a wallet, and returns whether there was one. */
+    public boolean releasePayouts() {
+        return ledger.apply(new PayoutHoldAction(false, ""));
+    }
+
+    /** Like {@link io.otedama.payment.PayoutRun#ignoreSends} for one id, but accepts the loss of a block without a wallet too. */
+    public void ignore(Hash256 blockOrTransaction, String reason) {
+        ledger.apply(new IgnoreSendsAction(List.of(blockOrTransaction), reason));
+    }
+
+    /** Gives up the shares that a regional server has lost, so that its later ones are booked. Use the primary coin. */
+    public void acceptRegionLoss(String server) {
+        ledger.apply(new AcceptRegionLossAction(server));
     }
 
     /** Returns the ledger on which the admin routes and commands run their actions. */

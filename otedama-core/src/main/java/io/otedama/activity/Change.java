@@ -1,5 +1,7 @@
 package io.otedama.activity;
 
+import io.otedama.operation.Operation;
+
 /**
  * A requested change, as the activity log describes it.
  *
@@ -7,8 +9,12 @@ package io.otedama.activity;
  * @param details its arguments
  */
 public record Change(String action, String details) {
+    public static Change of(Operation operation, String details) {
+        return new Change(operation.title(), details);
+    }
+
     /** Describes a change that was requested of one coin's ledger or payouts. */
-    public static Change ofCoin(String action, String ticker, String details) {
-        return new Change(action, details.isEmpty() ? ticker : ticker + ": " + details);
+    public static Change ofCoin(Operation operation, String ticker, String details) {
+        return of(operation, details.isEmpty() ? ticker : ticker + ": " + details);
     }
 }

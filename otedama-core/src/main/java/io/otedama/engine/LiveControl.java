@@ -3,6 +3,7 @@ package io.otedama.engine;
 import io.otedama.activity.ActivityLog;
 import io.otedama.activity.Change;
 import io.otedama.chain.Difficulty;
+import io.otedama.operation.Operation;
 import io.otedama.security.Guard;
 import io.otedama.session.FrontEnd;
 import io.otedama.spi.PoolControl;
@@ -52,14 +53,14 @@ final class LiveControl implements PoolControl {
     public Ban ban(String network, Duration duration, String reason) {
         requireOpen.run();
         return activity.record(
-                new Change("Ban", network + " for " + duration.toSeconds() + " s: " + reason),
+                Change.of(Operation.GUARD_BAN, network + " for " + duration.toSeconds() + " s: " + reason),
                 () -> bans.ban(network, duration, reason));
     }
 
     @Override
     public boolean unban(String network) {
         requireOpen.run();
-        return activity.record(new Change("Lift a ban", network), () -> bans.unban(network));
+        return activity.record(Change.of(Operation.GUARD_UNBAN, network), () -> bans.unban(network));
     }
 
     @Override
@@ -76,8 +77,8 @@ final class LiveControl implements PoolControl {
     public boolean fixDifficulty(String name, @Nullable Difficulty difficulty) {
         requireOpen.run();
         Change change = difficulty == null
-                ? new Change("Return to vardiff", name)
-                : new Change("Pin a difficulty", name + ": " + difficulty);
+                ? Change.of(Operation.WORKER_UNPIN, name)
+                : Change.of(Operation.WORKER_PIN, name + ": " + difficulty);
         return activity.record(change, () -> pins.set(name, difficulty));
     }
 
@@ -93,6 +94,6 @@ final class LiveControl implements PoolControl {
 
     @Override
     public void drain() {
-        activity.run(new Change("Stop accepting miners", ""), () -> frontEnds.forEach(FrontEnd::drain));
+        activity.run(Change.of(Operation.DRAIN, ""), () -> frontEnds.forEach(FrontEnd::drain));
     }
 }

@@ -5,6 +5,7 @@ import io.otedama.activity.ActivityLog;
 import io.otedama.activity.Change;
 import io.otedama.internal.FutureResults;
 import io.otedama.metrics.Fleet;
+import io.otedama.operation.Operation;
 import io.otedama.pipeline.BackupWait;
 import io.otedama.pipeline.BooksGate;
 import io.otedama.pipeline.SharePipeline;
@@ -50,12 +51,12 @@ final class PoolFleet implements Fleet {
 
     @Override
     public int dismissWorker(String worker) {
-        return dismiss(new Change("Dismiss a worker", worker), () -> watch.dismissWorker(worker));
+        return dismiss(Change.of(Operation.FLEET_DISMISS, "worker=" + worker), () -> watch.dismissWorker(worker));
     }
 
     @Override
     public int dismissAccount(String account) {
-        return dismiss(new Change("Dismiss offline workers", account), () -> watch.dismissAccount(account));
+        return dismiss(Change.of(Operation.FLEET_DISMISS, "account=" + account), () -> watch.dismissAccount(account));
     }
 
     private int dismiss(Change change, IntSupplier dismissal) {

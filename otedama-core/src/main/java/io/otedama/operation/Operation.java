@@ -35,7 +35,7 @@ public enum Operation {
     REGIONS_ACCEPT_LOSS("Accept a region's loss", "regions accept-loss NAME", "POST /regions/{server}/accept-loss"),
 
     // Payouts
-    PAYOUT_APPROVE("Approve a payout run", "", "POST /payout/approve"),
+    PAYOUT_APPROVE("Approve a payout run", "payout run --coin COIN", "POST /payout/approve"),
     PAYOUT_APPROVE_PREVIEW("Approve a previewed payout", "", "POST /payout/preview/{id}/approve"),
     PAYOUT_BOOK("Book wallet transactions", "payout book TXID --coin COIN", "POST /payout/book"),
     PAYOUT_CANCEL("Cancel a payment", "payout cancel PAYMENT --coin COIN", "POST /payout/cancel"),
@@ -45,7 +45,7 @@ public enum Operation {
     PAYOUT_PAID("Book a manual payment", "payout paid TXID ADDRESS=AMOUNT --coin COIN", "POST /payout/paid"),
     PAYOUT_RAISE("Bump a fee", "payout raise PAYMENT --coin COIN", "POST /payout/raise"),
     PAYOUT_RELEASE("Resume payouts", "payout release --coin COIN", "POST /payout/release"),
-    PAYOUT_RUN("Make a payout run due", "payout run --coin COIN", "POST /payout/run"),
+    PAYOUT_MAKE_DUE("Make a payout run due", "", "POST /payout/run"),
 
     // Customer accounts
     ACCOUNT_APPROVE("Approve an address", "account approve NAME ADDRESS --coin COIN", "POST /accounts/{name}/approve"),
@@ -101,6 +101,8 @@ public enum Operation {
     MINE("mine --address ADDRESS"),
     NOTIFY_TEST("notify test"),
     PAYOUT_PLAN("payout plan --coin COIN"),
+    /** The command of {@link #PAYOUT_APPROVE} on a stopped pool, where it can open a wallet or a coin that the pool lacks. */
+    PAYOUT_RUN("payout run --coin COIN"),
     PAYOUT_SIMULATE("payout simulate --payout SCHEME"),
     PAYOUT_STATUS("payout status --coin COIN"),
     PROFILE("profile"),

@@ -3,9 +3,11 @@ package io.otedama.operator;
 import io.otedama.accounting.BookedServer;
 import io.otedama.chain.Network;
 import io.otedama.error.PoolException;
+import io.otedama.operation.Operation;
 import io.otedama.spi.RegionNoteRecord;
 import io.otedama.spi.RegionNoteRecord.Span;
 import java.util.List;
+import java.util.Locale;
 
 /**
  * Gives up the shares that a regional server has lost, so that its later ones are booked and health stops reporting the
@@ -13,11 +15,20 @@ import java.util.List;
  * can verify. Run it on the primary coin's ledger.
  */
 public record AcceptRegionLossAction(String server) implements OperatorAction<AcceptRegionLossAction.Report> {
+
+    public AcceptRegionLossAction {
+        server = server.strip().toLowerCase(Locale.ROOT);
+    }
     /**
      * The period whose shares are given up, in epoch milliseconds. Both ends are 0 if none are known to be missing, and
      * the start is 0 if nothing of the server was booked before.
      */
     public record Report(String server, long fromMillis, long untilMillis) {}
+
+    @Override
+    public Operation operation() {
+        return Operation.REGIONS_ACCEPT_LOSS;
+    }
 
     @Override
     public String describeArguments(Network chain) {

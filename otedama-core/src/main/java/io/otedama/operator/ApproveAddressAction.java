@@ -7,6 +7,7 @@ import io.otedama.activity.Details;
 import io.otedama.chain.Address;
 import io.otedama.chain.Network;
 import io.otedama.error.PoolException;
+import io.otedama.operation.Operation;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -22,6 +23,11 @@ public record ApproveAddressAction(String account, String ticker, String address
     /** Converts the ticker to upper case. */
     public ApproveAddressAction {
         ticker = ticker.toUpperCase(Locale.ROOT);
+    }
+
+    @Override
+    public Operation operation() {
+        return Operation.ACCOUNT_APPROVE;
     }
 
     @Override

@@ -12,6 +12,7 @@ import io.otedama.accounting.Earnings;
 import io.otedama.activity.Details;
 import io.otedama.chain.Network;
 import io.otedama.error.PoolException;
+import io.otedama.operation.Operation;
 import io.otedama.payout.PayoutTerms;
 import io.otedama.spi.AssignmentRecord;
 import io.otedama.spi.WalletReceipt;
@@ -20,6 +21,11 @@ import java.util.List;
 
 /** Distributes an unassigned upstream payment according to the work done in a range of days. */
 public record AssignmentAction(Assignment assignment) implements OperatorAction<ReceiptStatement> {
+    @Override
+    public Operation operation() {
+        return Operation.LEDGER_ASSIGN;
+    }
+
     @Override
     public String describeArguments(Network chain) {
         return new Details()

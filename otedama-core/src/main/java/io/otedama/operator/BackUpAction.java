@@ -17,9 +17,4 @@ public record BackUpAction() implements OperatorAction<Long> {
         ledger.gate().journal().backup().requestFullCheck(); // The operator is about to pay by hand.
         return preview(ledger);
     }
-
-    @Override
-    public boolean makesChanges() {
-        return false;
-    }
 }

@@ -7,6 +7,7 @@ import io.otedama.OpenRestore;
 import io.otedama.accounting.Accounting;
 import io.otedama.error.PoolException;
 import io.otedama.internal.FutureResults;
+import io.otedama.operation.Operation;
 import io.otedama.payment.PayoutRun;
 import io.otedama.spi.FundsRecord;
 import org.jspecify.annotations.Nullable;
@@ -24,6 +25,11 @@ public record CloseRestoreAction() implements OperatorAction<CloseRestoreAction.
      */
     public record Report(
             @Nullable OpenRestore restore, @Nullable Long record) {}
+
+    @Override
+    public Operation operation() {
+        return Operation.LEDGER_CLOSE_RESTORE;
+    }
 
     @Override
     public Report preview(CoinLedger ledger) {

@@ -53,6 +53,13 @@ public record CoinLedger(
         this(chain, gate, replay, clock, payouts, accounts, false, null, SurplusSource.UNKNOWN);
     }
 
+    PayoutRun requirePayouts() {
+        if (payouts == null) {
+            throw new NoWalletException(chain);
+        }
+        return payouts;
+    }
+
     AccountScope accountScope() {
         return accounts.get();
     }

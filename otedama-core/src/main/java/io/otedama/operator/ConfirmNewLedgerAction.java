@@ -1,6 +1,7 @@
 package io.otedama.operator;
 
 import io.otedama.accounting.Accounting;
+import io.otedama.operation.Operation;
 import io.otedama.spi.FundsRecord;
 import org.jspecify.annotations.Nullable;
 
@@ -13,6 +14,11 @@ public record ConfirmNewLedgerAction() implements OperatorAction<ConfirmNewLedge
      * @param record the sequence of its journal record; null if there is none
      */
     public record Report(boolean needed, @Nullable Long record) {}
+
+    @Override
+    public Operation operation() {
+        return Operation.LEDGER_CONFIRM_NEW;
+    }
 
     @Override
     public Report preview(CoinLedger ledger) {

@@ -9,6 +9,7 @@ import io.otedama.internal.FutureResults;
 import io.otedama.internal.LittleEndian;
 import io.otedama.internal.Log;
 import io.otedama.ledger.AccountTable;
+import io.otedama.operation.Operation;
 import io.otedama.spi.CorrectionRecord;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -16,6 +17,11 @@ import java.nio.charset.StandardCharsets;
 /** Transfers an unpaid balance from one account to another, as far as the {@link CorrectionRules} allow. */
 public record CorrectionAction(Correction correction) implements OperatorAction<CorrectionReport> {
     private static final Log LOG = Log.of(CorrectionAction.class);
+
+    @Override
+    public Operation operation() {
+        return Operation.LEDGER_CORRECT;
+    }
 
     @Override
     public boolean countsEachTime() {

@@ -7,6 +7,7 @@ import io.otedama.activity.Details;
 import io.otedama.chain.Network;
 import io.otedama.ledger.AccountTable;
 import io.otedama.ledger.Bucket;
+import io.otedama.operation.Operation;
 import io.otedama.spi.FundsRecord;
 import java.util.Objects;
 
@@ -14,6 +15,11 @@ import java.util.Objects;
 public record DepositAction(Deposit deposit) implements OperatorAction<Deposit.Report> {
     /** Leaves room for all later income, whose overflow would stop the pool at every replay. */
     static final long MAX_FUNDING = Long.MAX_VALUE / 2;
+
+    @Override
+    public Operation operation() {
+        return Operation.LEDGER_DEPOSIT;
+    }
 
     @Override
     public boolean countsEachTime() {

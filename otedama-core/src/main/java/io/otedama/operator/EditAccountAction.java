@@ -4,6 +4,7 @@ import io.otedama.account.Account;
 import io.otedama.account.RegisteredAccount;
 import io.otedama.chain.Network;
 import io.otedama.error.PoolException;
+import io.otedama.operation.Operation;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -14,6 +15,11 @@ import org.jspecify.annotations.Nullable;
  */
 public record EditAccountAction(String account, @Nullable Long version, AccountEdit edit)
         implements OperatorAction<PutAccountsAction.Report> {
+
+    @Override
+    public Operation operation() {
+        return Operation.ACCOUNT_SET;
+    }
 
     @Override
     public String describeArguments(Network chain) {

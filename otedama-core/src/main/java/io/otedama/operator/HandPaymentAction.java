@@ -4,6 +4,7 @@ import io.otedama.activity.Details;
 import io.otedama.chain.Hash256;
 import io.otedama.chain.Network;
 import io.otedama.internal.FutureResults;
+import io.otedama.operation.Operation;
 import io.otedama.payment.HandPayments;
 import io.otedama.payment.PayoutRun;
 import java.util.Collections;
@@ -25,6 +26,11 @@ public record HandPaymentAction(Hash256 txid, Map<String, Long> paid, long deduc
     /** Keeps the order of the accounts, which decides who bears a rounding remainder of the fee. */
     public HandPaymentAction {
         paid = Collections.unmodifiableMap(new LinkedHashMap<>(paid));
+    }
+
+    @Override
+    public Operation operation() {
+        return Operation.PAYOUT_PAID;
     }
 
     @Override

@@ -1,22 +1,36 @@
 package io.otedama.operator;
 
 import io.otedama.accounting.SafetyHold;
+import io.otedama.activity.Details;
 import io.otedama.chain.Hash256;
+import io.otedama.chain.Network;
 import io.otedama.ledger.BlockBook;
-import io.otedama.operation.PrintedCommand;
+import io.otedama.operation.Operation;
 import io.otedama.payment.PayoutHolds;
 import io.otedama.payment.PayoutRun;
 import io.otedama.payment.PayoutStatus;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /** Declares that wallet transactions were not payouts of this pool; see {@link PayoutRun#ignoreSends}. */
 public record IgnoreSendsAction(List<Hash256> transactions, String reason) implements PayoutAction {
 
     @Override
+    public Operation operation() {
+        return Operation.PAYOUT_IGNORE;
+    }
+
+    @Override
     public CompletableFuture<PayoutStatus> submit(PayoutRun payouts) {
         return payouts.ignoreSends(transactions, reason);
+    }
+
+    @Override
+    public String describeArguments(Network chain) {
+        return new Details()
+                .add("transactions", Details.list(transactions, Hash256::toString))
+                .add("reason", reason)
+                .toString();
     }
 
     /** Lost blocks also hold the payouts of a pool without a wallet, and accepting them needs none. */
@@ -32,13 +46,6 @@ public record IgnoreSendsAction(List<Hash256> transactions, String reason) imple
         }
         lost.forEach(block -> PayoutHolds.acceptLoss(
                 ledger.gate(), ledger.replay()::oldestState, ledger.chain(), ledger.clock(), block, reason));
-        Optional<String> hold = ledger.gate().ask(SafetyHold::whyBalancesWait);
-        return new PayoutStatus(
-                hold.isPresent() ? PayoutStatus.State.HELD : PayoutStatus.State.IDLE,
-                PrintedCommand.forCoin(ledger.chain(), hold.orElse("")),
-                0,
-                0,
-                0,
-                lost.size());
+        return ledger.gate().ask(accounting -> PayoutHolds.status(accounting, ledger.chain(), lost.size()));
     }
 }

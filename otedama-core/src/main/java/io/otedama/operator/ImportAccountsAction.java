@@ -10,6 +10,7 @@ import io.otedama.error.ConfigProblem;
 import io.otedama.error.ConfigurationException;
 import io.otedama.error.StaleVersionException;
 import io.otedama.ledger.AccountTable;
+import io.otedama.operation.Operation;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -77,6 +78,11 @@ public record ImportAccountsAction(List<Row> rows, int maxListed, boolean byOper
     /** Copies the list. */
     public ImportAccountsAction {
         rows = List.copyOf(rows);
+    }
+
+    @Override
+    public Operation operation() {
+        return Operation.ACCOUNT_IMPORT;
     }
 
     @Override

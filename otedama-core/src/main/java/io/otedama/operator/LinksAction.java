@@ -7,6 +7,7 @@ import io.otedama.accounting.RestoreHistory;
 import io.otedama.activity.Details;
 import io.otedama.chain.Network;
 import io.otedama.ledger.HistoryGap;
+import io.otedama.operation.Operation;
 import io.otedama.spi.JournalCursor;
 import io.otedama.spi.JournalSource;
 import java.util.ArrayList;
@@ -36,6 +37,11 @@ public record LinksAction(LinkKind kind, Map<String, String> hashes, boolean rep
         Map<String, String> hashes = new TreeMap<>();
         names.forEach(name -> hashes.put(name, ""));
         return new LinksAction(kind, hashes, true);
+    }
+
+    @Override
+    public Operation operation() {
+        return Operation.ACCOUNT_LINKS;
     }
 
     @Override

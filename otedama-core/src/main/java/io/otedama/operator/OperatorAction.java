@@ -1,6 +1,8 @@
 package io.otedama.operator;
 
 import io.otedama.chain.Network;
+import io.otedama.operation.Operation;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A manual ledger entry together with its rules, for a running and for a stopped pool. Run it through an {@code
@@ -24,8 +26,13 @@ public interface OperatorAction<R> {
         return false;
     }
 
-    /** Returns whether applying this can change anything, and so belongs in the activity log. */
-    default boolean makesChanges() {
+    /** Returns the operation that this performs; null if it changes nothing, and so stays out of the activity log. */
+    default @Nullable Operation operation() {
+        return null;
+    }
+
+    /** Returns whether this must wait for other actions, and they for it, so that two never spend the same balance. */
+    default boolean takesTurns() {
         return true;
     }
 

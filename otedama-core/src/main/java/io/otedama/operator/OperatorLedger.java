@@ -8,22 +8,21 @@ import io.otedama.activity.ActivityLog;
 import io.otedama.activity.Actor;
 import io.otedama.activity.Change;
 import io.otedama.internal.Timeouts;
+import io.otedama.operation.Operation;
+import io.otedama.payment.PayoutHolds;
 import io.otedama.payment.PayoutRun;
+import io.otedama.payment.PayoutStatus;
 import io.otedama.pipeline.BackupWait;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
-import java.util.regex.Pattern;
 
 /** Runs the operator's actions and reports on one coin's ledger. Thread-safe. */
 public final class OperatorLedger {
     /** How long {@link #finances} waits for the wallet. */
     private static final long WALLET_WAIT_MS = 3_000;
-
-    private static final Pattern INNER_CAPITAL = Pattern.compile("\\B[A-Z]");
 
     private final CoinLedger ledger;
     private final ActivityLog activity;
@@ -83,27 +82,24 @@ public final class OperatorLedger {
     }
 
     private <R> R write(OperatorAction<R> action) {
-        return action.makesChanges()
-                ? activity.record(describe(action), () -> writeInTurn(action), action::describeResult)
-                : writeInTurn(action);
-    }
-
-    /** Names an action after its class, so that a new one needs nothing more: {@code FeeBumpAction} is "Fee bump". */
-    private Change describe(OperatorAction<?> action) {
-        String words = action.getClass().getSimpleName().replaceFirst("Action$", "");
-        return Change.ofCoin(
-                INNER_CAPITAL
-                        .matcher(words)
-                        .replaceAll(capital -> " " + capital.group().toLowerCase(Locale.ROOT)),
-                ledger.chain().rules().ticker(),
-                action.describeArguments(ledger.chain()));
+        Operation operation = action.operation();
+        // The payout service describes its own requests, because applications also call it directly.
+        if (operation == null || (action instanceof PayoutAction && ledger.payouts() != null)) {
+            return writeInTurn(action);
+        }
+        Change change =
+                Change.ofCoin(operation, ledger.chain().rules().ticker(), action.describeArguments(ledger.chain()));
+        return activity.record(change, () -> writeInTurn(action), action::describeResult);
     }
 
     private <R> R writeInTurn(OperatorAction<R> action) {
         if (action.countsEachTime()) {
             BackupWait.await(ledger.gate().journal(), "nothing was recorded, because the backup is behind");
         }
-        synchronized (this) { // One at a time, so that two actions never spend the same balance.
+        if (!action.takesTurns()) {
+            return action.apply(ledger);
+        }
+        synchronized (this) {
             return action.apply(ledger);
         }
     }
@@ -117,6 +113,11 @@ public final class OperatorLedger {
                 .exceptionally(reportedByHealth -> null)
                 .thenCompose(funds -> ledger.gate()
                         .query(accounting -> LedgerReports.finances(accounting).withWallet(funds)));
+    }
+
+    /** Returns whether the payouts of a coin without a wallet are held, and why. Waits for the ledger. */
+    public PayoutStatus statusWithoutWallet() {
+        return ledger.gate().ask(accounting -> PayoutHolds.status(accounting, ledger.chain(), 0));
     }
 
     /** Visits every account that has an unpaid balance, on the caller's thread. Waits for the ledger. */

@@ -7,6 +7,7 @@ import io.otedama.account.RegisteredAccount;
 import io.otedama.chain.Network;
 import io.otedama.error.PoolException;
 import io.otedama.internal.ConfigChecks;
+import io.otedama.operation.Operation;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -27,6 +28,11 @@ public record OwnerChangeAction(String linkHash, Account requested) implements O
 
     private static final long DAY_MS = Duration.ofDays(1).toMillis();
     private static final String ASK = "Ask the operator";
+
+    @Override
+    public Operation operation() {
+        return Operation.ACCOUNT_OWNER_CHANGE;
+    }
 
     @Override
     public String describeArguments(Network chain) {

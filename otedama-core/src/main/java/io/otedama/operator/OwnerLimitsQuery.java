@@ -19,9 +19,4 @@ public record OwnerLimitsQuery() implements OperatorAction<OwnerLimitsQuery.Repo
     public Report apply(CoinLedger ledger) {
         return preview(ledger);
     }
-
-    @Override
-    public boolean makesChanges() {
-        return false;
-    }
 }

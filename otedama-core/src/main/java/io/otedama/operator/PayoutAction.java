@@ -25,13 +25,13 @@ public interface PayoutAction extends OperatorAction<PayoutStatus> {
     /** Waits without a time limit, because a booking replays the journal. Closing the payout service ends the wait. */
     @Override
     default PayoutStatus apply(CoinLedger ledger) {
-        PayoutRun payouts = ledger.payouts();
-        if (payouts == null) {
-            throw new PoolException("the pool has no " + ledger.chain().rules().ticker()
-                    + " wallet, and nothing was written. Set 'wallet', or stop the pool and use --wallet");
-        }
+        return await(submit(ledger.requirePayouts()));
+    }
+
+    /** Waits for a request to the payment thread. */
+    static <T> T await(CompletableFuture<T> request) {
         try {
-            return submit(payouts).join();
+            return request.join();
         } catch (CompletionException e) {
             if (e.getCause() instanceof BackupPendingException pending) {
                 throw pending;

@@ -4,8 +4,11 @@ import io.otedama.accounting.Accounting;
 import io.otedama.accounting.SafetyHold;
 import io.otedama.activity.Details;
 import io.otedama.chain.Network;
+import io.otedama.operation.Operation;
 import io.otedama.payment.PayoutRun;
+import io.otedama.payment.PayoutStatus;
 import io.otedama.spi.PaymentNoteRecord;
+import java.util.concurrent.CompletableFuture;
 
 /**
  * Pauses or resumes one coin's payouts, whether or not a wallet is paying them now. Its report is whether they were paused
@@ -15,11 +18,19 @@ import io.otedama.spi.PaymentNoteRecord;
  */
 public record PayoutHoldAction(boolean held, String reason) implements OperatorAction<Boolean> {
     @Override
+    public Operation operation() {
+        return held ? Operation.PAYOUT_HOLD : Operation.PAYOUT_RELEASE;
+    }
+
+    /** A pause must not wait for a booking and the payments that follow it. */
+    @Override
+    public boolean takesTurns() {
+        return !held;
+    }
+
+    @Override
     public String describeArguments(Network chain) {
-        return new Details()
-                .add("payouts", held ? "paused" : "resumed")
-                .add("reason", reason)
-                .toString();
+        return new Details().add("reason", reason).toString();
     }
 
     @Override
@@ -37,7 +48,7 @@ public record PayoutHoldAction(boolean held, String reason) implements OperatorA
         boolean wasHeld = preview(ledger);
         PayoutRun payouts = ledger.payouts();
         if (payouts != null) {
-            applyTo(payouts);
+            var unused = submit(payouts);
         } else if (held) {
             if (SafetyHold.describe(ledger.gate()
                             .ask(accounting -> accounting.payments().hold()))
@@ -50,12 +61,13 @@ public record PayoutHoldAction(boolean held, String reason) implements OperatorA
         return wasHeld;
     }
 
-    private void applyTo(PayoutRun payouts) {
+    /** Changes the hold of a coin with a wallet, even if its ledger does not respond, and returns the status after the next round. */
+    public CompletableFuture<PayoutStatus> submit(PayoutRun payouts) {
         if (held) {
             payouts.hold(reason);
         } else {
             payouts.release();
         }
-        var unused = payouts.refresh();
+        return payouts.refresh();
     }
 }

@@ -5,6 +5,7 @@ import io.otedama.activity.Details;
 import io.otedama.chain.Network;
 import io.otedama.error.ConfigProblem;
 import io.otedama.error.ConfigurationException;
+import io.otedama.operation.Operation;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -40,6 +41,11 @@ public record PutAccountsAction(List<Account> accounts, boolean adopt, boolean o
                     "Store at most " + MAX_ACCOUNTS + " at a time");
         }
         accounts = List.copyOf(accounts);
+    }
+
+    @Override
+    public Operation operation() {
+        return Operation.ACCOUNT_CREATE;
     }
 
     @Override

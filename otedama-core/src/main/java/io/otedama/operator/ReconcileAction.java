@@ -5,6 +5,7 @@ import io.otedama.Reconciliation.Edits;
 import io.otedama.accounting.Accounting;
 import io.otedama.chain.Network;
 import io.otedama.error.PoolException;
+import io.otedama.operation.Operation;
 import io.otedama.recovery.sheet.Reconciler;
 import io.otedama.recovery.sheet.RestoredCoin;
 import org.jspecify.annotations.Nullable;
@@ -24,6 +25,11 @@ public record ReconcileAction(Edits edits, String approve) implements OperatorAc
      */
     public record Report(
             @Nullable Reconciliation sheet, @Nullable Long record) {}
+
+    @Override
+    public Operation operation() {
+        return Operation.LEDGER_RECONCILE;
+    }
 
     @Override
     public String describeArguments(Network chain) {

@@ -1,6 +1,7 @@
 package io.otedama.operator;
 
 import io.otedama.account.RegisteredAccount;
+import io.otedama.operation.Operation;
 import io.otedama.spi.PaymentNoteRecord;
 import java.util.List;
 
@@ -9,6 +10,11 @@ import java.util.List;
  * is whether transfers were suspended.
  */
 public record ResumeTransfersAction() implements OperatorAction<Boolean> {
+    @Override
+    public Operation operation() {
+        return Operation.ACCOUNT_RESUME;
+    }
+
     @Override
     public Boolean preview(CoinLedger ledger) {
         return ledger.accountScope().isSuspendedAfterRestore();

@@ -9,6 +9,7 @@ import io.otedama.coin.UnpaidCredits;
 import io.otedama.error.PoolException;
 import io.otedama.ledger.AccountTable;
 import io.otedama.ledger.BlockBook;
+import io.otedama.operation.Operation;
 import io.otedama.spi.BlockRecord;
 import io.otedama.spi.ReversalRecord;
 import io.otedama.spi.ReversalRecord.Credit;
@@ -17,6 +18,11 @@ import org.jspecify.annotations.Nullable;
 
 /** Takes back the unpaid credits of a lost block. Replays the journal from before the block matured. */
 public record ReversalAction(Reversal reversal) implements OperatorAction<Reversal.Report> {
+    @Override
+    public Operation operation() {
+        return Operation.LEDGER_REVERSE;
+    }
+
     @Override
     public String describeArguments(Network chain) {
         return new Details()

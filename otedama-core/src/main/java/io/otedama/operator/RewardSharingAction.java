@@ -17,6 +17,7 @@ import io.otedama.chain.Network;
 import io.otedama.error.ConfigurationException;
 import io.otedama.error.PoolException;
 import io.otedama.internal.FutureResults;
+import io.otedama.operation.Operation;
 import io.otedama.operation.PrintedCommand;
 import io.otedama.payment.PayoutRun;
 import io.otedama.spi.FundsRecord;
@@ -31,6 +32,11 @@ public record RewardSharingAction(RewardSharing sharing) implements OperatorActi
 
     /** @param listed the operator's list, by the names under which the ledger keeps those accounts */
     private record Plan(List<Reward> rewards, Map<String, Long> listed, Map<String, Long> credits, long alreadyPaid) {}
+
+    @Override
+    public Operation operation() {
+        return Operation.LEDGER_SHARE;
+    }
 
     @Override
     public String describeArguments(Network chain) {

@@ -14,6 +14,7 @@ import io.otedama.error.PoolException;
 import io.otedama.internal.ConfigChecks;
 import io.otedama.internal.FutureResults;
 import io.otedama.ledger.Bucket;
+import io.otedama.operation.Operation;
 import io.otedama.operation.PrintedCommand;
 import io.otedama.payment.PayoutHolds;
 import io.otedama.spi.SettlementRecord;
@@ -29,6 +30,11 @@ public record SettlementAction(String account, long total) implements OperatorAc
     /** Validates the total. */
     public SettlementAction {
         new ConfigChecks("").atLeast("total", total, 0).throwIfAny();
+    }
+
+    @Override
+    public Operation operation() {
+        return Operation.ACCOUNT_SETTLE;
     }
 
     @Override

@@ -3,6 +3,7 @@ package io.otedama.operator;
 import io.otedama.account.RegisteredAccount;
 import io.otedama.chain.Network;
 import io.otedama.chain.Sha256d;
+import io.otedama.operation.Operation;
 import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;
 import java.util.Base64;
@@ -27,6 +28,11 @@ public record WatcherAction(String account, String secretHash) implements Operat
     /** Returns the form in which the journal stores a secret. Secrets are random, so a fast hash suffices. */
     public static String hash(String secret) {
         return Sha256d.of(secret.getBytes(StandardCharsets.UTF_8)).toString();
+    }
+
+    @Override
+    public Operation operation() {
+        return secretHash.isEmpty() ? Operation.ACCOUNT_WATCHER_REVOKE : Operation.ACCOUNT_WATCHER;
     }
 
     @Override

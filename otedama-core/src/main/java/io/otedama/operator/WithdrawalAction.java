@@ -7,10 +7,16 @@ import io.otedama.activity.Details;
 import io.otedama.chain.Network;
 import io.otedama.ledger.AccountTable;
 import io.otedama.ledger.Bucket;
+import io.otedama.operation.Operation;
 import io.otedama.spi.WithdrawalRecord;
 
 /** Records the operator's withdrawal from the pool's wallet. */
 public record WithdrawalAction(Withdrawal withdrawal) implements OperatorAction<Withdrawal.Report> {
+    @Override
+    public Operation operation() {
+        return Operation.LEDGER_WITHDRAW;
+    }
+
     @Override
     public boolean countsEachTime() {
         return withdrawal.reference() == null;

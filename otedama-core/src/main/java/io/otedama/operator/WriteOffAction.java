@@ -8,6 +8,7 @@ import io.otedama.accounting.Accounting;
 import io.otedama.activity.Details;
 import io.otedama.chain.Network;
 import io.otedama.error.PoolException;
+import io.otedama.operation.Operation;
 import io.otedama.spi.WriteOffRecord;
 import java.time.LocalDate;
 import java.util.List;
@@ -15,6 +16,11 @@ import java.util.stream.Collectors;
 
 /** Writes off days of work that an upstream pool will never pay for. */
 public record WriteOffAction(WriteOff writeOff) implements OperatorAction<WriteOff.Report> {
+    @Override
+    public Operation operation() {
+        return Operation.LEDGER_WRITE_OFF;
+    }
+
     @Override
     public String describeArguments(Network chain) {
         return new Details()

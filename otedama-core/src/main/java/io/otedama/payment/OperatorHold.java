@@ -77,7 +77,7 @@ final class OperatorHold {
                 .or(() -> pause.map(reason -> Obstacle.OPERATOR.withDetail(describe(reason) + duration)));
     }
 
-    private static String describe(String reason) {
+    static String describe(String reason) {
         return reason.isBlank() ? "held by the operator" : "held by the operator: " + reason;
     }
 

@@ -1,9 +1,11 @@
 package io.otedama.payment;
 
+import io.otedama.accounting.Accounting;
 import io.otedama.accounting.SafetyHold;
 import io.otedama.annotation.Internal;
 import io.otedama.chain.Network;
 import io.otedama.ledger.BlockBook;
+import io.otedama.operation.PrintedCommand;
 import io.otedama.payment.context.Obstacle;
 import io.otedama.payment.context.PaymentLedger;
 import io.otedama.payment.repair.BlocksNotInChain;
@@ -48,6 +50,19 @@ public final class PayoutHolds {
     public static Optional<ComponentHealth> health(Optional<String> pause) {
         return SafetyHold.describe(pause)
                 .map(hold -> Obstacle.SAFETY_HOLD.explain(ComponentHealth.degraded(PayoutRun.NAME, hold)));
+    }
+
+    /** Returns the status of a coin without a wallet. Call on the ledger's thread. */
+    public static PayoutStatus status(Accounting accounting, Network chain, int explained) {
+        Optional<String> hold = SafetyHold.whyBalancesWait(accounting)
+                .or(() -> accounting.payments().hold().map(OperatorHold::describe));
+        return new PayoutStatus(
+                hold.isPresent() ? PayoutStatus.State.HELD : PayoutStatus.State.IDLE,
+                PrintedCommand.forCoin(chain, hold.orElse("")),
+                0,
+                0,
+                0,
+                explained);
     }
 
     /** Describes the hold of a wallet that has seen credited income leave the chain. */

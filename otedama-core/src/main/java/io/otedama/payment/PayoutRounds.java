@@ -6,6 +6,7 @@ import io.otedama.error.ErrorHandler;
 import io.otedama.error.PoolException;
 import io.otedama.internal.FailureStreak;
 import io.otedama.internal.Log;
+import io.otedama.operation.Operation;
 import io.otedama.payment.PayoutStatus.State;
 import io.otedama.payment.context.Obstacle;
 import io.otedama.payment.context.Obstacle.Occurrence;
@@ -506,7 +507,8 @@ final class PayoutRounds {
                 stuck.map(problem -> problem.obstacle()
                                 .explain(ComponentHealth.degraded(name, join(problem.detail(), current.reason()))))
                         .orElseGet(() -> ComponentHealth.up(name, current.reason())
-                                .withRemedy("Approve the run with POST admin/payout/approve."));
+                                .withRemedy("Approve the run with "
+                                        + Operation.PAYOUT_APPROVE.command().coin(ledger.network()) + "."));
             case IDLE -> healthWhileWorking(name, detail);
         };
     }

@@ -14,6 +14,7 @@ import io.otedama.internal.Ownership;
 import io.otedama.internal.PoolClosedException;
 import io.otedama.internal.Threads;
 import io.otedama.internal.Timeline;
+import io.otedama.operation.Operation;
 import io.otedama.payment.PayoutPreview.Excess;
 import io.otedama.payment.context.Obstacle;
 import io.otedama.payment.context.PaymentContext;
@@ -337,7 +338,7 @@ public final class PayoutRun implements PoolComponent {
      * @return the status after the round
      */
     public CompletableFuture<PayoutStatus> runNow() {
-        return activity.recordAsync(change("Make a payout run due", ""), () -> submitWithRound(rounds::makeDue));
+        return activity.recordAsync(change(Operation.PAYOUT_MAKE_DUE, ""), () -> submitWithRound(rounds::makeDue));
     }
 
     /**
@@ -356,7 +357,7 @@ public final class PayoutRun implements PoolComponent {
      * @return the status after the round
      */
     public CompletableFuture<PayoutStatus> approve() {
-        return activity.recordAsync(change("Approve a payout run", ""), () -> submitWithRound(rounds::approve));
+        return activity.recordAsync(change(Operation.PAYOUT_APPROVE, ""), () -> submitWithRound(rounds::approve));
     }
 
     /**
@@ -393,7 +394,7 @@ public final class PayoutRun implements PoolComponent {
     public CompletableFuture<PayoutStatus> approve(String previewId, Excess excess) {
         Objects.requireNonNull(excess, "excess");
         return activity.recordAsync(
-                change("Approve a previewed payout", "preview=" + previewId + ", excess=" + excess),
+                change(Operation.PAYOUT_APPROVE_PREVIEW, "preview=" + previewId + ", excess=" + excess),
                 () -> request(() -> roundWithApproval(previewId, excess)));
     }
 
@@ -413,7 +414,7 @@ public final class PayoutRun implements PoolComponent {
      * @throws PoolException if the journal did not store the hold. It then lasts only as long as this service
      */
     public void hold(String reason) {
-        activity.run(change("Pause payouts", "reason=" + reason), () -> {
+        activity.run(change(Operation.PAYOUT_HOLD, "reason=" + reason), () -> {
             rounds.operatorHold().place(reason);
             awaitBackup();
         });
@@ -425,7 +426,7 @@ public final class PayoutRun implements PoolComponent {
      * @throws PoolException if the journal did not store the release
      */
     public void release() {
-        activity.run(change("Resume payouts", ""), () -> {
+        activity.run(change(Operation.PAYOUT_RELEASE, ""), () -> {
             rounds.operatorHold().release();
             awaitBackup();
         });
@@ -454,7 +455,7 @@ public final class PayoutRun implements PoolComponent {
      */
     public CompletableFuture<PayoutStatus> raise(long paymentId) {
         return activity.recordAsync(
-                change("Bump a fee", "payment=" + paymentId),
+                change(Operation.PAYOUT_RAISE, "payment=" + paymentId),
                 () -> submitWithRound(() -> settlement.bumpFee(paymentId)));
     }
 
@@ -482,7 +483,8 @@ public final class PayoutRun implements PoolComponent {
             holdIfDoubledSince(doubled);
             awaitBackup();
         };
-        return activity.recordAsync(change("Cancel a payment", "payment=" + paymentId), () -> submitWithRound(cancel));
+        return activity.recordAsync(
+                change(Operation.PAYOUT_CANCEL, "payment=" + paymentId), () -> submitWithRound(cancel));
     }
 
     /** Returns what {@link #cancel} would return to the balances, or fails as that would. Changes nothing. */
@@ -515,7 +517,7 @@ public final class PayoutRun implements PoolComponent {
     public CompletableFuture<PayoutStatus> bookSends(List<Hash256> transactions, List<Charge> charges) {
         return activity.recordAsync(
                 change(
-                        "Book wallet transactions",
+                        Operation.PAYOUT_BOOK,
                         new Details()
                                 .add("transactions", Details.list(transactions, Hash256::toString))
                                 .add("charges", Details.list(charges, this::describe))
@@ -546,7 +548,7 @@ public final class PayoutRun implements PoolComponent {
     public CompletableFuture<PayoutStatus> ignoreSends(List<Hash256> transactions, String reason) {
         return activity.recordAsync(
                 change(
-                        "Ignore wallet transactions",
+                        Operation.PAYOUT_IGNORE,
                         new Details()
                                 .add("transactions", Details.list(transactions, Hash256::toString))
                                 .add("reason", reason)
@@ -597,8 +599,8 @@ public final class PayoutRun implements PoolComponent {
         }
     }
 
-    private Change change(String action, String details) {
-        return Change.ofCoin(action, context.ledger().network().rules().ticker(), details);
+    private Change change(Operation operation, String details) {
+        return Change.ofCoin(operation, context.ledger().network().rules().ticker(), details);
     }
 
     private <T> CompletableFuture<T> preview(Function<DryRun, T> command) {

@@ -14,6 +14,7 @@ import io.otedama.activity.ActivityFiles;
 import io.otedama.gateway.http.ApiRoute;
 import io.otedama.gateway.http.Permission;
 import io.otedama.gateway.view.PoolSource;
+import io.otedama.operation.Operation;
 import io.otedama.operator.AccountEdit;
 import io.otedama.operator.EditAccountAction;
 import io.otedama.operator.ImportAccountsAction;
@@ -78,6 +79,16 @@ class ActivityRoutesTest {
         assertThat(lines("?limit=500", "source", "actor", "action"))
                 .hasSameSizeAs(changes)
                 .allMatch(line -> line.startsWith("KEY|first admin key|") && !line.contains("/api/"));
+    }
+
+    @Test
+    void theRoutesThatChangeSomethingAreThoseOfTheOperations() {
+        assertThat(rig.gateway.routes())
+                .filteredOn(route -> !route.isRead() && !route.path().startsWith("/api/v1/owner"))
+                .map(route -> new Operation.Route(route.method(), route.path()))
+                .hasSameElementsAs(Stream.of(Operation.values())
+                        .flatMap(operation -> operation.route().stream())
+                        .toList());
     }
 
     @Test
@@ -208,12 +219,13 @@ class ActivityRoutesTest {
         pool.pool.payouts().orElseThrow().refresh().join();
         rig.admin("POST", ADMIN + "payout/release", null);
 
-        assertThat(lines("?source=JAVA&limit=3", "action")).containsExactly("Approve a payout run", "Ban", "Watcher");
+        assertThat(lines("?source=JAVA&limit=3", "action"))
+                .containsExactly("Approve a payout run", "Ban", "Issue a watcher link");
         String next = activity("?source=JAVA&limit=3").get("next").asText();
         assertThat(lines("?source=JAVA&cursor=" + next, "action", "details"))
                 .singleElement()
                 .asString()
-                .startsWith("Put accounts|")
+                .startsWith("Save an account|")
                 .contains("carol");
         assertThat(lines("?to=1", "action")).isEmpty();
         assertThat(stored()).doesNotContain(secret, WatcherAction.hash(secret));

@@ -6,6 +6,7 @@ import static io.otedama.operation.Operation.LEDGER_REWARDS;
 import static io.otedama.operation.Operation.LEDGER_SHARE;
 import static io.otedama.operation.Operation.LEDGER_WITHDRAW;
 import static io.otedama.operation.Operation.LEDGER_WRITE_OFF;
+import static io.otedama.operation.Operation.PAYOUT_APPROVE;
 import static io.otedama.operation.Operation.PAYOUT_PAID;
 import static io.otedama.operation.Operation.PAYOUT_RUN;
 
@@ -113,8 +114,8 @@ enum Problem {
     NOT_APPROVED(
             Kind.OVERDUE,
             HealthCode.OVERDUE_APPROVAL,
-            "If payments reports an issue, apply its remedy. Then approve the run with POST"
-                    + " admin/payout/approve. If you approve runs less often than they are due, raise payments.interval."),
+            "If payments reports an issue, apply its remedy. Then approve the run with " + PAYOUT_APPROVE.command()
+                    + ". If you approve runs less often than they are due, raise payments.interval."),
     TRANSFERS_SUSPENDED(Kind.OVERDUE, HealthCode.TRANSFERS_SUSPENDED, SuspendedTransfers.REMEDY),
     ADDRESS_DELAY_TOO_LONG(
             Kind.OVERDUE,

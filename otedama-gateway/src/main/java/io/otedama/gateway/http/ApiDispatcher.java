@@ -11,6 +11,7 @@ import io.otedama.gateway.view.PictureCache.NotStartedException;
 import io.otedama.internal.Log;
 import io.otedama.internal.PoolClosedException;
 import io.otedama.operator.FieldConflictException;
+import io.otedama.operator.NoWalletException;
 import io.otedama.operator.OperatorHoldException;
 import io.otedama.security.RepeatLog;
 import io.vertx.core.Context;
@@ -242,6 +243,9 @@ final class ApiDispatcher {
         if (e instanceof StoreException) {
             log.warn("store", "The query store failed for " + route.path() + ": " + e.getMessage());
             return new ProblemException(ProblemType.UNAVAILABLE, "The pool's query store is unavailable", 5);
+        }
+        if (e instanceof NoWalletException) {
+            return new ProblemException(ProblemType.NO_WALLET, String.valueOf(e.getMessage()));
         }
         if (e instanceof OperatorHoldException) {
             return new ProblemException(ProblemType.FORBIDDEN, String.valueOf(e.getMessage()));

@@ -1,7 +1,5 @@
 package io.otedama.gateway.http;
 
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.exc.InputCoercionException;
@@ -21,8 +19,9 @@ import java.io.IOException;
 import java.lang.reflect.RecordComponent;
 import java.time.DateTimeException;
 import java.time.LocalDate;
-import java.util.List;
 import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Binds a request body to a record. Its schema decides what is well-formed, in {@link BodyShape}; the record and the action decide
@@ -75,7 +74,14 @@ final class BodyBinder {
         if (e instanceof InvalidFormatException format) {
             Object[] constants = format.getTargetType().getEnumConstants();
             return ProblemException.ofField(
-                    path, constants == null ? e.getOriginalMessage() : "must be " + Stream.of(constants).map(Object::toString).sorted().collect(Collectors.joining(" or ")));
+                    path,
+                    constants == null
+                            ? e.getOriginalMessage()
+                            : "must be "
+                                    + Stream.of(constants)
+                                            .map(Object::toString)
+                                            .sorted()
+                                            .collect(Collectors.joining(" or ")));
         }
         return e.getCause() instanceof InputCoercionException
                 ? ProblemException.ofField(path, "is out of range")

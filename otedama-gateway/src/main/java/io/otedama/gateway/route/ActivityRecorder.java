@@ -52,7 +52,7 @@ public final class ActivityRecorder {
         ActivityLog.Recording recording = log.get()
                 .begin(
                         authenticator.actorOf(request.caller()),
-                        new Change(route.operation().orElseThrow().title(), describe(route, request)),
+                        Change.of(route.operation().orElseThrow(), describe(route, request)),
                         retention);
         try {
             Reply reply = recording.quietly(() -> route.handler().handle(request));

@@ -19,7 +19,9 @@ import io.otedama.operator.BookSendsAction;
 import io.otedama.operator.CancelPaymentAction;
 import io.otedama.operator.FeeBumpAction;
 import io.otedama.operator.IgnoreSendsAction;
+import io.otedama.operator.OperatorLedger;
 import io.otedama.operator.PayoutAction;
+import io.otedama.operator.PayoutHoldAction;
 import io.otedama.payment.Charge;
 import io.otedama.payment.PayoutRun;
 import io.otedama.payment.PayoutStatus;
@@ -62,17 +64,18 @@ public final class PayoutRoutes {
                 commandRoute(Operation.PAYOUT_APPROVE, (run, request) -> run.approve())
                         .withSummary("Approves a payout run and starts it.")
                         .returning("PayoutStatus"),
-                commandRoute(Operation.PAYOUT_RUN, (run, request) -> run.runNow())
+                commandRoute(Operation.PAYOUT_MAKE_DUE, (run, request) -> run.runNow())
                         .withSummary("Makes a payout run due now. With held approval it still waits for approval.")
                         .returning("PayoutStatus"),
-                commandRoute(
+                actionRoute(
                                 Operation.PAYOUT_HOLD,
-                                (run, request) -> request.bodyAs(Hold.class).submit(run))
+                                request -> changeHold(
+                                        request, request.bodyAs(Hold.class).action()))
                         .withSummary("Pauses payouts.")
                         .withBody("Hold")
                         .returning("PayoutStatus"),
-                commandRoute(Operation.PAYOUT_RELEASE, (run, request) -> changeHold(run, run::release))
-                        .withSummary("Resumes payouts that the operator paused.")
+                actionRoute(Operation.PAYOUT_RELEASE, request -> changeHold(request, new PayoutHoldAction(false, "")))
+                        .withSummary("Resumes payouts that the operator or the pool has paused.")
                         .returning("PayoutStatus"),
                 previewedRoute(
                                 Operation.PAYOUT_RAISE,
@@ -99,10 +102,7 @@ public final class PayoutRoutes {
                         .withSummary("Records wallet transactions that are missing from the ledger as payments.")
                         .withBody("SendOrder")
                         .returning("BalanceOutcome"),
-                commandRoute(
-                                Operation.PAYOUT_IGNORE,
-                                applying(request ->
-                                        request.bodyAs(IgnoreOrder.class).action()))
+                actionRoute(Operation.PAYOUT_IGNORE, this::ignore)
                         .withSummary("Marks wallet transactions as unrelated to this pool's payouts.")
                         .withBody("IgnoreOrder")
                         .returning("PayoutStatus"));
@@ -183,15 +183,33 @@ public final class PayoutRoutes {
         }
     }
 
+    private Reply ignore(ApiRequest request) {
+        IgnoreSendsAction action = request.bodyAs(IgnoreOrder.class).action();
+        return ledgerWithoutWallet(request)
+                .map(ledger -> Reply.ok(PaymentViews.Status.of(ledger.apply(action))))
+                .orElseGet(() -> runCommand(request, applying(same -> action)));
+    }
+
     record Hold(@Nullable String reason) {
-        CompletableFuture<PayoutStatus> submit(PayoutRun run) {
-            return changeHold(run, () -> run.hold(Objects.requireNonNullElse(reason, "")));
+        PayoutHoldAction action() {
+            return new PayoutHoldAction(true, Objects.requireNonNullElse(reason, ""));
         }
     }
 
-    private static CompletableFuture<PayoutStatus> changeHold(PayoutRun run, Runnable change) {
-        change.run();
-        return run.refresh();
+    private Reply changeHold(ApiRequest request, PayoutHoldAction action) {
+        Optional<OperatorLedger> ledger = ledgerWithoutWallet(request);
+        if (ledger.isEmpty()) {
+            return runCommand(request, (run, same) -> action.submit(run));
+        }
+        ledger.get().apply(action);
+        return Reply.ok(PaymentViews.Status.of(ledger.get().statusWithoutWallet()));
+    }
+
+    /** Returns empty if the coin has a wallet, or its ledger is not in this process. */
+    private Optional<OperatorLedger> ledgerWithoutWallet(ApiRequest request) {
+        return LedgerRoutes.findCoin(pool, request)
+                .filter(coin -> request.coin().payouts().isEmpty())
+                .map(coin -> coin.treasury().operatorLedger());
     }
 
     /** Returns the payout service of the coin that the query names, or of the pool's main coin. */

@@ -4,6 +4,7 @@ import io.otedama.chain.Network;
 import io.otedama.error.JournalException;
 import io.otedama.offline.AccountSetup;
 import io.otedama.offline.StoredLedger;
+import io.otedama.operation.Operation;
 import io.otedama.operator.OperatorAction;
 import io.otedama.pool.console.ExitCode;
 import io.otedama.pool.request.RequestSender;
@@ -15,6 +16,7 @@ import io.otedama.storage.journal.JournalReader;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.function.LongConsumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The base of the commands that apply an {@link OperatorAction}. If a pool is running in the data directory, it applies
@@ -25,6 +27,9 @@ import java.util.function.LongConsumer;
 public abstract class ActionCommand<R> extends StoppedPoolCommand {
     private final Class<R> reportType;
 
+    /** The operation that a running pool was asked for. */
+    private @Nullable Operation requested;
+
     protected ActionCommand(Class<R> reportType) {
         this.reportType = reportType;
     }
@@ -34,14 +39,6 @@ public abstract class ActionCommand<R> extends StoppedPoolCommand {
 
     /** Prints the effect of the action. */
     protected abstract void print(R report, Network chain);
-
-    /** Returns the path of the equivalent HTTP route, below {@code /api/v1/admin/}; empty if there is none. */
-    protected abstract String route();
-
-    /** Returns the HTTP method of that route. */
-    protected String method() {
-        return "POST";
-    }
 
     /** Returns the chain of the ledger that runs the action. By default it is the selected coin's. */
     protected Network ledgerChain(JournalSource journal, LedgerStore snapshots) {
@@ -81,9 +78,10 @@ public abstract class ActionCommand<R> extends StoppedPoolCommand {
             ledger = ledgerChain(journal, snapshots);
         }
         RequestSender pool = new RequestSender(data());
-        Optional<R> report = isPreview
-                ? pool.preview(ledger, action(chain), reportType)
-                : pool.send(ledger, action(chain), reportType);
+        OperatorAction<R> action = action(chain);
+        requested = action.operation();
+        Optional<R> report =
+                isPreview ? pool.preview(ledger, action, reportType) : pool.send(ledger, action, reportType);
         report.ifPresent(received -> print(received, chain));
         return report.isPresent();
     }
@@ -92,7 +90,10 @@ public abstract class ActionCommand<R> extends StoppedPoolCommand {
     protected final String runningPoolRemedy() {
         return "no pool took the request, and nothing was written. If the pool is starting or busy, repeat the command."
                 + " In a cluster, run it on the leader's host"
-                + (route().isEmpty() ? "" : ". Or use " + method() + " /api/v1/admin/" + route());
+                + Optional.ofNullable(requested)
+                        .flatMap(Operation::route)
+                        .map(route -> ". Or use " + route)
+                        .orElse("");
     }
 
     @Override

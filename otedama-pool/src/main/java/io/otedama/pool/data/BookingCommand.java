@@ -5,7 +5,6 @@ import io.otedama.operator.WalletUnreadException;
 import io.otedama.pool.console.ExitCode;
 import io.otedama.pool.input.Problems;
 import java.util.Set;
-import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /**
@@ -52,10 +51,5 @@ abstract class BookingCommand<R> extends ActionCommand<R> {
 
     protected final String reason() {
         return reason;
-    }
-
-    @Override
-    protected final String route() {
-        return "ledger/" + getClass().getAnnotation(Command.class).name();
     }
 }

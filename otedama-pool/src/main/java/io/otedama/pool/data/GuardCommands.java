@@ -7,11 +7,14 @@ import io.otedama.activity.ActivityLog;
 import io.otedama.activity.Change;
 import io.otedama.error.ConfigurationException;
 import io.otedama.error.GuardStoreException;
+import io.otedama.error.PoolException;
 import io.otedama.metrics.InMemoryMetrics;
+import io.otedama.operation.Operation;
 import io.otedama.pool.console.CommandGroup;
 import io.otedama.pool.console.ExitCode;
 import io.otedama.pool.console.Json;
 import io.otedama.pool.console.TextTable;
+import io.otedama.pool.request.RequestSender;
 import io.otedama.pool.settings.DataDirectory;
 import io.otedama.security.Guard;
 import io.otedama.security.GuardConfig;
@@ -185,11 +188,11 @@ public final class GuardCommands extends CommandGroup {
     /** The {@code guard unban} command: lifts a ban. */
     @Command(
             name = "unban",
-            description = "Lifts a ban and resets the score. The pool must be stopped.",
+            description = "Lifts a ban and resets the score.",
             footer = {
                 "",
                 "Prints one line 'unbanned: NETWORK'. Exit code 0 if a ban was lifted, 1 if there was "
-                        + "none or a pool is running in the directory, 2 if the guard store cannot be read."
+                        + "none or no running pool took the request, 2 if the guard store cannot be read."
             })
     static final class Unban extends GuardRecordsCommand {
         @Parameters(
@@ -201,15 +204,11 @@ public final class GuardCommands extends CommandGroup {
 
         @Override
         protected int read(JournalReader journal, List<GuardRecord> records) {
-            if (isInUse()) {
-                return fail(
-                        ExitCode.FAILURE,
-                        "a pool runs in this directory and would overwrite the change; ask the running pool to unban,"
-                                + " or stop it first");
-            }
+            boolean isRunning = isInUse();
             Guard guard = restoreGuard(records);
             Optional<String> banned = Stream.of(network, canonicalSubject(network, journal))
-                    .filter(guard::unban)
+                    .distinct()
+                    .filter(isRunning ? this::askPool : guard::unban)
                     .findFirst();
             if (banned.isEmpty()) {
                 return fail(
@@ -217,8 +216,18 @@ public final class GuardCommands extends CommandGroup {
                         network + " is not banned; " + suggest(GUARD_LIST.command()) + " shows who is");
             }
             String subject = guard.canonical(banned.get());
-            return recordingActivity(
-                    () -> ActivityLog.NONE.record(new Change("Lift a ban", subject), () -> lift(subject, records)));
+            return isRunning
+                    ? printLifted(subject)
+                    : recordingActivity(() -> ActivityLog.NONE.record(
+                            Change.of(Operation.GUARD_UNBAN, subject), () -> lift(subject, records)));
+        }
+
+        private boolean askPool(String subject) {
+            return new RequestSender(data())
+                    .unban(subject)
+                    .orElseThrow(
+                            () -> new PoolException(
+                                    "a pool runs in this directory, but did not take the request. If it is starting or busy, repeat the command. In a cluster, run it on the leader's host"));
         }
 
         private int lift(String subject, List<GuardRecord> records) {
@@ -227,6 +236,10 @@ public final class GuardCommands extends CommandGroup {
                         .filter(record -> !record.subject().equals(subject))
                         .toList());
             }
+            return printLifted(subject);
+        }
+
+        private int printLifted(String subject) {
             output().printResult(isJson() ? Json.line(Map.of("unbanned", subject)) : "unbanned: " + subject);
             return ExitCode.OK;
         }

@@ -55,9 +55,4 @@ public final class LedgerCloseRestoreCommand extends ActionCommand<Report> {
         return " from=" + Instant.ofEpochMilli(restore.fromMillis()) + " to=" + Instant.ofEpochMilli(restore.toMillis())
                 + " payments=" + restore.payments() + " booked=" + restore.booked() + " excess=" + restore.excess();
     }
-
-    @Override
-    protected String route() {
-        return "ledger/close-restore";
-    }
 }

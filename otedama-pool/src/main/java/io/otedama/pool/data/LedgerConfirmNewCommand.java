@@ -33,9 +33,4 @@ public final class LedgerConfirmNewCommand extends ActionCommand<Report> {
             output().printMessage("nothing was written: health does not ask for this confirmation");
         }
     }
-
-    @Override
-    protected String route() {
-        return "ledger/confirm-new";
-    }
 }

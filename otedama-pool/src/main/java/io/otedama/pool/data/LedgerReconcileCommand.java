@@ -129,9 +129,4 @@ public final class LedgerReconcileCommand extends ActionCommand<Report> {
     private PrintedCommand repeated() {
         return withGiven(suggest(LEDGER_RECONCILE.command()), "--edits");
     }
-
-    @Override
-    protected String route() {
-        return "ledger/reconcile";
-    }
 }

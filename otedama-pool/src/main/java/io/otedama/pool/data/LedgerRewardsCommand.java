@@ -44,9 +44,4 @@ public final class LedgerRewardsCommand extends ActionCommand<Report> {
                         reward.unassigned() ? "yes" : "no"));
         output().table(table);
     }
-
-    @Override
-    protected String route() {
-        return "";
-    }
 }

@@ -13,7 +13,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.LinkedHashMap;
-import java.util.Locale;
 import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -75,7 +74,7 @@ public final class RegionCommands extends CommandGroup {
 
         @Override
         protected OperatorAction<AcceptRegionLossAction.Report> action(Network chain) {
-            return new AcceptRegionLossAction(server.strip().toLowerCase(Locale.ROOT));
+            return new AcceptRegionLossAction(server);
         }
 
         @Override
@@ -96,11 +95,6 @@ public final class RegionCommands extends CommandGroup {
 
         private static String time(long epochMillis) {
             return epochMillis == 0 ? "none" : Instant.ofEpochMilli(epochMillis).toString();
-        }
-
-        @Override
-        protected String route() {
-            return "";
         }
     }
 }

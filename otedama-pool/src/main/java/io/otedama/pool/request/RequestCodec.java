@@ -35,6 +35,8 @@ final class RequestCodec {
     /** Precedes the name of an action to preview. An older pool takes that for an unknown action, and applies nothing. */
     private static final String PREVIEW = "preview ";
 
+    private static final String UNBAN = "Unban";
+
     private static final ObjectMapper JSON = new ObjectMapper()
             .enable(DeserializationFeature.FAIL_ON_MISSING_CREATOR_PROPERTIES)
             .registerModule(asText(Hash256.class, Hash256::ofDisplay))
@@ -42,12 +44,18 @@ final class RequestCodec {
 
     private RequestCodec() {}
 
+    /** What a command asks of a running pool. */
+    sealed interface Message {}
+
+    /** Lifts a ban, which is no part of a ledger. Its report is whether there was one. */
+    record Unban(String network) implements Message {}
+
     /**
      * An action, and the name of the chain whose ledger it changes.
      *
      * @param isPreview whether the pool only reports the effect that the action would have
      */
-    record Request(String chain, OperatorAction<?> action, boolean isPreview) {
+    record Request(String chain, OperatorAction<?> action, boolean isPreview) implements Message {
         Request(String chain, OperatorAction<?> action) {
             this(chain, action, false);
         }
@@ -67,9 +75,16 @@ final class RequestCodec {
         return write(new RequestJson<>(request.chain(), name, action));
     }
 
+    static String encode(Unban unban) {
+        return write(new RequestJson<>("", UNBAN, unban));
+    }
+
     /** @throws IOException if the request is malformed or names an action that this version lacks */
-    static Request decodeRequest(byte[] bytes) throws IOException {
+    static Message decodeRequest(byte[] bytes) throws IOException {
         RequestJson<TokenBuffer> json = JSON.readValue(bytes, new TypeReference<>() {});
+        if (json.action().equals(UNBAN)) {
+            return JSON.readValue(json.arguments().asParser(JSON), Unban.class);
+        }
         boolean isPreview = json.action().startsWith(PREVIEW);
         Class<?> type = actionType(json.action().substring(isPreview ? PREVIEW.length() : 0));
         return new Request(

@@ -10,6 +10,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.UUID;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /** The names that one request has in the course of its life. */
 record RequestFiles(Path directory, String id) {
@@ -36,13 +37,25 @@ record RequestFiles(Path directory, String id) {
 
     /** Claims the request, and writes the response to the claimed file's content. */
     void serve(Function<Path, String> responder) throws IOException {
+        if (claim()) {
+            respond(() -> responder.apply(claimed()));
+        }
+    }
+
+    /** Returns false if the sender has withdrawn the request. */
+    boolean claim() throws IOException {
         try {
             Files.move(request(), claimed(), StandardCopyOption.ATOMIC_MOVE);
+            return true;
         } catch (NoSuchFileException e) {
-            return; // The sender has withdrawn the request.
+            return false;
         }
+    }
+
+    /** Writes the response to a claimed request, and ends the claim even if there is none. */
+    void respond(Supplier<String> responder) throws IOException {
         try {
-            WholeFile.writeUnforced(response(), responder.apply(claimed()));
+            WholeFile.writeUnforced(response(), responder.get());
         } finally {
             Files.deleteIfExists(claimed());
         }

@@ -11,6 +11,8 @@ import io.otedama.internal.Log;
 import io.otedama.internal.MemoryBudget;
 import io.otedama.internal.PoolClosedException;
 import io.otedama.internal.Threads;
+import io.otedama.operator.RunPayoutsAction;
+import io.otedama.pool.request.RequestCodec.Message;
 import io.otedama.pool.request.RequestCodec.Request;
 import io.otedama.pool.settings.DataDirectory;
 import io.otedama.security.RepeatLog;
@@ -23,8 +25,9 @@ import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 
-/** Applies the operator actions that commands send to a running pool, one at a time and on its own thread. */
+/** Applies the operator actions that commands send to a running pool, one at a time and on its own thread. Only payout runs overlap. */
 public final class RequestInbox implements AutoCloseable {
     private static final Log LOG = Log.of(RequestInbox.class);
 
@@ -82,20 +85,53 @@ public final class RequestInbox implements AutoCloseable {
                 : new FileAttribute<?>[0];
     }
 
-    private void poll() {
+    void poll() {
         try {
             for (RequestFiles files : RequestFiles.unclaimed(directory)) {
-                files.serve(this::responseTo);
+                if (files.claim()) {
+                    serve(files);
+                }
             }
         } catch (IOException | RuntimeException | Error e) {
-            repeats.warn("requests", "Cannot process a command's request in " + directory + ": " + e);
+            warn(e);
         }
     }
 
-    private String responseTo(Path file) {
+    private void warn(Throwable failure) {
+        repeats.warn("requests", "Cannot process a command's request in " + directory + ": " + failure);
+    }
+
+    private void serve(RequestFiles files) {
+        Message message;
         try {
-            Request request = read(file);
-            return RequestCodec.encodeReport(pool.activityLog().attributing(senderOf(file), () -> apply(request)));
+            message = read(files.claimed());
+        } catch (RuntimeException | Error e) {
+            respond(files, () -> {
+                throw e;
+            });
+            return;
+        }
+        if (message instanceof Request request && request.action() instanceof RunPayoutsAction) {
+            // The operator must be able to pause the run. The payout service's queue bounds the number of these
+            // threads.
+            Threads.of("otedama-payout-request", () -> respond(files, () -> apply(message)))
+                    .start();
+        } else {
+            respond(files, () -> apply(message));
+        }
+    }
+
+    private void respond(RequestFiles files, Supplier<Object> work) {
+        try {
+            files.respond(() -> responseTo(files.claimed(), work));
+        } catch (IOException | RuntimeException | Error e) {
+            warn(e);
+        }
+    }
+
+    private String responseTo(Path file, Supplier<Object> work) {
+        try {
+            return RequestCodec.encodeReport(pool.activityLog().attributing(senderOf(file), work));
         } catch (PoolException | PoolClosedException e) {
             return RequestCodec.encodeFailure(e);
         }
@@ -110,7 +146,7 @@ public final class RequestInbox implements AutoCloseable {
         }
     }
 
-    private static Request read(Path file) {
+    private static Message read(Path file) {
         try {
             byte[] bytes = BoundedFile.read(file, MAX_REQUEST_BYTES);
             if (RequestCodec.hasListAbove(bytes, MemoryBudget.MAX_LISTED_ACCOUNTS)) {
@@ -132,7 +168,11 @@ public final class RequestInbox implements AutoCloseable {
                 + MemoryShortage.advice();
     }
 
-    private Object apply(Request request) {
+    private Object apply(Message message) {
+        if (message instanceof RequestCodec.Unban unban) {
+            return pool.control().orElseThrow(PoolClosedException::new).unban(unban.network());
+        }
+        Request request = (Request) message;
         PoolCoin coin = pool.coin(request.chain())
                 .orElseThrow(
                         () -> new PoolException(

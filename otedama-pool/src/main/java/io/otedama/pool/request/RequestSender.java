@@ -61,6 +61,13 @@ public final class RequestSender {
         return exchange(new Request(chain.name(), action, true), reportType);
     }
 
+    /** Has the pool lift a ban. Returns whether there was one, or empty if no pool took the request. */
+    public Optional<Boolean> unban(String network) {
+        return Files.isDirectory(directory)
+                ? exchange(RequestCodec.encode(new RequestCodec.Unban(network)), Boolean.class)
+                : Optional.empty();
+    }
+
     private <R> Optional<R> exchange(Request request, Class<R> reportType) {
         return Files.isDirectory(directory) ? exchange(RequestCodec.encode(request), reportType) : Optional.empty();
     }

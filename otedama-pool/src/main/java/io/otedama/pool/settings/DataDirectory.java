@@ -1,6 +1,5 @@
 package io.otedama.pool.settings;
 
-import static io.otedama.operation.Operation.PAYOUT_RUN;
 
 import io.otedama.activity.ActivityFiles;
 import io.otedama.chain.Network;
@@ -220,8 +219,8 @@ public enum DataDirectory {
         if (Files.exists(REPLICA_MEMBERS.in(data))) {
             throw new JournalException("the journal in " + data
                     + " is replicated by a cluster and cannot be written standalone. Use the"
-                    + " leader's admin API; the ledger, account and payout commands, except " + PAYOUT_RUN.mention()
-                    + ", also work on the running leader's host. To leave the cluster permanently, delete "
+                    + " leader's admin API; the ledger, account and payout commands"
+                    + " also work on the running leader's host. To leave the cluster permanently, delete "
                     + REPLICA.in(data));
         }
     }

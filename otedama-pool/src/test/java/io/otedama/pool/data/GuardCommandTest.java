@@ -130,7 +130,7 @@ class GuardCommandTest {
     }
 
     @Test
-    void unbanIsRejectedWhilePoolIsRunning() {
+    void unbanIsRejectedIfTheRunningPoolTakesNoRequests() {
         storeBans();
         try (FileJournal running = openJournal()) {
             assertThat(running.durableSequence()).isEqualTo(1);

@@ -162,7 +162,7 @@ class RunningPoolCommandsIT {
         assertThat(ActivityLog.in(restored, PoolClock.system()).list(Position.END, entry -> true, 10))
                 .allMatch(entry -> entry.actor().equals(Actor.thisCommand()))
                 .extracting(entry -> entry.change().action() + " " + entry.outcome())
-                .containsExactly("Hand payment FAILED", "Payout hold DONE", "Hand payment DONE");
+                .containsExactly("Book a manual payment FAILED", "Pause payouts DONE", "Book a manual payment DONE");
     }
 
     /** Replaces the data directory with a backup that lacks the wallet's payment to Alice. */
@@ -311,6 +311,18 @@ class RunningPoolCommandsIT {
                         .err())
                 .contains("the backup ends at 20", "mining block 5", "ledger reconcile")
                 .doesNotContain("payout book", "close-restore");
+    }
+
+    @Test
+    void payoutRunApprovesTheRunOfAPoolWithoutADashboard() throws Exception {
+        node.chain().mineBlocks(102);
+        try (CommandThread pool = start("wallet: " + node.url() + "\npayments: {approval: held}\n")) {
+            CommandRun run = commands.run("payout", "run");
+            assertThat(run.out())
+                    .as(run.err() + pool.err())
+                    .containsExactly("payout: state=idle payments=1 payees=1 amount=150000000 open=1");
+            assertThat(commands.payout("run").path("payments").asInt()).isZero();
+        }
     }
 
     @Test

@@ -33,10 +33,5 @@ final class AccountApproveCommand extends AccountActionCommand<AccountOutcome> {
         report("approved", new Approved(name, outcome.account().version(), outcome.isChanged()));
     }
 
-    @Override
-    protected String route() {
-        return "accounts/NAME/approve";
-    }
-
     private record Approved(String account, long version, boolean changed) {}
 }

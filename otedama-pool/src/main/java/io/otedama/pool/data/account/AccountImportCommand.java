@@ -142,9 +142,4 @@ final class AccountImportCommand extends AccountActionCommand<ImportAccountsActi
             output().note(unlisted + " more accounts are not listed");
         }
     }
-
-    @Override
-    protected String route() {
-        return "accounts/import";
-    }
 }

@@ -104,10 +104,5 @@ final class AccountLinksCommand extends AccountActionCommand<LinksAction.Report>
                         : ". Existing links were kept; --replace replaces them"));
     }
 
-    @Override
-    protected String route() {
-        return "accounts/links";
-    }
-
     private record Effect(int changed, int revoked, int cancelledRequests) {}
 }

@@ -30,9 +30,4 @@ final class AccountResumeCommand extends AccountActionCommand<Boolean> {
     protected void print(Boolean wasSuspended, Network chain) {
         report("transfers", Map.of("wasSuspended", wasSuspended));
     }
-
-    @Override
-    protected String route() {
-        return "accounts/resume";
-    }
 }

@@ -63,9 +63,4 @@ final class AccountSettleCommand extends AccountActionCommand<Settlement> {
     protected void print(Settlement settlement, Network chain) {
         report("settlement", settlement);
     }
-
-    @Override
-    protected String route() {
-        return "accounts/NAME/settle";
-    }
 }

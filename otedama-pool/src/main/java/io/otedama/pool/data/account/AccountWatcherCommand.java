@@ -46,10 +46,5 @@ final class AccountWatcherCommand extends AccountActionCommand<RegisteredAccount
                         revoke || isDryRun() ? "none" : LinkKind.WATCHER.path(secret)));
     }
 
-    @Override
-    protected String route() {
-        return "accounts/NAME/watcher";
-    }
-
     private record Link(String account, long version, String link) {}
 }

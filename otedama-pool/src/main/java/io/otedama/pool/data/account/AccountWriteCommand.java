@@ -36,15 +36,5 @@ abstract class AccountWriteCommand extends AccountActionCommand<PutAccountsActio
         }
     }
 
-    @Override
-    protected final String route() {
-        return "accounts/NAME";
-    }
-
-    @Override
-    protected final String method() {
-        return "PUT";
-    }
-
     private record Stored(@JsonUnwrapped AccountJson account, boolean changed) {}
 }

@@ -1,26 +1,27 @@
 package io.otedama.pool.data.payout;
 
+import io.otedama.error.ConfigurationException;
+import io.otedama.operator.NoWalletException;
 import io.otedama.payment.PayoutStatus;
 import io.otedama.pool.console.ExitCode;
 import io.otedama.pool.data.ActionCommand;
 import io.otedama.spi.LedgerStore;
 import io.otedama.spi.ShareJournal;
 import java.util.function.LongConsumer;
-import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
 /** The base of the commands whose action needs the wallet: that of the running pool, or else one that they open. */
-abstract class PayoutActionCommand extends ActionCommand<PayoutStatus> {
+abstract class PayoutActionCommand<R> extends ActionCommand<R> {
 
     @Mixin
     private final WalletOptions wallet = new WalletOptions();
 
-    PayoutActionCommand() {
-        super(PayoutStatus.class);
+    PayoutActionCommand(Class<R> reportType) {
+        super(reportType);
     }
 
     @Override
-    protected final int run() {
+    protected int run() {
         if (isInUse()) {
             wallet.requireUnset();
         }
@@ -29,15 +30,34 @@ abstract class PayoutActionCommand extends ActionCommand<PayoutStatus> {
 
     @Override
     protected final int write(ShareJournal journal, LedgerStore snapshots, LongConsumer progress) {
-        return wallet.withPayouts(location(), coin, journal, snapshots, progress, (payouts, chain) -> {
-            print(payouts.operatorLedger().apply(action(chain)), chain);
+        boolean hasWallet = wallet.withPayouts(
+                location(),
+                coin,
+                journal,
+                snapshots,
+                progress,
+                (payouts, chain) -> print(payouts.operatorLedger().apply(action(chain)), chain));
+        if (hasWallet) {
             return ExitCode.OK;
-        });
+        }
+        if (needsWallet()) {
+            throw missingWallet();
+        }
+        try {
+            return super.write(journal, snapshots, progress);
+        } catch (NoWalletException e) {
+            throw missingWallet();
+        }
     }
 
-    @Override
-    protected final String route() {
-        return "payout/" + getClass().getAnnotation(Command.class).name();
+    /** Returns false if the action may succeed without a wallet, so that it is worth replaying the journal. */
+    protected boolean needsWallet() {
+        return true;
+    }
+
+    private static ConfigurationException missingWallet() {
+        return new ConfigurationException(
+                "--wallet", "is missing", "Name the pool's wallet, or its settings with --config");
     }
 
     /**

@@ -14,26 +14,20 @@ import io.otedama.operator.HandPaymentAction;
 import io.otedama.operator.IgnoreSendsAction;
 import io.otedama.operator.OperatorAction;
 import io.otedama.operator.PayoutAction;
-import io.otedama.payment.PayoutPlan;
-import io.otedama.payment.PayoutRun;
+import io.otedama.operator.RunPayoutsAction;
 import io.otedama.payment.PayoutStatus;
 import io.otedama.pool.console.CommandGroup;
 import io.otedama.pool.console.ExitCode;
 import io.otedama.pool.data.ActionCommand;
-import io.otedama.pool.data.StoppedPoolCommand;
 import io.otedama.pool.data.amounts.PaidAmounts;
 import io.otedama.pool.data.amounts.WrittenAmounts;
 import io.otedama.pool.data.simulate.SimulateCommand;
-import io.otedama.spi.LedgerStore;
-import io.otedama.spi.ShareJournal;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.function.LongConsumer;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -43,8 +37,7 @@ import picocli.CommandLine.Parameters;
  */
 @Command(
         name = "payout",
-        description =
-                "Shows and manages payments, and simulates payout schemes. 'run' needs the pool stopped; the others work at any time.",
+        description = "Shows and manages payments, and simulates payout schemes.",
         subcommands = {
             PayoutPlanCommand.class,
             PayoutCommands.Run.class,
@@ -62,56 +55,59 @@ public final class PayoutCommands extends CommandGroup {
     /** The {@code payout run} command: pays all due balances now. */
     @Command(
             name = "run",
-            description = "Resumes the pending payments of a stopped pool, then pays everybody that 'payout plan'"
-                    + " lists.",
+            description = "Resumes the pending payments, then pays everybody that 'payout plan'"
+                    + " lists. It counts as the approval that 'approval: held' requires.",
             footer = {
                 "",
                 "Prints 'payout: state=S payments=N payees=M amount=A open=K': N transactions made now, A in"
                         + " base units, K not confirmed yet. The pool, or this command, continues to track them on its"
                         + " next run. Safe to repeat, even after a crash.",
                 "Exit code 0 if the payments were made, 1 with the reason if not, 2 if the journal is"
-                        + " unreadable or in use."
+                        + " unreadable or no running pool took the request."
             })
-    static final class Run extends StoppedPoolCommand {
+    static final class Run extends PayoutActionCommand<RunPayoutsAction.Report> {
+        private boolean isPoolRunning;
+        private boolean isCompleted;
 
-        @Mixin
-        private final WalletOptions wallet = new WalletOptions();
-
-        @Override
-        protected String runningPoolRemedy() {
-            return "ask the running pool, POST /api/v1/admin/payout/run, or stop it first";
+        Run() {
+            super(RunPayoutsAction.Report.class);
         }
 
         @Override
-        protected int write(ShareJournal journal, LedgerStore snapshots, LongConsumer progress) {
-            return wallet.withPayouts(
-                    location(), coin, journal, snapshots, progress, (payouts, chain) -> pay(payouts.run(), chain));
+        protected int run() {
+            isPoolRunning = isInUse();
+            int exitCode = super.run();
+            return isCompleted ? exitCode : ExitCode.FAILURE;
         }
 
-        private int pay(PayoutRun run, Network chain) {
-            PayoutStatus status = run.approve().join();
-            boolean paid = status.completedRuns() > 0;
-            PayoutPlan plan = run.lastMade();
+        @Override
+        protected RunPayoutsAction action(Network chain) {
+            return new RunPayoutsAction();
+        }
+
+        @Override
+        protected void print(RunPayoutsAction.Report run, Network chain) {
+            PayoutStatus status = run.status();
+            isCompleted = run.completed();
             Map<String, Object> result = new LinkedHashMap<>();
             result.put("state", status.state().name().toLowerCase(Locale.ROOT));
-            result.put("payments", plan.batches().size());
-            result.put("payees", plan.payees());
-            result.put("amount", plan.total());
+            result.put("payments", run.payments());
+            result.put("payees", run.paid().size());
+            result.put("amount", run.paid().values().stream().reduce(0L, Math::addExact));
             result.put("open", status.openPayments());
             if (isJson()) {
                 result.put("reason", status.reason());
             }
             report("payout", result);
-            if (paid) {
-                plan.batches().stream()
-                        .flatMap(batch -> batch.payees().stream())
-                        .forEach(p -> output().note(p.address() + " "
-                                + CoinUnit.of(chain).format(p.output().amount())));
+            if (isCompleted) {
+                run.paid()
+                        .forEach((address, amount) ->
+                                output().note(address + " " + CoinUnit.of(chain).format(amount)));
             } else {
                 output().printMessage("not everything is paid: " + status.reason()
-                        + (run.isHeldByOperator() ? ". End the hold with " + suggest(PAYOUT_RELEASE.command()) : ""));
+                        + (isPoolRunning ? ". The pool keeps this approval, and pays as soon as it can" : "")
+                        + (run.paused() ? ". End the hold with " + suggest(PAYOUT_RELEASE.command()) : ""));
             }
-            return paid ? ExitCode.OK : ExitCode.FAILURE;
         }
     }
 
@@ -128,9 +124,13 @@ public final class PayoutCommands extends CommandGroup {
                         + " bumps a fee by itself when a node rejects it as too low, and after 6, 12, 24 and 48 hours,"
                         + " by at most payments.maxBumpFee."
             })
-    static final class Raise extends PayoutActionCommand {
+    static final class Raise extends PayoutActionCommand<PayoutStatus> {
         @Parameters(paramLabel = "PAYMENT", description = "The payment number shown by 'payout status'.")
         private long payment;
+
+        Raise() {
+            super(PayoutStatus.class);
+        }
 
         @Override
         protected PayoutAction action(Network chain) {
@@ -155,9 +155,13 @@ public final class PayoutCommands extends CommandGroup {
                         + " the wallet, or another transaction has spent the payment's inputs and pays one of the same"
                         + " miners."
             })
-    static final class Cancel extends PayoutActionCommand {
+    static final class Cancel extends PayoutActionCommand<PayoutStatus> {
         @Parameters(paramLabel = "PAYMENT", description = "The payment number shown by 'payout status'.")
         private long payment;
+
+        Cancel() {
+            super(PayoutStatus.class);
+        }
 
         @Override
         protected PayoutAction action(Network chain) {
@@ -189,7 +193,7 @@ public final class PayoutCommands extends CommandGroup {
                         + " again. If 'payout paid' recorded a larger amount than the transaction really paid, the"
                         + " difference is credited back."
             })
-    static final class Book extends PayoutActionCommand {
+    static final class Book extends PayoutActionCommand<PayoutStatus> {
         @Parameters(
                 paramLabel = "TXID",
                 description = "The transaction id, or 'all' for every transaction that blocks payouts.")
@@ -201,6 +205,10 @@ public final class PayoutCommands extends CommandGroup {
                 description =
                         "The named account whose money an address received beyond its own balance, in coins. Repeat it for each address and account. Use the name pool:fee if the address earned the money itself. For all remaining addresses: others=pool:fee if no account lists them, listed=payTo to charge the accounts that do, and mining=payTo if those addresses have earnings of their own. Default: the only account that lists the address; after a restore, only if the amount matches its balance. Deprecated for restores: use 'ledger reconcile'.")
         private List<String> charges = new ArrayList<>();
+
+        Book() {
+            super(PayoutStatus.class);
+        }
 
         @Override
         protected PayoutAction action(Network chain) {
@@ -227,7 +235,7 @@ public final class PayoutCommands extends CommandGroup {
                 "Use it for money that you sent to an address that also mines here. No balance changes, and"
                         + " what 'payout paid' recorded stays recorded."
             })
-    static final class Ignore extends PayoutActionCommand {
+    static final class Ignore extends PayoutActionCommand<PayoutStatus> {
         @Parameters(
                 paramLabel = "TXID",
                 description = "The transaction id, or 'all' for every transaction that blocks payouts.")
@@ -240,9 +248,18 @@ public final class PayoutCommands extends CommandGroup {
                 description = "The reason, which is recorded in the journal.")
         private String reason = "";
 
+        Ignore() {
+            super(PayoutStatus.class);
+        }
+
         @Override
         protected PayoutAction action(Network chain) {
             return new IgnoreSendsAction(transactions(transaction), reason);
+        }
+
+        @Override
+        protected boolean needsWallet() {
+            return transactions(transaction).isEmpty();
         }
 
         @Override
@@ -300,11 +317,6 @@ public final class PayoutCommands extends CommandGroup {
         protected void print(Long total, Network chain) {
             output().note("booked " + CoinUnit.of(chain).format(total) + " for " + payeeCount + " miners");
             report("payout", Map.of("paid", transaction));
-        }
-
-        @Override
-        protected String route() {
-            return "payout/paid";
         }
 
         private long deductedFee(Network chain) {

@@ -35,11 +35,6 @@ abstract class PayoutHoldCommand extends ActionCommand<Boolean> {
         protected OperatorAction<Boolean> action(Network chain) {
             return new PayoutHoldAction(true, reason);
         }
-
-        @Override
-        protected String route() {
-            return "payout/hold";
-        }
     }
 
     /** The {@code payout release} command. */
@@ -48,11 +43,6 @@ abstract class PayoutHoldCommand extends ActionCommand<Boolean> {
         @Override
         protected OperatorAction<Boolean> action(Network chain) {
             return new PayoutHoldAction(false, "");
-        }
-
-        @Override
-        protected String route() {
-            return "payout/release";
         }
     }
 }

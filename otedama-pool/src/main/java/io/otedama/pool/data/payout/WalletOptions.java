@@ -23,6 +23,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
@@ -63,13 +64,6 @@ final class WalletOptions {
 
     private @Nullable DemoDaemon demo;
 
-    /** The work of a command on the opened payouts. */
-    interface Task {
-
-        /** Returns the exit code. */
-        int run(OfflinePayouts payouts, Network chain);
-    }
-
     /** @throws ConfigurationException if one of these options is set, because a running pool would not follow it */
     void requireUnset() {
         ParseResult given = Objects.requireNonNull(command).commandLine().getParseResult();
@@ -86,16 +80,16 @@ final class WalletOptions {
     /**
      * Opens the coin's ledger and wallet, runs the task and closes them.
      *
-     * @return the task's exit code
+     * @return false if no wallet is configured
      * @throws PoolException if a coinbase that the journal lacks may have paid the balances
      */
-    int withPayouts(
+    boolean withPayouts(
             PoolLocation pool,
             CoinOption coin,
             ShareJournal journal,
             LedgerStore snapshots,
             LongConsumer progress,
-            Task task) {
+            BiConsumer<OfflinePayouts, Network> task) {
         Problems problems = new Problems(key -> "--" + key);
         String url = expand("wallet", wallet, problems);
         String passphraseOption = expand("passphrase", passphrase, problems);
@@ -106,8 +100,7 @@ final class WalletOptions {
         WalletSettings endpointOption =
                 pool.wallet(selectedCoin, knownChain, url, secret).orElse(null);
         if (endpointOption == null && !DemoDaemon.isDemoDirectory(pool.data())) {
-            throw new ConfigurationException(
-                    "--wallet", "is missing", "Name the pool's wallet, or its settings with --config");
+            return false;
         }
         options.policy(); // This reports invalid options before the journal is replayed.
         Network chain = selectedCoin.requireNetwork(journal, snapshots);
@@ -119,7 +112,8 @@ final class WalletOptions {
                 : endpointOption.open(pool.data(), network);
         try (OfflinePayouts payouts = OfflinePayouts.open(chain, journal, snapshots, opener, policy, progress)) {
             requireAllCoinbases(payouts, chain, pool.data());
-            return task.run(payouts, chain);
+            task.accept(payouts, chain);
+            return true;
         } finally {
             if (demo != null) {
                 demo.close();

@@ -4,11 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.otedama.chain.Amount;
+import io.otedama.chain.Network;
+import io.otedama.internal.LittleEndian;
 import io.otedama.pool.console.ExitCode;
 import io.otedama.pool.settings.DataDirectory;
 import io.otedama.pool.testkit.CommandRun;
 import io.otedama.pool.testkit.DataCommands;
 import io.otedama.pool.testkit.QuickDemo;
+import io.otedama.spi.BootRecord;
 import io.otedama.storage.journal.FileJournal;
 import io.otedama.storage.journal.JournalConfig;
 import io.otedama.testkit.ClosedPort;
@@ -93,12 +96,15 @@ class PayoutCommandIT {
     }
 
     @Test
-    void payoutRunIsRejectedWhilePoolIsRunning() throws Exception {
+    void payoutRunIsRejectedIfTheRunningPoolTakesNoRequests() throws Exception {
         try (FileJournal running = FileJournal.open(DataDirectory.JOURNAL.in(data), JournalConfig.defaults())) {
+            running.append(new BootRecord()
+                    .encode(LittleEndian.bytes(1_024), 0, 1, Network.BITCOIN_REGTEST.genesis(), "otedama"));
+            running.flush();
             CommandRun run = command("payout", "run");
             assertThat(run.exitCode()).isEqualTo(ExitCode.UNREADABLE);
-            assertThat(run.err()).contains("in use: ask the running pool, POST /api/v1/admin/payout/run");
-            assertThat(running.durableSequence()).isZero();
+            assertThat(run.err()).contains("in use: no pool took the request", "POST /api/v1/admin/payout/approve");
+            assertThat(running.durableSequence()).isOne();
         }
     }
 
