@@ -238,7 +238,9 @@ final class DashboardPage {
     /** Returns the accessibility violations, one per line: the rule, then the offending element. */
     @SuppressWarnings("unchecked")
     List<String> accessibilityViolations(String rules) {
-        browser.executeScript(resource(AXE));
+        if (script("return 'axe' in window").equals(false)) {
+            browser.executeScript(resource(AXE));
+        }
         return (List<String>) browser.executeAsyncScript("const done = arguments[arguments.length - 1];"
                 + "axe.run(document, {resultTypes: ['violations'], " + rules
                 + "}).then(result => done(result.violations.flatMap(rule =>"

@@ -9,6 +9,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.logging.Level;
@@ -25,6 +26,17 @@ import org.openqa.selenium.logging.LoggingPreferences;
 /** Locates the browser for dashboard tests and starts it headless. */
 final class RealBrowser {
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
+
+    /** These prepare processes, frames and parts of the browser's own window that no test uses. */
+    private static final List<String> UNUSED_FEATURES = List.of(
+            "SpareRendererForSitePerProcess",
+            "BackForwardCache",
+            "RenderDocument",
+            "InitialWebUI",
+            "PreloadTopChromeWebUI",
+            "WebUIOmniboxAimPopup",
+            "WebUIOmniboxPopup",
+            "WebUIReloadButton");
 
     private RealBrowser() {}
 
@@ -87,7 +99,8 @@ final class RealBrowser {
                 // Otherwise every opened page starts two processes.
                 "--renderer-process-limit=1",
                 "--disable-site-isolation-trials",
-                "--disable-features=SpareRendererForSitePerProcess",
+                "--disable-features=" + String.join(",", UNUSED_FEATURES),
+                "--kiosk", // Even a headless browser paints its tabs and toolbar.
                 "--lang=en-US",
                 "--window-size=1360,900",
                 "--user-data-dir=" + profile(directory));
