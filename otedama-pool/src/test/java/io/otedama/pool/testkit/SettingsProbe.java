@@ -52,11 +52,14 @@ public final class SettingsProbe {
 
     private static final Path WALLET_KEY = createWalletKey();
 
-    private static final SortedMap<String, Leaf> KEYS = Collections.unmodifiableSortedMap(discoverKeys());
-
     private final SortedMap<String, Leaf> found = new TreeMap<>();
 
     private SettingsProbe() {}
+
+    /** Discovery takes seconds, and {@link #accepts} does not need it. */
+    private static final class Discovered {
+        private static final SortedMap<String, Leaf> KEYS = Collections.unmodifiableSortedMap(discoverKeys());
+    }
 
     /**
      * The type and default of one key.
@@ -68,7 +71,7 @@ public final class SettingsProbe {
 
     /** Returns every key, such as {@code limits.idleMillis} or {@code ports[].tls}. */
     public static SortedMap<String, Leaf> keys() {
-        return KEYS;
+        return Discovered.KEYS;
     }
 
     private static SortedMap<String, Leaf> discoverKeys() {
