@@ -56,8 +56,10 @@ class TidyTest {
         assertThat(pages.get(true)).doesNotHaveDuplicates().containsAll(pages.get(false));
     }
 
+    /** A sample is a program of its own, so its packages keep its folder in their names. */
     private static Path packageOf(JavaSource file) {
-        return Path.of(file.path().resolveSibling("").toString().replaceFirst(".*/src/main/java/", ""));
+        String folder = file.path().resolveSibling("").toString();
+        return Path.of(folder.replaceFirst("^(testing/)?[^/]+/src/main/java/", ""));
     }
 
     @Test
