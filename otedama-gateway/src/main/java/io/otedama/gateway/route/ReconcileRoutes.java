@@ -2,6 +2,7 @@ package io.otedama.gateway.route;
 
 import static io.otedama.gateway.route.LedgerRoutes.coinOf;
 import static io.otedama.gateway.route.LedgerRoutes.running;
+import static io.otedama.operation.Operation.LEDGER_RECONCILE;
 
 import io.otedama.Reconciliation.Edits;
 import io.otedama.gateway.http.ApiRequest;
@@ -31,11 +32,13 @@ public final class ReconcileRoutes {
                         .returning("Reconciled", "The sheet.")
                         .failingWith(409),
                 ApiRoute.of(Operation.LEDGER_RECONCILE, running(pool, ReconcileOrder.class, ReconcileOrder::action))
-                        .withSummary(
-                                "Approves a reconciliation sheet, or previews it. A dry run returns the sheet with "
-                                        + "the edits. Repeating an approval books nothing. Every request carries all edits, "
-                                        + "and its body is limited to 64 KiB. For more, use a CSV file with the command "
-                                        + "`ledger reconcile --edits`.")
+                        .withSummary("Approves a reconciliation sheet, or previews it. A dry run returns the sheet with"
+                                + " the edits. Repeating an approval books nothing. Every request carries all edits,"
+                                + " and its body is limited to 64 KiB. For more, use a CSV file with the command "
+                                + LEDGER_RECONCILE
+                                        .command()
+                                        .with("--edits", "FILE")
+                                        .primaryCoin() + ".")
                         .withCoins()
                         .withBody("ReconcileOrder")
                         .returning("Reconciled", "The sheet, and the record of its approval."));
