@@ -3,40 +3,102 @@ package io.otedama.pool;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.otedama.gateway.notify.NotifyTarget;
+import io.otedama.health.HealthCode;
+import io.otedama.operation.Operation;
 import io.otedama.spi.ComponentHealth;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Every health issue has a code, and the manual lists exactly the codes that the product reports. */
+/** Every health issue is in the catalogue, and the manual and the console agree with it. */
 class HealthCodesTest {
-    private static final Pattern CODE_LITERAL = Pattern.compile("HealthCode[.]([A-Z_]+)");
-    private static final Pattern CODE_ROW = Pattern.compile("(?m)^\\| `([A-Z_]+)` \\|");
+    private static final Pattern REPORT = Pattern.compile("HealthCode\\.([A-Z_]+),");
     private static final SourceTree TREE = SourceTree.ofRepository();
 
     @Test
-    void manualListsEveryCodeOnce() {
-        Set<String> reported = TREE.main().stream()
-                .filter(file -> file.path().toString().startsWith("otedama-"))
-                .flatMap(file -> CODE_LITERAL.matcher(file.text()).results())
-                .map(code -> code.group(1))
-                .collect(Collectors.toSet());
-        List<String> listed = CODE_ROW.matcher(
-                        SourceTree.read(TREE.root().resolve(Path.of("docs", "reference/health-codes.md"))))
-                .results()
-                .map(row -> row.group(1))
-                .toList();
-        assertThat(listed).contains("DISK_NEARLY_FULL").containsExactlyInAnyOrderElementsOf(reported);
+    void theManualIsCurrent() throws IOException {
+        Path page = TREE.root().resolve("docs/reference/health-codes.md");
+        String expected = HealthCodesPage.updated(SourceTree.read(page));
+        if (Boolean.getBoolean("docs.rewrite")) {
+            Files.writeString(page, expected);
+        }
+        assertThat(page).as("Rewrite it with " + HealthCodesPage.COMMAND).hasContent(expected);
     }
 
     @Test
-    void everyCauseHasACode() {
+    void everyCodeIsReportedSomewhereToTopicsThatExist() {
+        Set<String> used = TREE.main().stream()
+                .flatMap(file -> found("HealthCode\\.([A-Z_]+)", file.text()))
+                .collect(Collectors.toSet());
+        assertThat(used)
+                .containsAll(
+                        Stream.of(HealthCode.values()).map(HealthCode::name).toList());
+        assertThat(HealthCode.values()).flatExtracting(HealthCode::topics).isSubsetOf(NotifyTarget.TOPICS);
+    }
+
+    @Test
+    void onlyPluginsReportIssuesOutsideTheCatalogue() {
         noClasses()
+                .that()
+                .doNotBelongToAnyOf(ComponentHealth.class)
                 .should()
                 .callMethod(ComponentHealth.class, "because", String.class, String.class)
+                .orShould()
+                .callMethod(ComponentHealth.class, "because", String.class, String.class, String.class)
                 .check(MainClasses.ALL);
+    }
+
+    @Test
+    void theConsoleHasAButtonForEveryRemedyWithARoute() {
+        String script =
+                SourceTree.read(TREE.root().resolve("otedama-gateway/src/main/resources/webroot/assets/remedies.js"));
+        List<Operation> withButton =
+                found("\"([A-Z]+_[A-Z_]+)\"", script).map(Operation::valueOf).toList();
+        assertThat(HealthCode.values())
+                .flatExtracting(HealthCode::operations)
+                // Remedies ask for that command only on a stopped pool.
+                .filteredOn(operation -> operation.route().isPresent() && operation != Operation.PAYOUT_RUN)
+                .isNotEmpty()
+                .isSubsetOf(withButton);
+    }
+
+    /** Sees the remedies that are written beside their code, which most are. */
+    @Test
+    void everyCommandOfARemedyIsDeclaredByItsCode() {
+        List<String> printed = new ArrayList<>();
+        TREE.main()
+                .forEach(file -> REPORT.matcher(file.text())
+                        .results()
+                        .forEach(report -> found(
+                                        "([A-Z_]+)\\s*\\.command\\(", remainingArguments(file.text(), report.end()))
+                                .forEach(operation -> printed.add(report.group(1) + " " + operation))));
+        assertThat(printed).contains("PAYMENTS_PAUSED PAYOUT_RELEASE");
+
+        for (HealthCode code : HealthCode.values()) {
+            code.operations().forEach(operation -> printed.removeIf((code + " " + operation)::equals));
+        }
+        assertThat(printed)
+                .as("Add these operations to their entries in HealthCode")
+                .isEmpty();
+    }
+
+    private static String remainingArguments(String source, int start) {
+        int end = start;
+        for (int depth = 1; depth > 0 && end < source.length(); end++) {
+            depth += source.charAt(end) == '(' ? 1 : source.charAt(end) == ')' ? -1 : 0;
+        }
+        return source.substring(start, end);
+    }
+
+    private static Stream<String> found(String pattern, String text) {
+        return Pattern.compile(pattern).matcher(text).results().map(match -> match.group(1));
     }
 }
