@@ -2,6 +2,7 @@ package io.otedama;
 
 import io.otedama.annotation.Internal;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -14,6 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param fromMillis the start of the period that the ledger lacks
  * @param toMillis its end: the first start after the restore
  * @param waitsFor what must happen before the amounts are complete, as sentences
+ * @param operations the names of the operations that those sentences ask for, such as {@code PAYOUT_CANCEL}
  * @param problems the cells that the operator must fill or correct, as sentences
  * @param notes what the operator should know before approving, as sentences
  * @param income the lost income that this sheet divides
@@ -31,6 +33,7 @@ public record Reconciliation(
         long fromMillis,
         long toMillis,
         List<String> waitsFor,
+        List<String> operations,
         List<String> problems,
         List<String> notes,
         List<Income> income,
@@ -41,6 +44,7 @@ public record Reconciliation(
         Edits edits) {
     public Reconciliation {
         waitsFor = List.copyOf(waitsFor);
+        operations = List.copyOf(Objects.requireNonNullElse(operations, List.of())); // An older pool sends none.
         problems = List.copyOf(problems);
         notes = List.copyOf(notes);
         income = List.copyOf(income);

@@ -467,6 +467,7 @@ class ReconciliationTest {
         rig.restore();
 
         assertThat(rig.sheet().waitsFor()).singleElement().asString().contains("payout cancel 1");
+        assertThat(rig.sheet().operations()).containsExactly("PAYOUT_CANCEL");
         rig.payouts().cancel(1).join();
         assertThat(rig.pay().state()).isEqualTo(State.HELD);
         rig.approve(rig.sheet());

@@ -52,6 +52,7 @@ class SecondSheetTest {
         rig.backUp();
         Hash256 block = rig.loseBlock(10 * COIN, Map.of(ALICE, 9 * COIN / 2));
         assertThat(rig.sheet().waitsFor()).singleElement().asString().contains("eu");
+        assertThat(rig.sheet().operations()).containsExactly("REGIONS_ACCEPT_LOSS");
 
         rig.matureBlock(block, LOST_HEIGHT, BlockRecord.REMOTE_JOB, 10 * COIN);
         rig.matureBlock(hash(1), BOUNDARY + 1, BlockRecord.REMOTE_JOB, 20 * COIN);

@@ -45,7 +45,7 @@ export function problemsPanel(context, onFleet) {
       onFleet(fleet, refresh);
       const verdict = verdictOf(health, alarms, fleet, context.pool());
       redraw(verdictLine, verdict, () => [h("p", { class: "verdict", "data-tone": verdict.tone }, verdict.text), verdict.notes.map((note) => h("p", { class: "quiet" }, note))]);
-      redraw(issueList, health.troubles, () => health.troubles?.map((issue) => operatorIssue(issue, remedyButtons(context, issue.remedy, refresh))));
+      redraw(issueList, health.troubles, () => health.troubles?.map((issue) => operatorIssue(issue, remedyButtons(context, issue, refresh))));
       if (!alarms.hasFailed) {
         redraw(alarmList, [alarms.items, verdict], () => alarmCards(alarms.items));
       }

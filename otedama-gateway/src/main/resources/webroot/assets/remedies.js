@@ -7,20 +7,22 @@ import { selectField, textField } from "./fields.js";
 import { dateTime, encode, sanitize } from "./format.js";
 import { coinPath } from "./lists.js";
 
-/** The pages that have a form for a remedy, which names a command, its HTTP route, or the action in words. */
+/** The page that has the form of each operation. */
 const PAGES = [
-  { path: "finances", label: "Finances", commands: /\bledger[ /](reconcile|share|deposit|withdraw|correct|reverse|assign|write-off|earnings|close-restore)\b/ },
-  { path: "payouts", label: "Payouts", commands: /\bpayout[ /](book|ignore|paid|raise|cancel|release|approve)\b|Release the payouts/ },
-  { path: "customers", label: "Customers", commands: /\baccounts?[ /](resume|set)\b|Hold the accounts|payout addresses/ },
-  { path: "workers", label: "Workers", commands: /\bban its\b/ },
+  { path: "finances", label: "Finances", forms: ["LEDGER_ASSIGN", "LEDGER_CLOSE_RESTORE", "LEDGER_CORRECT", "LEDGER_DEPOSIT", "LEDGER_EARNINGS",
+    "LEDGER_RECONCILE", "LEDGER_REVERSE", "LEDGER_SHARE", "LEDGER_WITHDRAW", "LEDGER_WRITE_OFF"] },
+  { path: "payouts", label: "Payouts", forms: ["PAYOUT_APPROVE", "PAYOUT_BOOK", "PAYOUT_CANCEL", "PAYOUT_IGNORE", "PAYOUT_PAID", "PAYOUT_RAISE", "PAYOUT_RELEASE"] },
+  { path: "customers", label: "Customers", forms: ["ACCOUNT_CREATE", "ACCOUNT_ERASE_CONTACT", "ACCOUNT_RESUME", "ACCOUNT_SET"] },
+  { path: "workers", label: "Workers", forms: ["GUARD_BAN", "WORKER_PIN"] },
 ];
 
-/** A remedy is a fixed text that names its commands, so a new health issue needs no entry here. */
-export function remedyButtons(context, remedy, refresh) {
+/** The API lists the operations of a health issue or a waiting sheet, so a new health code needs no entry here. */
+export function remedyButtons(context, { operations = [] }, refresh) {
+  const isOffered = (operation) => operations.includes(operation);
   const buttons = [
-    remedy.includes("ledger confirm-new") && confirmNewButton(context, refresh),
-    remedy.includes("regions accept-loss") && acceptLossButton(context, refresh),
-    ...PAGES.filter(({ commands }) => commands.test(remedy)).map(({ path, label }) => h("a", { href: "#/operator/" + path }, "Open " + label)),
+    isOffered("LEDGER_CONFIRM_NEW") && confirmNewButton(context, refresh),
+    isOffered("REGIONS_ACCEPT_LOSS") && acceptLossButton(context, refresh),
+    ...PAGES.filter(({ forms }) => forms.some(isOffered)).map(({ path, label }) => h("a", { href: "#/operator/" + path }, "Open " + label)),
   ].filter(Boolean);
   return buttons.length > 0 && h("p", { class: "toolbar remedies" }, buttons);
 }

@@ -37,7 +37,7 @@ export function sheetPanel(context, coin, draft) {
       fill(node);
       return;
     }
-    fill(head, describeState(sheet), remedyButtons(context, sheet.waitsFor.join(" "), () => draft.recompute()));
+    fill(head, describeState(sheet), remedyButtons(context, sheet, () => draft.recompute()));
     lists.forEach((list) => list.show(sheet));
     fill(totals, h("h3", null, "Totals"), describeTotals(sheet, coin), sheet.notes.map((note) => h("p", { class: "quiet decision" }, sentence(note))));
     const hadFocus = document.activeElement === recompute;

@@ -7,15 +7,22 @@ import io.otedama.Finances;
 import io.otedama.Trouble;
 import io.otedama.chain.Hash256;
 import io.otedama.gateway.view.PoolSource;
+import io.otedama.health.HealthCode;
 import io.otedama.operator.CoinLedger;
 import io.otedama.operator.OperatorAction;
+import io.otedama.spi.ComponentHealth;
 import io.otedama.spi.FundsRecord;
 import io.otedama.spi.RecordView;
 import io.otedama.spi.RegionNoteRecord;
 import io.otedama.spi.RegionNoteRecord.Span;
 import io.otedama.testkit.InMemoryQueryStore;
+import java.io.IOException;
+import java.io.InputStream;
 import java.util.List;
 import java.util.Map;
+import java.util.Properties;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -131,23 +138,74 @@ class RemediesIT extends BrowserSession {
     }
 
     @Test
-    void aRemedyLeadsToItsFormHoweverItNamesTheAction() {
-        page.open(serve().uri("/").toString());
+    void everyReleasedButtonIsShownHoweverTheIssueIsWorded() throws IOException {
+        GatewayRig rig = serve();
+        AtomicReference<String> wording = new AtomicReference<>("Other words");
+        pool.pool.addHealth(() -> ComponentHealth.degraded("all", "")
+                .withParts(Stream.of(HealthCode.values())
+                        .map(code -> issue(code, wording.get()))
+                        .toList()));
+        page.signIn(rig.uri("/").toString(), rig.adminKey);
+        Map<String, List<String>> buttons = buttonsByTag(wording.get());
 
-        Map.of(
-                        "Move each balance with POST admin/ledger/correct.", "Finances",
-                        "Finish the steps of the restore, then run ledger close-restore.", "Finances",
-                        "Then approve the run with POST admin/payout/approve.", "Payouts",
-                        "Release the payouts only when the difference is explained.", "Payouts",
-                        "Replace that address with account set.", "Customers",
-                        "Hold the accounts that the log names.", "Customers",
-                        "Set the account's previous payout addresses and then the new ones again.", "Customers",
-                        "Check for a client that generates worker names, and ban its network.", "Workers")
-                .forEach((remedy, label) -> assertThat(page.script(
-                                "return import('/assets/remedies.js').then(m => m.remedyButtons({}, arguments[0]).textContent)",
-                                remedy))
-                        .as(remedy)
-                        .isEqualTo("Open " + label));
+        Properties released = new Properties();
+        try (InputStream in = RemediesIT.class.getResourceAsStream("/released-buttons.properties")) {
+            released.load(in);
+        }
+        assertThat(released.stringPropertyNames())
+                .isNotEmpty()
+                .allSatisfy(code -> assertThat(buttons.get(code))
+                        .as(code)
+                        .contains(released.getProperty(code).split(",")));
+
+        wording.set("Release the payouts and ban its network, but never run ledger confirm-new");
+        Map<String, List<String>> reworded = buttonsByTag(wording.get());
+        assertThat(HealthCode.values())
+                .filteredOn(code -> code != HealthCode.COMPONENT_DOWN && code != HealthCode.COMPONENT_DEGRADED)
+                .allSatisfy(code -> assertThat(reworded).containsEntry(code.name(), buttons.get(code.name())));
+    }
+
+    private static ComponentHealth issue(HealthCode code, String wording) {
+        ComponentHealth issue =
+                ComponentHealth.degraded(code.name(), "#" + code).dueTo(code, code + " " + wording, wording);
+        // It has the remedy of the source that is down, and only this one has a button.
+        return code == HealthCode.UPSTREAM_DOWN ? issue.with(issue(HealthCode.RESERVE_EXHAUSTED, wording)) : issue;
+    }
+
+    /** Returns each issue's buttons by the #tag in its text, once the page shows this text. */
+    @SuppressWarnings("unchecked")
+    private Map<String, List<String>> buttonsByTag(String text) {
+        page.awaitText(".problems", text);
+        return (Map<String, List<String>>) page.script("""
+                return Object.fromEntries([...document.querySelectorAll('.problems .trouble-more')].map(({ parentNode }) => [
+                  /#([A-Za-z_]+)/.exec(parentNode.textContent)?.[1],
+                  [...parentNode.querySelectorAll('.remedies > *')].map((button) => button.textContent)]))
+                """);
+    }
+
+    @Test
+    void aPluginGetsTheButtonsOfTheCommandsAndRoutesThatItNames() {
+        GatewayRig rig = serve();
+        ComponentHealth shop = ComponentHealth.degraded("shop", "");
+        pool.pool.addHealth(() -> shop.with(shop.because("SHOP_OWES", "#refunds are due", "Run ledger correct."))
+                .with(shop.because("#orders wait", "Use POST admin/payout/approve."))
+                .with(shop.because("SHOP_CLOSED", "#nobody buys", "Review the account settings.")));
+        page.signIn(rig.uri("/").toString(), rig.adminKey);
+
+        assertThat(buttonsByTag("refunds are due"))
+                .containsEntry("refunds", List.of("Open Finances"))
+                .containsEntry("orders", List.of("Open Payouts"))
+                .containsEntry("nobody", List.of());
+    }
+
+    @Test
+    void aWaitingSheetOffersItsOperation() {
+        RestoredRig rig = new RestoredRig(0);
+        servers = rig;
+        rig.revealUnconfirmedWithdrawal();
+        page.signIn(rig.gateway.uri("/").toString(), rig.gateway.adminKey, "finances");
+
+        page.awaitText(".sheet .remedies", "Open Finances");
     }
 
     @Test

@@ -116,6 +116,14 @@ final class RestoredRig implements AutoCloseable {
         pool.pool.payouts().orElseThrow().runNow().join();
     }
 
+    /** Adds a transaction to a stranger that is still in the mempool, for which the sheet waits. */
+    void revealUnconfirmedWithdrawal() {
+        synchronized (wallet) {
+            wallet.reportsHeights = true;
+            send(FakeAddresses.of(7), 1_000_000);
+        }
+    }
+
     Treasury treasury() {
         return pool.pool.coins().get(0).treasury();
     }

@@ -1,7 +1,10 @@
 package io.otedama.recovery.sheet;
 
+import io.otedama.operation.Operation;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
+import java.util.Set;
 
 /** Collects the sentences that stand beside a sheet's amounts. Not thread-safe. */
 final class Findings {
@@ -11,11 +14,18 @@ final class Findings {
     private final List<String> waits = new ArrayList<>();
     private final List<String> problems = new ArrayList<>();
     private final List<String> notes = new ArrayList<>();
+    private final Set<Operation> operations = EnumSet.noneOf(Operation.class);
     private int unlistedProblems;
 
     /** Adds something that must happen before the amounts are complete. */
     void waitFor(String sentence) {
         waits.add(sentence);
+    }
+
+    /** Adds a wait whose sentence asks for an operation. */
+    void waitFor(Operation remedy, String sentence) {
+        operations.add(remedy);
+        waitFor(sentence);
     }
 
     /** Adds a cell that the operator must fill or correct. */
@@ -41,6 +51,10 @@ final class Findings {
 
     List<String> waits() {
         return waits;
+    }
+
+    List<String> operations() {
+        return operations.stream().map(Operation::name).toList();
     }
 
     List<String> problems() {

@@ -9,6 +9,7 @@ import io.otedama.chain.Hash256;
 import io.otedama.chain.Network;
 import io.otedama.funds.AuditedCoin;
 import io.otedama.ledger.PaymentBook.Payment;
+import io.otedama.operation.Operation;
 import io.otedama.payment.WalletAccess;
 import io.otedama.payment.context.PaymentTransactions;
 import io.otedama.spi.PaymentOutput;
@@ -161,9 +162,11 @@ record LostSend(
             if (!states.contains(Status.UNKNOWN)
                     || !Collections.disjoint(spent, PaymentTransactions.inputs(List.of(payment)))
                     || payment.transactions().stream().anyMatch(version -> wallet.isAbandoned(version.txid()))) {
-                findings.waitFor("Payment " + payment.id() + " of the backup was replaced or abandoned. Run "
-                        + PAYOUT_CANCEL.command(payment.id()).coin(coin.chain())
-                        + " once the transaction that replaced it is final.");
+                findings.waitFor(
+                        Operation.PAYOUT_CANCEL,
+                        "Payment " + payment.id() + " of the backup was replaced or abandoned. Run "
+                                + PAYOUT_CANCEL.command(payment.id()).coin(coin.chain())
+                                + " once the transaction that replaced it is final.");
             } else {
                 findings.note("Payment " + payment.id() + " of the backup is in no mempool, and is broadcast after the"
                         + " approval. If one of these transactions has paid its miners instead, abandon it in the wallet"

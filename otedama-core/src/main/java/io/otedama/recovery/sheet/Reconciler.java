@@ -12,6 +12,7 @@ import io.otedama.accounting.RegionBook;
 import io.otedama.error.PoolException;
 import io.otedama.funds.FundsAudit;
 import io.otedama.internal.FutureResults;
+import io.otedama.operation.Operation;
 import io.otedama.operation.PrintedCommand;
 import io.otedama.payment.PayoutRun;
 import io.otedama.payment.WalletAccess;
@@ -195,9 +196,11 @@ public final class Reconciler {
         List<String> servers =
                 coin.primaryLedger().ask(accounting -> laggingServers(accounting.regions(), ledger.boundaryMillis));
         if (!servers.isEmpty()) {
-            findings.waitFor("The regional server(s) " + String.join(", ", servers)
-                    + " have yet to send their work from before the restore. For one that is gone for good, run "
-                    + REGIONS_ACCEPT_LOSS.command() + ".");
+            findings.waitFor(
+                    Operation.REGIONS_ACCEPT_LOSS,
+                    "The regional server(s) " + String.join(", ", servers)
+                            + " have yet to send their work from before the restore. For one that is gone for good, run "
+                            + REGIONS_ACCEPT_LOSS.command() + ".");
         }
     }
 

@@ -190,6 +190,7 @@ final class Sheet {
                 fromMillis(),
                 ledger.boundaryMillis,
                 findings.waits(),
+                findings.operations(),
                 findings.problems(),
                 findings.notes(),
                 period.income.lines(),

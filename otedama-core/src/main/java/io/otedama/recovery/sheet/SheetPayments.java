@@ -10,6 +10,7 @@ import io.otedama.accounting.SheetBooking.Debit;
 import io.otedama.chain.Hash256;
 import io.otedama.chain.Network;
 import io.otedama.error.ConfigurationException;
+import io.otedama.operation.Operation;
 import io.otedama.spi.PaymentIntentRecord;
 import io.otedama.spi.RecordView;
 import io.otedama.spi.Wallet;
@@ -181,9 +182,11 @@ final class SheetPayments {
 
     private void bookWithdrawal(LostSend send, String account, long amount) {
         if (send.send().height() == WalletSend.WAITS) { // Unlike a payment, it cannot be cancelled once it is booked.
-            findings.waitFor("Transaction " + send.txid()
-                    + " must confirm first. To go on without it, set its kind to ignore, and book it later with "
-                    + LEDGER_WITHDRAW.command().coin(chain) + ".");
+            findings.waitFor(
+                    Operation.LEDGER_WITHDRAW,
+                    "Transaction " + send.txid()
+                            + " must confirm first. To go on without it, set its kind to ignore, and book it later with "
+                            + LEDGER_WITHDRAW.command().coin(chain) + ".");
         }
         if (send.total().isEmpty()) {
             findings.note(

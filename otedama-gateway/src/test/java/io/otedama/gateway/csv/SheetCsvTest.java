@@ -66,6 +66,7 @@ class SheetCsvTest {
                 List.of(),
                 List.of(),
                 List.of(),
+                List.of(),
                 List.of(new Income("3a".repeat(32), false, 120, 250_001_230)),
                 List.of(new Transaction(
                         TXID, 1_700_000_500_000L, 300_000_000, 141, Kind.PAYMENT, "", "It paid miners")),

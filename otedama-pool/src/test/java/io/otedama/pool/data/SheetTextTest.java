@@ -30,6 +30,7 @@ class SheetTextTest {
                 none,
                 none,
                 none,
+                none,
                 List.of(),
                 List.of(),
                 List.of(),

@@ -191,6 +191,7 @@ class RequestCodecTest {
             1,
             2,
             List.of("A wait"),
+            List.of("PAYOUT_CANCEL"),
             List.of("A problem"),
             List.of("A note"),
             List.of(new Reconciliation.Income(HASH.toString(), true, 3, 5)),
