@@ -1,5 +1,6 @@
 package io.otedama.pool.console;
 
+import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonSerializer;
@@ -8,6 +9,7 @@ import com.fasterxml.jackson.databind.PropertyNamingStrategies;
 import com.fasterxml.jackson.databind.SerializerProvider;
 import com.fasterxml.jackson.databind.module.SimpleModule;
 import com.fasterxml.jackson.databind.ser.std.ToStringSerializer;
+import io.otedama.Reconciliation;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.time.Instant;
@@ -26,12 +28,17 @@ public final class Json {
             "lastSequence", "last");
 
     private static final ObjectMapper MAPPER = new ObjectMapper()
+            .addMixIn(Reconciliation.class, CommandSheet.class)
             .setPropertyNamingStrategy(new FieldNaming())
             .registerModule(new SimpleModule()
                     // Written as a string, because other JSON parsers keep only 53 bits of a number.
                     .addSerializer(BigInteger.class, ToStringSerializer.instance)
                     .addSerializer(Instant.class, ToStringSerializer.instance)
                     .addSerializer(double.class, new FiniteOrNull()));
+
+    /** A mix-in that omits what only the console's buttons need. A released command rejects a sheet that has it. */
+    @JsonIgnoreProperties("operations")
+    public interface CommandSheet {}
 
     @SuppressWarnings("serial") // Never serialised.
     private static final class FieldNaming extends PropertyNamingStrategies.NamingBase {

@@ -6,9 +6,11 @@ import com.fasterxml.jackson.databind.DeserializationContext;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonDeserializer;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.ObjectReader;
 import com.fasterxml.jackson.databind.module.SimpleModule;
 import com.fasterxml.jackson.databind.ser.std.ToStringSerializer;
 import com.fasterxml.jackson.databind.util.TokenBuffer;
+import io.otedama.Reconciliation;
 import io.otedama.chain.Hash256;
 import io.otedama.error.ConfigProblem;
 import io.otedama.error.ConfigurationException;
@@ -16,6 +18,8 @@ import io.otedama.error.PoolException;
 import io.otedama.internal.BoundedFile;
 import io.otedama.internal.Calls;
 import io.otedama.operator.OperatorAction;
+import io.otedama.operator.ReconcileAction;
+import io.otedama.pool.console.Json;
 import java.io.IOException;
 import java.time.LocalDate;
 import java.util.List;
@@ -39,6 +43,7 @@ final class RequestCodec {
 
     private static final ObjectMapper JSON = new ObjectMapper()
             .enable(DeserializationFeature.FAIL_ON_MISSING_CREATOR_PROPERTIES)
+            .addMixIn(Reconciliation.class, Json.CommandSheet.class)
             .registerModule(asText(Hash256.class, Hash256::ofDisplay))
             .registerModule(asText(LocalDate.class, LocalDate::parse));
 
@@ -133,8 +138,12 @@ final class RequestCodec {
      * @throws PoolException the failure that the pool reported instead
      */
     static <R> R decodeResponse(byte[] bytes, Class<R> reportType) throws IOException {
-        ResponseJson<R> json =
-                JSON.readValue(bytes, JSON.getTypeFactory().constructParametricType(ResponseJson.class, reportType));
+        ObjectReader reader =
+                JSON.readerFor(JSON.getTypeFactory().constructParametricType(ResponseJson.class, reportType));
+        if (reportType == ReconcileAction.Report.class) { // Jackson counts the field that the mix-in omits as missing.
+            reader = reader.without(DeserializationFeature.FAIL_ON_MISSING_CREATOR_PROPERTIES);
+        }
+        ResponseJson<R> json = reader.readValue(bytes);
         if (!json.problems().isEmpty()) {
             throw new ConfigurationException(json.problems());
         }

@@ -1,6 +1,5 @@
 package io.otedama.pool.settings;
 
-
 import io.otedama.activity.ActivityFiles;
 import io.otedama.chain.Network;
 import io.otedama.error.ConfigurationException;

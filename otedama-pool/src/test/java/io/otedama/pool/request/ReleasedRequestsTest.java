@@ -18,15 +18,21 @@ class ReleasedRequestsTest {
     @Test
     void requestsAndResponsesKeepTheirForm() throws IOException {
         try (InputStream file = getClass().getResourceAsStream("/released-requests.tsv")) {
-            assertThat(new String(file.readAllBytes(), UTF_8).lines()).isNotEmpty().allSatisfy(line -> {
-                String[] exchange = line.split("\t", 2);
-                Request request = (Request) RequestCodec.decodeRequest(exchange[0].getBytes(UTF_8));
-                Class<?> reportType = JSON.constructType(request.action().getClass()).findTypeParameters(OperatorAction.class)[0].getRawClass();
-                Object report = RequestCodec.decodeResponse(exchange[1].getBytes(UTF_8), reportType);
+            assertThat(new String(file.readAllBytes(), UTF_8).lines())
+                    .isNotEmpty()
+                    .allSatisfy(line -> {
+                        String[] exchange = line.split("\t", 2);
+                        Request request = (Request) RequestCodec.decodeRequest(exchange[0].getBytes(UTF_8));
+                        Class<?> reportType = JSON.constructType(
+                                        request.action().getClass())
+                                .findTypeParameters(OperatorAction.class)[0]
+                                .getRawClass();
+                        Object report = RequestCodec.decodeResponse(exchange[1].getBytes(UTF_8), reportType);
 
-                assertThat(JSON.readTree(RequestCodec.encode(request))).isEqualTo(JSON.readTree(exchange[0]));
-                assertThat(JSON.readTree(RequestCodec.encodeReport(report))).isEqualTo(JSON.readTree(exchange[1]));
-            });
+                        assertThat(JSON.readTree(RequestCodec.encode(request))).isEqualTo(JSON.readTree(exchange[0]));
+                        assertThat(JSON.readTree(RequestCodec.encodeReport(report)))
+                                .isEqualTo(JSON.readTree(exchange[1]));
+                    });
         }
     }
 }

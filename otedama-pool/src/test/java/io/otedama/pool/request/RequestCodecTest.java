@@ -60,6 +60,7 @@ import io.otedama.operator.RecoveredRewardsQuery;
 import io.otedama.operator.ResumeTransfersAction;
 import io.otedama.operator.ReversalAction;
 import io.otedama.operator.RewardSharingAction;
+import io.otedama.operator.RunPayoutsAction;
 import io.otedama.operator.SettlementAction;
 import io.otedama.operator.WatcherAction;
 import io.otedama.operator.WithdrawalAction;
@@ -191,7 +192,7 @@ class RequestCodecTest {
             1,
             2,
             List.of("A wait"),
-            List.of("PAYOUT_CANCEL"),
+            List.of(),
             List.of("A problem"),
             List.of("A note"),
             List.of(new Reconciliation.Income(HASH.toString(), true, 3, 5)),
@@ -221,6 +222,7 @@ class RequestCodecTest {
 
     private static final PayoutStatus STATUS = new PayoutStatus(PayoutStatus.State.HELD, "audit", 1, 2, 3, 4);
     private static final Map<OperatorAction<?>, Object> PAYOUT_SAMPLES = Map.of(
+            new RunPayoutsAction(), new RunPayoutsAction.Report(STATUS, false, true, 1, Map.of("a", 5L)),
             new FeeBumpAction(7), STATUS,
             new CancelPaymentAction(7), STATUS,
             new BookSendsAction(List.of(HASH), List.of(new Charge("a", "alice", 5L), new Charge("b", "bob"))), STATUS,
@@ -267,6 +269,14 @@ class RequestCodecTest {
         assertThat(REPORT_BY_ACTION.keySet().stream()
                         .map(action -> action.getClass().getName()))
                 .containsExactlyInAnyOrderElementsOf(actions);
+    }
+
+    @Test
+    void everyActionThatChangesSomethingNamesItsOperation() {
+        assertThat(REPORT_BY_ACTION.keySet())
+                .filteredOn(action -> action.operation() == null)
+                .allMatch(action -> action instanceof BackUpAction
+                        || action.getClass().getName().endsWith("Query"));
     }
 
     @ParameterizedTest
