@@ -64,8 +64,7 @@ class HealthCodesTest {
                 found("\"([A-Z]+_[A-Z_]+)\"", script).map(Operation::valueOf).toList();
         assertThat(HealthCode.values())
                 .flatExtracting(HealthCode::operations)
-                // Remedies ask for that command only on a stopped pool.
-                .filteredOn(operation -> operation.route().isPresent() && operation != Operation.PAYOUT_RUN)
+                .filteredOn(operation -> operation.route().isPresent())
                 .isNotEmpty()
                 .isSubsetOf(withButton);
     }
