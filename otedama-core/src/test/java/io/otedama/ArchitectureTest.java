@@ -18,10 +18,12 @@ import com.tngtech.archunit.library.dependencies.SliceAssignment;
 import com.tngtech.archunit.library.dependencies.SliceIdentifier;
 import io.otedama.accounting.Accounting;
 import io.otedama.accounting.RestoreOffsets;
+import io.otedama.health.HealthCode;
 import io.otedama.pipeline.BooksGate;
 import io.otedama.recovery.frozen.payment.PayoutAccess;
 import io.otedama.security.detect.AlarmKind;
 import io.otedama.spi.BlockRecord;
+import io.otedama.spi.ComponentHealth;
 import io.otedama.spi.RecordView;
 import io.otedama.spi.Wallet;
 import io.otedama.testkit.HouseRules;
@@ -328,6 +330,9 @@ class ArchitectureTest {
                         .flatMap(t -> t.getAllInvolvedRawTypes().stream())
                         .map(JavaClass::getBaseComponentType)
                         .filter(t -> !isAllowedInSpi(t))
+                        // For the hidden dueTo, which no plug-in calls or implements.
+                        .filter(t ->
+                                !(type.isEquivalentTo(ComponentHealth.class) && t.isEquivalentTo(HealthCode.class)))
                         .forEach(t -> foreign.add(type.getName() + " names " + t.getName()));
             }
         }

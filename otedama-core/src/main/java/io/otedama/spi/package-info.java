@@ -1,6 +1,6 @@
 /**
  * The service provider interfaces through which the engine reaches nodes, wallets and storage, and the values they
- * exchange. Signatures use only JDK types and those of {@code chain}, {@code error} and this package, which keeps the
+ * exchange. Published signatures use only JDK types and those of {@code chain}, {@code error} and this package, which keeps the
  * core free of cycles.
  *
  * <p>The main types, by purpose:
