@@ -379,6 +379,7 @@ public final class SharePipeline implements BooksGate, AutoCloseable {
         Optional.ofNullable(blockingStrategy).ifPresent(PatientWaitStrategy::wake);
     }
 
+    /** Halts all stages, so that nothing is credited or acknowledged after a failure, and reports the error once. */
     private void fail(String where, Throwable error) {
         if (failed.compareAndSet(false, true)) {
             halt();
@@ -450,10 +451,6 @@ public final class SharePipeline implements BooksGate, AutoCloseable {
         }
     }
 
-    /**
-     * Halts all stages when one throws, so that nothing is credited or acknowledged after a failure, and reports the
-     * error once.
-     */
     /**
      * Runs several stages on one thread. Each stage processes the whole batch, including its end-of-batch work, before
      * the next stage starts. The Disruptor frees the batch's slots after the last stage.

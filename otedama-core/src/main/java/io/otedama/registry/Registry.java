@@ -9,21 +9,36 @@ import io.otedama.spi.RecordView;
 import io.otedama.spi.WorkerMarkRecord;
 
 /** The journaled state that is not money. It has no access to balances. Not thread-safe, except for the credentials. */
-public record Registry(
-        BestShareBook bestShares,
-        DifficultyPins difficultyPins,
-        WorkerMarks workerMarks,
-        BanDecisions banDecisions,
-        CredentialBook credentials,
-        BackupStatus backupStatus) {
-    public Registry() {
-        this(
-                new BestShareBook(),
-                new DifficultyPins(),
-                new WorkerMarks(),
-                new BanDecisions(),
-                new CredentialBook(),
-                new BackupStatus());
+public final class Registry {
+    private final BestShareBook bestShares = new BestShareBook();
+    private final DifficultyPins difficultyPins = new DifficultyPins();
+    private final WorkerMarks workerMarks = new WorkerMarks();
+    private final BanDecisions banDecisions = new BanDecisions();
+    private final CredentialBook credentials = new CredentialBook();
+    private final BackupStatus backupStatus = new BackupStatus();
+
+    public BestShareBook bestShares() {
+        return bestShares;
+    }
+
+    public DifficultyPins difficultyPins() {
+        return difficultyPins;
+    }
+
+    public WorkerMarks workerMarks() {
+        return workerMarks;
+    }
+
+    public BanDecisions banDecisions() {
+        return banDecisions;
+    }
+
+    public CredentialBook credentials() {
+        return credentials;
+    }
+
+    public BackupStatus backupStatus() {
+        return backupStatus;
     }
 
     /** @param bootNumber that of the latest start before this record */
