@@ -4,7 +4,7 @@ on:
   push:
     branches: [main]
   pull_request:
-  schedule: # the weekly run adds the long tests and draws a new seed
+  schedule: # the weekly run is the long tier, one job for each part, with a new seed
     - cron: "17 3 * * 0"
 
 permissions:
@@ -17,7 +17,11 @@ concurrency:
 jobs:
   verify:
     runs-on: ubuntu-latest
-    timeout-minutes: ${{ github.event_name == 'schedule' && 300 || 90 }}
+    timeout-minutes: 90
+    strategy:
+      fail-fast: false
+      matrix:
+        part: ${{ fromJSON(github.event_name == 'schedule' && '["clusters", "guides", "monero", "months", "other", "recovery", "rounds", "scenarios", "signer"]' || '["ci"]') }}
     # The tests use Debian's coin daemons and Chromium, which Ubuntu does not package.
     container:
       image: debian:12
@@ -47,14 +51,14 @@ jobs:
       - name: Build and test
         if: github.event_name != 'schedule'
         run: .ci/run
-      - name: Build and test, with the long runs
+      - name: Run a part of the long tier
         if: github.event_name == 'schedule'
-        run: .ci/run -Plong-runs
+        run: .ci/long ${{ matrix.part }}
         env:
           TEST_SEED: ${{ github.run_id }}
       - name: Keep the test reports of a failed run
         if: failure()
         uses: actions/upload-artifact@v4
         with:
-          name: test-reports
-          path: "**/target/*-reports"
+          name: test-reports-${{ matrix.part }}
+          path: "**/target/**/*-reports"

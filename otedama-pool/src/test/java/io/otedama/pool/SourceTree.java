@@ -19,7 +19,7 @@ import java.util.regex.Pattern;
 
 /** The repository's checked-out files, without build output or version control data. */
 final class SourceTree {
-    private static final Pattern TEXT_FILE = Pattern.compile(".*(\\.(java|md|xml|ya?ml|properties)|/\\.ci/run)");
+    private static final Pattern TEXT_FILE = Pattern.compile(".*(\\.(java|md|xml|ya?ml|properties)|/\\.ci/[^/]+)");
     private static final Pattern MODULE = Pattern.compile("<module>([^<]+)</module>");
 
     /** Shared by all tests of a JVM, because reading and scanning every source takes seconds. */

@@ -3,11 +3,15 @@ package io.otedama.pool;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.otedama.testkit.Tags;
+import java.io.BufferedReader;
 import java.lang.reflect.Field;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -60,6 +64,36 @@ class TestTiersTest {
                 .contains("./mvnw -B -Pci,release deploy -Dgpg.skip -Dmaven.install.skip \"${order[@]}\" \"$@\"");
         assertThat(POM)
                 .containsPattern("<id>ci</id>\\s*<properties>\\s*<tags.excluded>long \\| manual</tags.excluded>");
+    }
+
+    @Test
+    void everyLongTestIsInOnePartAndTheWeeklyRunHasEveryPart() throws Exception {
+        Process script = new ProcessBuilder(
+                        "bash", TREE.root().resolve(".ci/long").toString(), "--list")
+                .redirectErrorStream(true)
+                .start();
+        Map<String, List<String>> parts = new TreeMap<>();
+        try (BufferedReader output = script.inputReader()) {
+            output.lines()
+                    .map(line -> line.split(" ", 2))
+                    .forEach(row -> parts.computeIfAbsent(row[0], part -> new ArrayList<>())
+                            .add(row[1]));
+        }
+
+        assertThat(script.waitFor()).isZero();
+        assertThat(TREE.root().resolve(".github/workflows/verify.yml"))
+                .content()
+                .contains("'[\"" + String.join("\", \"", parts.keySet()) + "\"]'");
+        assertThat(parts.remove("rounds"))
+                .as("the tests that call SeededRandom.rounds, which a fixture must leave to them")
+                .containsAll(paths(TESTS.stream().filter(file -> file.code().contains("SeededRandom.rounds"))));
+        assertThat(parts.values().stream().flatMap(List::stream))
+                .containsExactlyInAnyOrderElementsOf(
+                        paths(TESTS.stream().filter(file -> tagArguments(file).anyMatch("Tags.LONG"::equals))));
+    }
+
+    private static List<String> paths(Stream<JavaSource> files) {
+        return files.map(file -> file.path().toString()).toList();
     }
 
     @Test

@@ -57,7 +57,7 @@ record Exemption(String command, String reason, String file, String reference) {
             new Exemption(
                     "sudo apt-get install monero librandomx0",
                     "It changes the host. The CI script installs the same packages.",
-                    ".ci/run",
+                    ".ci/prepare",
                     "missing+=(librandomx0)"),
             new Exemption(
                     "monerod --rpc-bind-ip 127.0.0.1 --rpc-login pool:DAEMON_PASSWORD --detach",
