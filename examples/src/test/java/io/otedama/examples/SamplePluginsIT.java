@@ -6,8 +6,8 @@ import static org.awaitility.Awaitility.await;
 
 import io.otedama.node.regtest.RegtestChain;
 import io.otedama.node.regtest.RegtestServer;
-import io.otedama.pool.ReplaySummary;
 import io.otedama.pool.testkit.PoolProcess;
+import io.otedama.pool.testkit.ReplaySummary;
 import io.otedama.test.TestMiner;
 import io.otedama.testkit.Tags;
 import java.io.File;

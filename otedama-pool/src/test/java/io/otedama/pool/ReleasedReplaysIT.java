@@ -2,6 +2,7 @@ package io.otedama.pool;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.otedama.pool.testkit.ReplaySummary;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,4 +1,4 @@
-package io.otedama.pool;
+package io.otedama.pool.testkit;
 
 import io.otedama.LedgerFeed;
 import io.otedama.accounting.Accounting;
