@@ -41,7 +41,7 @@ public final class ReplaySummary {
     }
 
     /** Returns lines that each begin with the path of a journal, from the directory's own name on. */
-    static List<String> of(Path root) throws IOException {
+    public static List<String> of(Path root) throws IOException {
         ReplaySummary summary = new ReplaySummary();
         try (Stream<Path> files = Files.walk(root)) {
             files.filter(file -> file.endsWith("journal") && !file.startsWith(root.resolve("encrypted")))
