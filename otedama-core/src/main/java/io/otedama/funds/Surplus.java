@@ -35,11 +35,18 @@ public record Surplus(long unexplained, long spare, boolean hasSigner) {
             throw new PoolException(reason);
         });
         AuditedCoin coin = AuditedCoin.stopped(chain, ledger, policy);
+        // Without a tip, every immature block counts as early.
+        if (ledger.ask(accounting ->
+                        Liabilities.of(accounting, coin.spendableHeight()).early() > 0)
+                && wallet.rewards(1).isEmpty()) {
+            throw new PoolException(
+                    "this wallet cannot tell which rewards have matured since the pool stopped. Start the pool first");
+        }
         return read(coin, wallet, WalletFunds.ofStoppedPool(wallet, coin.openPayments()));
     }
 
     /** @param funds read before this call, so that a block which arrives meanwhile can only lower the result */
-    static Surplus read(AuditedCoin coin, Wallet wallet, long funds) {
+    public static Surplus read(AuditedCoin coin, Wallet wallet, long funds) {
         if (WalletFunds.hasConflict(wallet, coin.openPayments())) {
             throw new PoolException("another transaction has spent an input of a pending payment. Resolve what "
                     + PAYOUT_STATUS.command().coin(coin.chain()) + " reports");
@@ -48,7 +55,7 @@ public record Surplus(long unexplained, long spare, boolean hasSigner) {
         boolean hasSigner = wallet.signer().isPresent();
         // One query reads every amount, so that no record can move money between two of them.
         return coin.ledger().ask(accounting -> {
-            Liabilities owed = Liabilities.of(accounting, coin.spendableHeight());
+            Liabilities owed = Liabilities.of(accounting, income.spendableHeight());
             long held = funds + coin.policy().coldStorage();
             long free =
                     held - income.uncredited(accounting, owed) - paidByImmatureCoinbases(accounting) - owed.settled();

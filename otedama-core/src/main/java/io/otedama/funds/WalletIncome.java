@@ -5,6 +5,7 @@ import io.otedama.accounting.EarningsAccount;
 import io.otedama.ledger.BlockBook;
 import io.otedama.payment.WalletFunds;
 import io.otedama.spi.BlockRecord;
+import io.otedama.spi.CoinbaseSplitSource;
 import io.otedama.spi.Wallet;
 import io.otedama.spi.WalletReceipt;
 import java.util.List;
@@ -20,8 +21,15 @@ import java.util.stream.Collectors;
  * @param rewards the block rewards that the ledger has or is going to recover; empty if the wallet cannot list rewards
  * @param earnings what upstream pools have paid
  * @param walletMaturity the confirmations from which a coinbase is part of the wallet's funds
+ * @param spendableHeight see {@link AuditedCoin#spendableHeight}
+ * @param receivesRewards false if the pool mines to an address outside this wallet
  */
-record WalletIncome(Optional<List<WalletReceipt>> rewards, List<WalletReceipt> earnings, int walletMaturity) {
+record WalletIncome(
+        Optional<List<WalletReceipt>> rewards,
+        List<WalletReceipt> earnings,
+        int walletMaturity,
+        int spendableHeight,
+        boolean receivesRewards) {
     /** What identifies this ledger's receipts. It is copied, because the ledger's thread must not wait for a wallet. */
     private record Scope(int checkedHeight, long firstBoot, long currentBoot, Set<String> earningsAddresses) {
         static Scope of(Accounting accounting) {
@@ -49,7 +57,9 @@ record WalletIncome(Optional<List<WalletReceipt>> rewards, List<WalletReceipt> e
         return new WalletIncome(
                 wallet.rewards(depth).map(all -> ownRewards(all, scope, coin, wallet)),
                 scope.earningsAddresses.isEmpty() ? List.of() : wallet.receipts(scope.earningsAddresses, depth),
-                coin.walletMaturity());
+                coin.walletMaturity(),
+                coin.spendableHeight(),
+                !coin.policy().externalAddress());
     }
 
     private static List<WalletReceipt> ownRewards(
@@ -65,14 +75,26 @@ record WalletIncome(Optional<List<WalletReceipt>> rewards, List<WalletReceipt> e
 
     /**
      * Returns the base units that are in the wallet's funds but in no mature balance, less the rewards of which the reverse is
-     * true. Without a list of rewards, it relies on {@link Liabilities#early}. Call on the ledger's thread.
+     * true. Without a list of rewards, it relies on the heights of the blocks. Call on the ledger's thread.
      */
     long uncredited(Accounting accounting, Liabilities owed) {
         long ofRewards = rewards.map(
                         own -> sum(own, this::isInFunds) - sum(own, reward -> isCredited(reward, accounting)))
-                .orElse(owed.early());
+                .orElseGet(() -> owed.early() - (receivesRewards ? creditedBeforeSpendable(accounting) : 0));
         long ofEarnings = sum(earnings, paid -> isInFunds(paid) && WalletFunds.isUnbookedEarning(accounting, paid));
         return ofRewards + ofEarnings;
+    }
+
+    /**
+     * Unlike {@link Liabilities#maturing}, it leaves out the coinbases that also pay miners. The ledger does not keep the wallet's
+     * part of those, and too high a surplus would let the operator book the miners' coins.
+     */
+    private long creditedBeforeSpendable(Accounting accounting) {
+        return accounting.blocks().list().stream()
+                .filter(block -> block.status() == BlockRecord.Status.MATURE && block.height() > spendableHeight)
+                .filter(block -> block.splitId() == CoinbaseSplitSource.POOL_SPLIT)
+                .mapToLong(BlockBook.Entry::coinbaseValue)
+                .sum();
     }
 
     private boolean isInFunds(WalletReceipt receipt) {

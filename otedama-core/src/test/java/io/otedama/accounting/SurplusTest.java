@@ -1,17 +1,22 @@
 package io.otedama.accounting;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.otedama.chain.Hash256;
 import io.otedama.chain.Network;
 import io.otedama.contract.NetworkBits;
+import io.otedama.error.PoolException;
+import io.otedama.funds.AuditedCoin;
 import io.otedama.funds.Surplus;
 import io.otedama.payment.PaymentPolicy;
 import io.otedama.pipeline.BooksGate;
 import io.otedama.spi.BlockRecord.Status;
+import io.otedama.spi.ChainView.BlockPosition;
 import io.otedama.spi.EarningsRecord;
 import io.otedama.spi.FundsRecord;
 import io.otedama.spi.JournalSource;
+import io.otedama.spi.PoolClock;
 import io.otedama.spi.ReceiptRecord;
 import io.otedama.spi.RecordView;
 import io.otedama.spi.WalletReceipt;
@@ -60,7 +65,7 @@ class SurplusTest {
         assertThat(surplus()).isEqualTo(AT_START);
 
         wallet.listsRewards = false;
-        assertThat(surplus()).isEqualTo(AT_START);
+        assertThat(whileRunning(SPENDABLE)).isEqualTo(AT_START);
     }
 
     @Test
@@ -69,6 +74,51 @@ class SurplusTest {
         receiveReward(NEXT, SPENDABLE - 1, new byte[0]);
 
         assertThat(surplus()).isEqualTo(new Surplus(7, 107 + 100, false));
+    }
+
+    @Test
+    void withoutAListOfRewardsTheTipTellsWhichHaveYetToReachTheFunds() {
+        wallet.listsRewards = false;
+        rig.height++;
+        mine(NEXT, Status.IN_CHAIN);
+        assertThat(whileRunning(SPENDABLE - 1)).isEqualTo(AT_START);
+
+        rig.block(Status.MATURE, NEXT, "alice", 1_000);
+        assertThat(whileRunning(SPENDABLE - 1)).isEqualTo(new Surplus(7, 107 + 100, false));
+
+        wallet.fund(1_000);
+        assertThat(whileRunning(SPENDABLE)).isEqualTo(new Surplus(7, 107 + 100, false));
+    }
+
+    @Test
+    void whatACoinbasePaysToMinersIsNotExpectedInTheWallet() {
+        wallet.listsRewards = false;
+        rig.height++;
+        rig.split(1, 1_000, Map.of("alice", 900L));
+        rig.blockShare("alice", BigInteger.TEN, NEXT);
+        rig.block(Status.MATURE, NEXT, "alice", 1_000, 1);
+
+        assertThat(whileRunning(SPENDABLE - 1).unexplained()).isLessThanOrEqualTo(7);
+    }
+
+    @Test
+    void aRewardToAnExternalAddressIsNotExpectedInTheWallet() {
+        wallet.listsRewards = false;
+        policy = policy.withExternalAddress(true);
+        rig.height++;
+        mine(NEXT, Status.MATURE);
+
+        assertThat(whileRunning(SPENDABLE - 1)).isEqualTo(whileRunning(SPENDABLE));
+    }
+
+    @Test
+    void withoutAListOfRewardsAStoppedPoolDoesNotGuessWhetherABlockHasMatured() {
+        wallet.listsRewards = false;
+        assertThat(surplus()).isEqualTo(AT_START);
+
+        mine(NEXT, Status.IN_CHAIN);
+
+        assertThatThrownBy(this::surplus).isInstanceOf(PoolException.class).hasMessageContaining("Start the pool");
     }
 
     @Test
@@ -122,6 +172,20 @@ class SurplusTest {
     private Surplus surplus() {
         return Surplus.ofStoppedPool(
                 Network.BITCOIN_REGTEST, new ReadOnlyGate(rig.accounting, rig.journal), wallet, policy);
+    }
+
+    /** @param confirmations those of the latest block */
+    private Surplus whileRunning(int confirmations) {
+        AuditedCoin coin = new AuditedCoin(
+                Network.BITCOIN_REGTEST,
+                new ReadOnlyGate(rig.accounting, rig.journal),
+                block -> BlockPosition.UNKNOWN,
+                PoolClock.system(),
+                null,
+                SPENDABLE - 1,
+                policy,
+                () -> rig.height + confirmations - 1);
+        return Surplus.read(coin, wallet, wallet.funds());
     }
 
     private record ReadOnlyGate(Accounting accounting, JournalSource journal) implements BooksGate {
