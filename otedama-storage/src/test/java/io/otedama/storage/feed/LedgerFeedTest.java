@@ -18,6 +18,7 @@ import io.otedama.ledger.LedgerEntry;
 import io.otedama.ledger.LedgerEntry.Kind;
 import io.otedama.ledger.LedgerPosition;
 import io.otedama.spi.CorrectionRecord;
+import io.otedama.spi.JoinRecord;
 import io.otedama.spi.JournalCursor;
 import io.otedama.spi.RecordType;
 import io.otedama.spi.ShareRecord;
@@ -92,6 +93,23 @@ class LedgerFeedTest {
                                 Collectors.summingLong(e -> e.immature() + e.payable() + e.paying() + e.paid())))
                         .values())
                 .containsOnly(0L);
+    }
+
+    @Test
+    void twoSpellingsAreMergedUnderAKindOfTheirOwn() {
+        StoredPool pool = pool(PPS, 1);
+        pool.source.journal.append(
+                new CorrectionRecord().encode(LittleEndian.bytes(1_024), 1, 5, "chain", "ZOE", "earned"));
+        pool.store();
+        LedgerPosition before = end(pool);
+
+        pool.source.journal.append(new JoinRecord().encode(LittleEndian.bytes(1_024), 1, "ZOE", "zoe", "spelling"));
+        pool.store();
+
+        assertThat(pool.entriesAfter(before))
+                .filteredOn(entry -> entry.kind() != Kind.SHARES)
+                .extracting(entry -> entry.kind() + " " + entry.account() + " " + entry.payable())
+                .containsExactly("ACCOUNT_MERGE ZOE -5", "ACCOUNT_MERGE zoe 5");
     }
 
     @Test
