@@ -19,6 +19,7 @@ public record AcceptRegionLossAction(String server) implements OperatorAction<Ac
     public AcceptRegionLossAction {
         server = server.strip().toLowerCase(Locale.ROOT);
     }
+
     /**
      * The period whose shares are given up, in epoch milliseconds. Both ends are 0 if none are known to be missing, and
      * the start is 0 if nothing of the server was booked before.

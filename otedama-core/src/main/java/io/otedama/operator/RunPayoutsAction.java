@@ -9,7 +9,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Approves a payout run, and reports what its first round has paid; see {@link PayoutRun#approve()}. */
+/** Approves a payout run, and reports what its first round has paid; see {@link PayoutRun#approveOnce}. */
 public record RunPayoutsAction() implements OperatorAction<RunPayoutsAction.Report> {
 
     /**
@@ -32,24 +32,28 @@ public record RunPayoutsAction() implements OperatorAction<RunPayoutsAction.Repo
     }
 
     @Override
+    public String describeResult(Report report) {
+        return report.completed ? "" : "not everything is paid: " + report.status.reason();
+    }
+
+    @Override
     public Report preview(CoinLedger ledger) {
         throw new PoolException("a payout run has no dry run. Read the payout plan instead");
     }
 
     @Override
-    @SuppressWarnings("ReferenceEquality") // Two runs may pay the same amounts.
     public Report apply(CoinLedger ledger) {
         PayoutRun payouts = ledger.requirePayouts();
-        // A running pool has made earlier runs, and may be in the middle of one.
-        PayoutPlan earlier = PayoutAction.await(payouts.inspect(betweenRounds -> payouts.lastMade()));
-        PayoutStatus status = PayoutAction.await(payouts.approve());
-        PayoutPlan latest = payouts.lastMade();
-        List<PayoutPlan.Batch> made = latest == earlier ? List.of() : latest.batches();
+        return PayoutAction.await(payouts.approveOnce((before, made) -> report(payouts, before, made)));
+    }
+
+    private static Report report(PayoutRun payouts, PayoutStatus before, List<PayoutPlan.Batch> made) {
+        PayoutStatus status = payouts.status();
         Map<String, Long> paid = new LinkedHashMap<>();
         made.stream()
                 .flatMap(batch -> batch.payees().stream())
                 .forEach(payee -> paid.merge(payee.address(), payee.output().amount(), Math::addExact));
-        boolean completed = latest != earlier && status.state() == PayoutStatus.State.IDLE;
+        boolean completed = status.completedRuns() > before.completedRuns();
         return new Report(status, completed, !completed && payouts.isHeldByOperator(), made.size(), paid);
     }
 }

@@ -439,6 +439,15 @@ final class PayoutRounds {
         refusals.retryNow();
     }
 
+    /** Approves a run only if it starts in this round, and returns what that round has paid. */
+    @SuppressWarnings("ReferenceEquality") // Two runs may pay the same amounts.
+    List<PayoutPlan.Batch> approveDuring(Runnable round) {
+        PayoutPlan earlier = lastMade;
+        refusals.retryNow();
+        schedule.approveDuring(round);
+        return lastMade == earlier ? List.of() : lastMade.batches();
+    }
+
     PayoutPreviews previews() {
         return previews;
     }

@@ -44,6 +44,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.IntSupplier;
 import java.util.function.LongSupplier;
@@ -358,6 +359,16 @@ public final class PayoutRun implements PoolComponent {
      */
     public CompletableFuture<PayoutStatus> approve() {
         return activity.recordAsync(change(Operation.PAYOUT_APPROVE, ""), () -> submitWithRound(rounds::approve));
+    }
+
+    /**
+     * Like {@link #approve()}, but leaves no approval behind if the run cannot start now.
+     *
+     * @param report gets the status before the round and the round's payments. It runs before any later round
+     */
+    @Internal
+    public <T> CompletableFuture<T> approveOnce(BiFunction<PayoutStatus, List<PayoutPlan.Batch>, T> report) {
+        return request(() -> report.apply(status(), rounds.approveDuring(this::round)));
     }
 
     /**

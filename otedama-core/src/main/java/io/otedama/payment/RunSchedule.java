@@ -24,6 +24,7 @@ final class RunSchedule {
     private final PaymentContext context;
     private final PaymentPolicy policy;
     private NextRun nextRun = NextRun.NOT_DUE;
+    private boolean isApprovedForRound;
     private long lastSlot;
     private boolean isMissedRunChecked;
 
@@ -61,16 +62,27 @@ final class RunSchedule {
         nextRun = NextRun.APPROVED;
     }
 
+    /** Like {@link #approve}, but only for this round. A run that was due or approved without it stays so. */
+    void approveDuring(Runnable round) {
+        isApprovedForRound = true;
+        try {
+            round.run();
+        } finally {
+            isApprovedForRound = false;
+        }
+    }
+
     void onRunStarted() {
+        isApprovedForRound = false;
         nextRun = NextRun.NOT_DUE;
     }
 
     boolean isDue() {
-        return nextRun != NextRun.NOT_DUE;
+        return nextRun != NextRun.NOT_DUE || isApprovedForRound;
     }
 
     boolean lacksApproval() {
-        return policy.approval() != Approval.AUTOMATIC && nextRun != NextRun.APPROVED;
+        return policy.approval() != Approval.AUTOMATIC && nextRun != NextRun.APPROVED && !isApprovedForRound;
     }
 
     /** See {@link PayoutRun#nextRunMillis}. Thread-safe. */

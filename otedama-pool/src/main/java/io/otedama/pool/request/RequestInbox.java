@@ -112,8 +112,7 @@ public final class RequestInbox implements AutoCloseable {
             return;
         }
         if (message instanceof Request request && request.action() instanceof RunPayoutsAction) {
-            // The operator must be able to pause the run. The payout service's queue bounds the number of these
-            // threads.
+            // The operator must be able to pause the run. The payout service's queue limits these threads.
             Threads.of("otedama-payout-request", () -> respond(files, () -> apply(message)))
                     .start();
         } else {

@@ -30,6 +30,7 @@ import io.otedama.operation.Operation;
 import io.otedama.operator.AcceptRegionLossAction;
 import io.otedama.operator.ConfirmNewLedgerAction;
 import io.otedama.operator.ResumeTransfersAction;
+import io.otedama.operator.RunPayoutsAction;
 import io.otedama.payment.PaymentPolicy;
 import io.otedama.payment.PayoutPreview;
 import io.otedama.pool.console.ExitCode;
@@ -62,6 +63,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.CountDownLatch;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -167,8 +169,8 @@ class OperationPathsIT {
             pool.ledger().write(credit(BOB, 100_000_000));
             CompletableFuture<Boolean> slowWallet = new CompletableFuture<>();
             var unused = pool.payouts().inspect(wallet -> slowWallet.join());
-            CompletableFuture<CommandRun> run =
-                    CompletableFuture.supplyAsync(() -> new DataCommands(directory).run("payout", "run"));
+            CompletableFuture<CommandRun> run = CompletableFuture.supplyAsync(
+                    () -> new DataCommands(directory).run("payout", "run"), task -> new Thread(task).start());
             await().until(() -> pool.activity().size() == 2);
 
             assertThat(new DataCommands(directory).run("payout", "hold").exitCode())
@@ -177,6 +179,57 @@ class OperationPathsIT {
 
             assertThat(run.join().exitCode()).isEqualTo(ExitCode.FAILURE);
             assertThat(run.join().out()).containsExactly("payout: state=held payments=0 payees=0 amount=0 open=1");
+        }
+    }
+
+    @Test
+    void aPayoutRunThatCannotStartLeavesNoApprovalBehindAndEndsNoOther() {
+        try (OperatedPool pool = new OperatedPool(directory, true, List.of(credit(ALICE, 100_000_000)))) {
+            pool.treasury().holdPayouts("audit");
+            assertThat(pool.command(List.of("payout", "run")).exitCode()).isEqualTo(ExitCode.FAILURE);
+            assertThat(pool.activity().get(0).note()).contains("not everything is paid", "audit");
+            pool.treasury().releasePayouts();
+            pool.payouts().refresh().join();
+            assertThat(pool.wallet.transactions()).isEmpty();
+
+            pool.treasury().holdPayouts("audit");
+            pool.payouts().approve().join();
+            assertThat(pool.command(List.of("payout", "run")).exitCode()).isEqualTo(ExitCode.FAILURE);
+            pool.treasury().releasePayouts();
+            pool.payouts().refresh().join();
+            assertThat(pool.wallet.transactions()).hasSize(1);
+        }
+    }
+
+    @Test
+    void aRunThatAShutdownInterruptsIsNotReportedAsCompleted() {
+        CompletableFuture<RunPayoutsAction.Report> run;
+        try (OperatedPool pool = new OperatedPool(directory, true, List.of(credit(ALICE, 100_000_000)))) {
+            CompletableFuture<Boolean> signing = new CompletableFuture<>();
+            pool.wallet.before = call -> {
+                if (StackWalker.getInstance()
+                        .walk(frames ->
+                                frames.anyMatch(frame -> frame.getMethodName().equals("prepare")))) {
+                    signing.complete(true);
+                    failOnInterrupt();
+                }
+            };
+            run = CompletableFuture.supplyAsync(
+                    () -> pool.treasury().operatorLedger().apply(new RunPayoutsAction()),
+                    task -> new Thread(task).start());
+            await().until(signing::isDone);
+        }
+
+        assertThat(run.handle((report, failure) -> report != null && report.completed())
+                        .join())
+                .isFalse();
+    }
+
+    private static void failOnInterrupt() {
+        try {
+            new CountDownLatch(1).await();
+        } catch (InterruptedException e) {
+            throw new IllegalStateException(e);
         }
     }
 

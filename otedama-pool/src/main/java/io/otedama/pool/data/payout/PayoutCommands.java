@@ -105,7 +105,9 @@ public final class PayoutCommands extends CommandGroup {
                                 output().note(address + " " + CoinUnit.of(chain).format(amount)));
             } else {
                 output().printMessage("not everything is paid: " + status.reason()
-                        + (isPoolRunning ? ". The pool keeps this approval, and pays as soon as it can" : "")
+                        + (isPoolRunning
+                                ? ". The pool finishes a run that has started; otherwise, repeat this command later"
+                                : "")
                         + (run.paused() ? ". End the hold with " + suggest(PAYOUT_RELEASE.command()) : ""));
             }
         }
