@@ -32,6 +32,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -69,12 +71,15 @@ class FundsOutcomeTest {
 
     /** Runs the two checks that a finding takes. A request on the payment thread waits for a reading that was slow. */
     private void check() {
-        for (int i = 0; i < 2; i++) {
-            do {
-                rig.pool.payouts().orElseThrow().inspect(access -> true).join();
-                rig.advance(Duration.ofMinutes(1));
-            } while (rig.check("funds").detail().contains("busy"));
-        }
+        checkOnce();
+        checkOnce();
+    }
+
+    private void checkOnce() {
+        do {
+            rig.pool.payouts().orElseThrow().inspect(access -> true).join();
+            rig.advance(Duration.ofMinutes(1));
+        } while (rig.check("funds").detail().contains("busy"));
     }
 
     private String code() {
@@ -566,6 +571,37 @@ class FundsOutcomeTest {
         start("pplns");
         check();
         rig.assertPasses();
+    }
+
+    @Test
+    void thePrintedCommandBooksEachOutflowOnce() {
+        wallet.fund(4 * COIN);
+        start("pplns");
+        rig.credit("pool:fee", 4 * COIN);
+        for (long left : List.of(3 * COIN, 2 * COIN)) {
+            wallet.sweep();
+            wallet.fund(left);
+            check();
+            Matcher reference = Pattern.compile("--reference ([\\w-]+)")
+                    .matcher(rig.check("funds").detail());
+            Withdrawal printed = new Withdrawal("pool:fee", COIN, "fees", reference.find() ? reference.group(1) : null);
+
+            treasury().withdraw(printed);
+            start("pplns");
+            treasury().withdraw(printed);
+
+            assertThat(treasury().finances().join().fees()).isEqualTo(left);
+        }
+    }
+
+    @Test
+    void anUnconfirmedGapHasNoCommandThatBooksIt() {
+        start("pplns");
+        rig.credit("pool:fee", COIN);
+        checkOnce();
+        assertThat(rig.check("funds").detail()).contains("to be confirmed").doesNotContain("--amount");
+        checkOnce();
+        assertThat(rig.check("funds").detail()).contains("--amount " + COIN);
     }
 
     @Test

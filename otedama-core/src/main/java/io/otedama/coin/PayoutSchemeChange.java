@@ -139,20 +139,24 @@ public final class PayoutSchemeChange {
                     .ifPresent(isUnconfirmed || needsWarning(forecast) ? log::warn : log::info);
             forecast.losses()
                     .forEach((account, loss) -> coin.warn(
-                            log, "payout scheme change: " + account + effectOnAccount(forecast, account, loss)));
+                            log,
+                            "payout scheme change: " + account + effectOnAccount(accounting, forecast, account, loss)));
         });
     }
 
-    private static String effectOnAccount(ChangeForecast forecast, String account, long loss) {
+    private static String effectOnAccount(Accounting accounting, ChangeForecast forecast, String account, long loss) {
         if (loss < 0) {
             return " gains " + -loss + " base units from the reserve";
         }
+        // With a reference, the command pays once however often it is pasted.
+        String reference = "scheme-change-" + accounting.lastSequence() + "-"
+                + accounting.accounts().find(account);
+        PrintedCommand correction = CORRECTION.with("--to", account).with("--reference", reference);
         return forecast.mayStillPay()
                 ? " may lose up to " + loss + " base units. Once the old scheme has ended, pay what "
-                        + LEDGER_STATEMENT.command(account) + " lacks with " + CORRECTION.with("--to", account)
+                        + LEDGER_STATEMENT.command(account) + " lacks with " + correction
                         + FUNDING
-                : " loses " + loss + " base units. Pay that with "
-                        + CORRECTION.with("--to", account).with("--amount", loss) + FUNDING;
+                : " loses " + loss + " base units. Pay that with " + correction.with("--amount", loss) + FUNDING;
     }
 
     /** Returns the effect of these terms; empty if they already apply. */

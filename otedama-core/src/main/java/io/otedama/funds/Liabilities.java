@@ -21,8 +21,10 @@ import java.util.stream.IntStream;
  * @param early the wallet's part of the rewards that it can spend, but that the ledger still regards as immature
  * @param total the mature balances of all accounts, including the pool's fee
  * @param settled what the application has settled, and the operator has not withdrawn
+ * @param withdrawn the total booked as withdrawn from the pool's own accounts
  */
-public record Liabilities(long balances, long reserve, long maturing, long early, long total, long settled) {
+public record Liabilities(
+        long balances, long reserve, long maturing, long early, long total, long settled, long withdrawn) {
     /**
      * Reads the ledger on its thread, in one pass over the accounts.
      *
@@ -58,7 +60,8 @@ public record Liabilities(long balances, long reserve, long maturing, long early
                 maturing,
                 early,
                 balances + own,
-                accounting.transfers().settledInWallet());
+                accounting.transfers().settledInWallet(),
+                sum(ledger, AccountTable.POOL, AccountTable.CHAIN, Bucket.PAID));
     }
 
     /** Returns what the coinbase of an immature block pays to the pool, and not directly to miners. */

@@ -4,6 +4,7 @@ import static io.otedama.operation.Operation.LEDGER_WITHDRAW;
 
 import io.otedama.funds.FundsReading;
 import io.otedama.funds.Liabilities;
+import io.otedama.operation.PrintedCommand;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -27,7 +28,7 @@ final class FundsGap {
                 find(reading, reading.funds() - reading.liabilities().early());
         boolean isHidden = isSameProblem(reported, withoutEarly) && !isSameProblem(reported, found);
         if (!isHidden && (found == null || isSameProblem(candidate, found) || isSameProblem(reported, found))) {
-            reported = found;
+            reported = found == null ? null : withBooking(found, reading.liabilities());
         }
         candidate = found;
         return Optional.ofNullable(reported);
@@ -70,12 +71,24 @@ final class FundsGap {
                         .map(coins -> "; " + coin.format(coins.getValue()) + " is " + coins.getKey())
                         .collect(Collectors.joining());
         Problem found = Finding.total(reading.unspendable()) >= gap ? Problem.UNSPENDABLE : problem;
-        // Only the operator knows how much of an outflow was settled coins.
-        if (found == Problem.OUTFLOW_UNBOOKED && reading.liabilities().settled() == 0) {
-            detail += ". To book it: "
-                    + LEDGER_WITHDRAW.command().with("--amount", gap).coin(coin.chain());
-        }
         return new Finding(found, detail, gap, Map.of(), true);
+    }
+
+    /**
+     * Adds the command that books an outflow. Its reference changes only when a withdrawal is booked, so at most one of the
+     * commands that were printed until then takes effect.
+     */
+    private Finding withBooking(Finding gap, Liabilities owed) {
+        // Only the operator knows how much of an outflow was settled coins.
+        if (gap.problem() != Problem.OUTFLOW_UNBOOKED || owed.settled() != 0) {
+            return gap;
+        }
+        PrintedCommand booking = LEDGER_WITHDRAW
+                .command()
+                .with("--amount", gap.atStake())
+                .with("--reference", "outflow-" + owed.withdrawn())
+                .coin(coin.chain());
+        return new Finding(gap.problem(), gap.detail() + ". To book it: " + booking, gap.atStake(), Map.of(), true);
     }
 
     private String describeDebts(Liabilities owed, long shortfall) {

@@ -102,6 +102,7 @@ class CheckTermsTest {
                     .contains(loss);
             assertThat(LoggedLines.of("otedama-pool", () -> start(node, "prop").close()))
                     .contains(loss, ADDRESS + " loses 2475000000 base units")
+                    .containsPattern("--amount 2475000000 [^`]*--reference scheme-change-")
                     .doesNotContain("no unpaid work");
         }
     }
