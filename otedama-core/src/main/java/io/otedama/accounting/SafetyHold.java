@@ -9,6 +9,7 @@ import static io.otedama.operation.Operation.PAYOUT_RELEASE;
 
 import io.otedama.chain.Hash256;
 import io.otedama.ledger.BlockBook;
+import io.otedama.operation.Operation;
 import io.otedama.spi.BlockRecord;
 import java.util.List;
 import java.util.Optional;
@@ -22,31 +23,35 @@ import java.util.Set;
 public enum SafetyHold {
     SECOND_MAIN_POOL(
             "a second main pool has booked the same regional shares",
-            "Stop the copy that should not run, and book what it has paid with " + PAYOUT_PAID.command()
-                    + " on the other"),
+            "Stop the copy that should not run, and book what it has paid with %s on the other",
+            PAYOUT_PAID),
     LEDGER_DIVERGED(
-            "the ledger has differed from the journal",
-            "Stop the pool, run " + LEDGER_VERIFY.command() + ", and start it again"),
+            "the ledger has differed from the journal", "Stop the pool, run %s, and start it again", LEDGER_VERIFY),
     CREDITS_DOUBLED(
             "the accounts that the log names may have been credited twice",
-            "Hold them, or take that credit back with " + LEDGER_CORRECT.command());
+            "Hold them, or take that credit back with %s",
+            LEDGER_CORRECT);
 
     /** Stored in journals. */
     private static final String MARK = "[pool] ";
 
-    /** Identifies the hold in journals, so it must never be reworded. The remedy may be. */
+    /** Identifies the hold in journals, so it must never be reworded. */
     private final String reason;
 
-    private final String remedy;
+    /** Older cluster nodes compare this text too. It only names the command, so that all holds fit into one record. */
+    private final String storedRemedy;
 
-    SafetyHold(String reason, String remedy) {
+    private final String printedRemedy;
+
+    SafetyHold(String reason, String remedy, Operation operation) {
         this.reason = reason;
-        this.remedy = remedy;
+        this.storedRemedy = remedy.formatted("`" + String.join(" ", operation.commandWords()) + "`");
+        this.printedRemedy = remedy.formatted(operation.command());
     }
 
     /** Returns the text of the pause that places this hold. It keeps an earlier reason, because one release ends both. */
     public String addedTo(Optional<String> pause) {
-        return MARK + reason + ". " + remedy
+        return MARK + reason + ". " + storedRemedy
                 + pause.map(earlier -> ". Payouts were already paused"
                                 + (earlier.isBlank() ? "" : ": " + earlier.replace(MARK, "")))
                         .orElse("");
@@ -64,7 +69,16 @@ public enum SafetyHold {
     /** Describes a pause that the pool has placed; empty for the operator's own. */
     public static Optional<String> describe(Optional<String> pause) {
         return pause.filter(text -> text.startsWith(MARK))
+                .map(SafetyHold::withCompleteCommands)
                 .map(text -> "on hold until " + PAYOUT_RELEASE.command() + ": " + text.substring(MARK.length()));
+    }
+
+    private static String withCompleteCommands(String pause) {
+        String text = pause;
+        for (SafetyHold hold : values()) {
+            text = text.replace(hold.storedRemedy, hold.printedRemedy);
+        }
+        return text;
     }
 
     /** Returns why no coinbase, settlement or manual payment may pay a balance now. Call on the ledger's thread. */
