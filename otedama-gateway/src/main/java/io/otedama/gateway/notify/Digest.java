@@ -62,14 +62,9 @@ record Digest(Kind kind, long count, List<Notification> newest, Map<String, Long
 
     /** Returns the fullest text that a channel accepts. The accounts' names are the last to be left out. */
     String text(Predicate<String> fits) {
-        String lines = newest.stream().map(Notification::text).collect(Collectors.joining("\n"));
-        String latest = count > newest.size() ? "the latest:\n" + lines : lines;
+        String latest = latest(Integer.MAX_VALUE);
         if (accounts.isEmpty() || (count == newest.size() && fits.test(latest))) {
-            int length = latest.codePointCount(0, latest.length());
-            return longest(
-                    length,
-                    kept -> kept == length ? latest : latest.substring(0, latest.offsetByCodePoints(0, kept)) + "…",
-                    fits);
+            return longest(latest.length(), this::latest, fits);
         }
         List<String> names = accounts.entrySet().stream()
                 .sorted(Map.Entry.<String, Long>comparingByValue().reversed().thenComparing(Map.Entry::getKey))
@@ -84,6 +79,23 @@ record Digest(Kind kind, long count, List<Notification> newest, Map<String, Long
                 .filter(fits)
                 .findFirst()
                 .orElseGet(() -> longest(names.size(), kept -> listed(names, kept) + others, fits));
+    }
+
+    /** Limits each line by itself, so that a long one does not push out the next. */
+    private String latest(int maxLineLength) {
+        return newest.stream()
+                .map(notification -> shortened(notification.text(), maxLineLength))
+                .collect(Collectors.joining("\n", count > newest.size() ? "the latest:\n" : "", ""));
+    }
+
+    /** Never cuts within backticks: a command without its end may act on another coin or amount. */
+    private static String shortened(String line, int maxLength) {
+        if (line.codePointCount(0, line.length()) <= maxLength) {
+            return line;
+        }
+        String kept = line.substring(0, line.offsetByCodePoints(0, maxLength));
+        boolean endsInCommand = kept.chars().filter(c -> c == '`').count() % 2 == 1;
+        return (endsInCommand ? kept.substring(0, kept.lastIndexOf('`')) : kept) + "…";
     }
 
     private static String listed(List<String> names, int kept) {

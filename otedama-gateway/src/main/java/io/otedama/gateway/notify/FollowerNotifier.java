@@ -69,7 +69,7 @@ public final class FollowerNotifier implements AutoCloseable {
         long lastSequence = journal.durableSequence();
         PoolHealth localHealth = health.get();
         if (isFollower.getAsBoolean()) {
-            outbox.add(healthNotifications.check(localHealth, List.of(), nowMillis), lastSequence, Set.of());
+            outbox.add(healthNotifications.checkAsFollower(localHealth, nowMillis), lastSequence, Set.of());
         } else {
             outbox.add(healthNotifications.check(localHealth, nowMillis));
             outbox.saveChanges();

@@ -48,9 +48,22 @@ final class HealthNotifications {
     }
 
     /**
+     * Checks a cluster node whose leader reports the issues. A lasting issue from this node's own time as the leader has
+     * passed to that one, and has not ended.
+     */
+    List<Notification> checkAsFollower(PoolHealth health, long nowMillis) {
+        reported.removeIf(this::isOld);
+        return check(health, List.of(), nowMillis);
+    }
+
+    private boolean isOld(ReportedIssue entry) {
+        return startMillis - entry.atMillis() > MAX_REPORT_AGE.toMillis();
+    }
+
+    /**
      * @param issues the issues in {@code health} that no other cluster node reports
      */
-    List<Notification> check(PoolHealth health, List<CurrentIssue> issues, long nowMillis) {
+    private List<Notification> check(PoolHealth health, List<CurrentIssue> issues, long nowMillis) {
         List<Notification> notifications = new ArrayList<>();
         unhealthySince
                 .keySet()
@@ -85,8 +98,7 @@ final class HealthNotifications {
     }
 
     private boolean isReported(CurrentIssue issue) {
-        return reported.stream()
-                .anyMatch(entry -> startMillis - entry.atMillis() <= MAX_REPORT_AGE.toMillis() && entry.covers(issue));
+        return reported.stream().anyMatch(entry -> !isOld(entry) && entry.covers(issue));
     }
 
     /** Returns a component's reported issues that have ended, by outcome check. The key is empty if all of it has recovered. */
@@ -101,9 +113,8 @@ final class HealthNotifications {
                     entries.stream().anyMatch(entry -> issues.stream().anyMatch(entry::continuesAs));
             return hasMoved ? Map.of() : Map.of("", entries);
         }
-        // While the component itself fails, its checks are unknown. And unless a remaining issue is reported, nothing
-        // would
-        // report the recovery of the whole component later.
+        // While the component itself fails, its checks are unknown. And unless a remaining issue is reported,
+        // nothing would report the recovery of the whole component later.
         if (unhealthySince.containsKey(name) || remaining.stream().noneMatch(this::isReported)) {
             return Map.of();
         }

@@ -81,7 +81,7 @@ record Notification(
 
         /** Returns how many notifications a message lists in full. Health issues get more, because each has its own remedy. */
         int maxListed() {
-            return this == COMPONENT_DOWN ? 12 : 5;
+            return this == COMPONENT_DOWN || this == PAYMENTS_HELD || this == COMPONENT_UP ? 12 : 5;
         }
 
         /** Returns the name that webhooks receive as {@code kind}. */

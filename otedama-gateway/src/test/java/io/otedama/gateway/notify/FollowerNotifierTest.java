@@ -74,4 +74,21 @@ class FollowerNotifierTest {
         assertThat(outbox(target).next(target, kind -> true)).isEmpty();
         assertThat(outbox(target).sequence()).isEqualTo(1);
     }
+
+    @Test
+    void aFormerLeaderDoesNotResolveALastingIssueThatTheNewOneReports() throws Exception {
+        try (HttpReceiver receiver = new HttpReceiver()) {
+            NotifyTarget target = webhook(receiver.url());
+            long yesterday = System.currentTimeMillis() - Duration.ofDays(1).toMillis();
+            try (Outbox ofLeader = outbox(target)) {
+                ofLeader.reportedIssues(List.of(
+                        ReportedIssue.of(CurrentIssue.allOf(DEGRADED_HEALTH).get(0), yesterday)));
+            }
+            try (FollowerNotifier notifier = open(true, target)) {
+                advanceOneMinuteWithABlock(notifier);
+            }
+            assertThat(outbox(target).next(target, kind -> true)).isEmpty();
+            assertThat(outbox(target).reportedIssues()).isEmpty();
+        }
+    }
 }

@@ -19,6 +19,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -238,5 +239,14 @@ class HealthRoutingTest {
         start();
         assertThat(during(LOCKED, outcomes(OLD_TIP))).containsOnlyKeys("blocks");
         assertThat(during(outcomes(OLD_TIP))).containsOnlyKeys("payments", "components");
+    }
+
+    @Test
+    void anIssueOfManyCoinsNamesEachAndSoDoesItsEnd() {
+        ComponentHealth[] coins = IntStream.range(0, 8)
+                .mapToObj(coin -> LOCKED.named("payments C" + coin))
+                .toArray(ComponentHealth[]::new);
+        assertThat(during(coins).get("payments")).hasSameSizeAs(coins);
+        assertThat(during().get("payments")).hasSameSizeAs(coins);
     }
 }
