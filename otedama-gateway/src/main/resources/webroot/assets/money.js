@@ -6,6 +6,7 @@ import { coinPath } from "./lists.js";
 import { load, loading } from "./parts.js";
 import { payoutsPanel } from "./payout-run.js";
 import { restorePanels } from "./restore.js";
+import { HEALTH_PATH } from "./troubles.js";
 import { upstreamEarningsPanel } from "./upstream-earnings.js";
 
 const REFRESH_MS = 15_000;
@@ -17,11 +18,19 @@ export function payoutsPage(context) {
     const hasWallet = Boolean(balances.nextPayout.state);
     const payout = hasWallet ? await get(coinPath("admin/payout", coin), context.signal).catch(context.showError) : null;
     const unconfirmed = await fetchByStatus(context, coinPath("payments", coin), UNCONFIRMED, payout?.status.openPayments ?? 0);
-    return { hasScheme: context.pool()?.scheme !== "", payout, unconfirmed };
+    const hold = hasWallet ? null : await fetchHold(context, coin).catch(context.showError);
+    return { hasScheme: context.pool()?.scheme !== "", hold, payout, unconfirmed };
   };
   const panels = coinPanels(context, fetchPayouts, (state) => [financeTiles(state.balances, state.coin, ["owed", "wallet", "surplus"]), payoutsPanel(state, panels.refresh)]);
   keepCurrent(context, panels.refresh);
   return panels.node;
+}
+
+/** A coin without a wallet has no payout status, so only health reports the pool's hold on it. */
+async function fetchHold(context, coin) {
+  const name = coin?.merged ? "payments " + coin.ticker : "payments";
+  const { components } = await get(HEALTH_PATH, context.signal);
+  return components.find(({ component, code }) => component === name && code === "PAYMENTS_HELD_BY_POOL");
 }
 
 /** An action in one panel refreshes all. */

@@ -20,7 +20,7 @@ const WITHOUT_WALLET = {
   NOBODY: "All rewards go to the pool's own address or account.",
 };
 
-export function payoutsPanel({ balances, coin, hasScheme, payout, unconfirmed }, refresh) {
+export function payoutsPanel({ balances, coin, hasScheme, hold, payout, unconfirmed }, refresh) {
   const ticker = sanitize(balances.ticker);
   /**
    * A button for `POST admin/payout/COMMAND`. `describe()` returns the dialog's options. Its `body` is added to the fields' values,
@@ -41,7 +41,12 @@ export function payoutsPanel({ balances, coin, hasScheme, payout, unconfirmed },
   return section(ticker + " payouts", payout
     ? [runStatus(payout, balances.nextPayout, coin), h("p", { class: "toolbar" }, runButtons(payout, balances.nextPayout, coin, commandButton, refresh), manualPayment),
       unconfirmedPayments(unconfirmed, coin, commandButton), unknownTransactions(payout, balances.restore, coin, commandButton)]
-    : [withoutWallet(balances, coin, hasScheme), manualPayment && h("p", { class: "toolbar" }, manualPayment)]);
+    : [hold ? h("p", { class: "trouble decision" }, "Payouts are " + sanitize(hold.detail)) : withoutWallet(balances, coin, hasScheme),
+      (hold || manualPayment) && h("p", { class: "toolbar" }, hold && releaseButton(commandButton), manualPayment)]);
+}
+
+function releaseButton(commandButton) {
+  return commandButton("Resume payouts", "release", () => ({ text: "Ends a pause that you set, or a hold that waits for your release. Any other hold stays until its cause is resolved." }));
 }
 
 function withoutWallet({ payable, nextPayout: next }, coin, hasScheme) {
@@ -71,7 +76,7 @@ function runStatus({ status, plan }, next, coin) {
 
 function runButtons({ status, plan }, next, coin, commandButton, refresh) {
   if (status.state === "HELD") {
-    return commandButton("Resume payouts", "release", () => ({ text: "Ends a pause that you set, or a hold that waits for your release. Any other hold stays until its cause is resolved." }));
+    return releaseButton(commandButton);
   }
   const label = next.needsApproval || status.state === "AWAITING_APPROVAL" ? "Approve and pay" : "Pay now";
   return [

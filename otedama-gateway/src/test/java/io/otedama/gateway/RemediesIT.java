@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.otedama.Finances;
 import io.otedama.Trouble;
+import io.otedama.accounting.SafetyHold;
 import io.otedama.chain.Hash256;
 import io.otedama.gateway.view.PoolSource;
 import io.otedama.health.HealthCode;
@@ -12,6 +13,7 @@ import io.otedama.operator.CoinLedger;
 import io.otedama.operator.OperatorAction;
 import io.otedama.spi.ComponentHealth;
 import io.otedama.spi.FundsRecord;
+import io.otedama.spi.PaymentNoteRecord;
 import io.otedama.spi.RecordView;
 import io.otedama.spi.RegionNoteRecord;
 import io.otedama.spi.RegionNoteRecord.Span;
@@ -20,6 +22,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Properties;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
@@ -224,5 +227,17 @@ class RemediesIT extends BrowserSession {
         loss.finish();
 
         await().until(() -> !issues().contains("REGION_REPRICED"));
+    }
+
+    @Test
+    void aPoolWithoutAWalletHasItsHoldReleased() {
+        GatewayRig rig = serve();
+        journal(PaymentNoteRecord.payoutsHeld(1, SafetyHold.LEDGER_DIVERGED.addedTo(Optional.empty())));
+        await().until(() -> issues().contains("PAYMENTS_HELD_BY_POOL"));
+        page.signIn(rig.uri("/").toString(), rig.adminKey, "payouts");
+        page.awaitText("main", "Resume payouts");
+
+        DashboardDialog.open(page, "release").finish();
+        await().until(() -> !issues().contains("PAYMENTS_HELD_BY_POOL"));
     }
 }
