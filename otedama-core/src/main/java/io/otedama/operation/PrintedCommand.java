@@ -72,7 +72,18 @@ public final class PrintedCommand {
 
     /** Selects a coin, which may be the primary one. A command that covers all coins stays as it is. */
     public PrintedCommand coin(Network chain) {
-        return coin(chain.rules().ticker());
+        return coin(nameOf(chain));
+    }
+
+    /** A ticker selects the primary coin first, so a merge-mined chain that borrows a parent chain's is selected by its name. */
+    private static String nameOf(Network chain) {
+        String ticker = chain.rules().ticker();
+        boolean isBorrowed = chain.rules().chainId().isPresent()
+                && Network.known().stream()
+                        .map(Network::rules)
+                        .anyMatch(parent ->
+                                parent.chainId().isEmpty() && parent.ticker().equalsIgnoreCase(ticker));
+        return isBorrowed ? chain.name() : ticker;
     }
 
     public PrintedCommand coin(String ticker) {
@@ -86,10 +97,7 @@ public final class PrintedCommand {
     /** Selects the coin in the commands of a text that was written for any coin, such as a fixed remedy. */
     public static String forCoin(Network chain, String text) {
         return text.contains(ANY_COIN)
-                ? text.replaceAll(
-                        ANY_COIN + "\\b",
-                        Matcher.quoteReplacement(
-                                COIN + " " + quote(chain.rules().ticker())))
+                ? text.replaceAll(ANY_COIN + "\\b", Matcher.quoteReplacement(COIN + " " + quote(nameOf(chain))))
                 : text;
     }
 

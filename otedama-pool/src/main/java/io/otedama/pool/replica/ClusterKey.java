@@ -59,7 +59,7 @@ public final class ClusterKey {
         Matcher key = KEY_PATTERN.matcher(text);
         if (!key.find()) {
             throw new ConfigurationException(
-                    "KEY", "is not a cluster key", "Copy the whole line that " + REPLICA_FOUND.command() + " printed");
+                    "KEY", "is not a cluster key", "Copy the whole line that " + REPLICA_FOUND.mention() + " printed");
         }
         return new ClusterKey(key.group(1).toLowerCase(Locale.ROOT));
     }
