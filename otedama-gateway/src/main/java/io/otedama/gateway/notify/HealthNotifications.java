@@ -128,7 +128,10 @@ final class HealthNotifications {
      * while to reappear, and only a running pool has all of its components.
      */
     private boolean canDetectRecovery(String name, PoolHealth health, long nowMillis) {
-        Duration gracePeriod = name.equals(CurrentIssue.OUTCOMES) ? OUTCOME_GRACE_PERIOD : GRACE_PERIOD;
+        boolean isFromBeforeStart =
+                reported.stream().anyMatch(entry -> entry.component().equals(name) && entry.atMillis() <= startMillis);
+        Duration gracePeriod =
+                isFromBeforeStart && name.equals(CurrentIssue.OUTCOMES) ? OUTCOME_GRACE_PERIOD : GRACE_PERIOD;
         return nowMillis - startMillis >= gracePeriod.toMillis()
                 && (health.state() == PoolState.RUNNING
                         || health.components().stream()

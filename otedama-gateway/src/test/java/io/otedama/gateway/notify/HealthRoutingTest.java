@@ -249,4 +249,17 @@ class HealthRoutingTest {
         assertThat(during(coins).get("payments")).hasSameSizeAs(coins);
         assertThat(during().get("payments")).hasSameSizeAs(coins);
     }
+
+    @Test
+    void aCheckThatFailsAndPassesSoonAfterAStartIsResolvedAtOnce() {
+        PoolHealth failing =
+                new PoolHealth(PoolState.RUNNING, true, true, true, List.of(), List.of(outcomes(SHORTFALL)));
+        PoolHealth passing = new PoolHealth(PoolState.RUNNING, true, true, true, List.of(), List.of());
+        assertThat(notifications.check(failing, 120_000)).isEmpty();
+        assertThat(notifications.check(failing, 180_000)).hasSize(1);
+
+        assertThat(notifications.check(passing, 240_000))
+                .extracting(Notification::kind)
+                .containsExactly(Kind.COMPONENT_UP);
+    }
 }
