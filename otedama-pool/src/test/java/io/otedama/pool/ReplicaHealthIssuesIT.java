@@ -89,6 +89,7 @@ class ReplicaHealthIssuesIT {
                             .exitCode())
                     .isZero();
             assertThat(b.awaitExit()).isEqualTo(ExitCode.CONFIGURATION);
+            assertThat(b.err()).doesNotContain("already locked", "final ledger digest");
         }
         CommandRun again = CommandRun.of("run", "--config", settings);
         assertThat(again.exitCode()).isEqualTo(ExitCode.CONFIGURATION);

@@ -18,6 +18,8 @@ import java.nio.file.Files;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -25,6 +27,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import org.apache.ratis.protocol.ClientId;
 import org.apache.ratis.protocol.Message;
+import org.apache.ratis.protocol.RaftClientAsynchronousProtocol;
 import org.apache.ratis.protocol.RaftClientReply;
 import org.apache.ratis.protocol.RaftClientRequest;
 import org.apache.ratis.protocol.RaftGroup;
@@ -36,6 +39,7 @@ import org.apache.ratis.server.DivisionInfo;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.storage.RaftStorage.StartupOption;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
+import org.apache.ratis.util.LifeCycle;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -59,6 +63,10 @@ final class ReplicaServer implements AutoCloseable {
     private static final int CHECKS_PER_RECONNECT = 3;
 
     private static final long CLOSE_TIMEOUT_MS = 10_000;
+    private static final long CLOSE_POLL_MS = 20;
+
+    /** A leader commits one entry at a time, so more wait only after timeouts or interrupts. Further commits fail. */
+    private static final int MAX_WAITING_COMMITS = 16;
 
     /** The free space required to restart the Raft server, whose log grows in 16 MB steps. */
     private static final long MIN_FREE_BYTES = 32 << 20;
@@ -72,6 +80,7 @@ final class ReplicaServer implements AutoCloseable {
     private final ClientId clientId = ClientId.randomId();
     private final AtomicLong callIds = new AtomicLong();
     private final ScheduledExecutorService watchdog = Threads.scheduler("otedama-replica-watch");
+    private final ExecutorService submitter = Threads.pool("otedama-replica-submit", 1, MAX_WAITING_COMMITS);
     private volatile ServerInstance instance;
     private final ReplicaFormats formats;
     private final LeaderReport report;
@@ -366,9 +375,22 @@ final class ReplicaServer implements AutoCloseable {
                         TRANSFER_TIMEOUT_MS));
     }
 
-    private static void stopInstance(ServerInstance instance) throws IOException {
+    private void stopInstance(ServerInstance instance) throws IOException {
         instance.stateMachine().stopWaiting();
         instance.server().close();
+        // If Ratis is already closing itself, that call returns before the storage directory is unlocked.
+        long waitedMs = 0;
+        while (waitedMs < CLOSE_TIMEOUT_MS && isClosing(instance.server()) && Threads.sleep(CLOSE_POLL_MS)) {
+            waitedMs += CLOSE_POLL_MS;
+        }
+    }
+
+    private boolean isClosing(RaftServer server) {
+        try {
+            return server.getDivision(group).getInfo().getLifeCycleState() == LifeCycle.State.CLOSING;
+        } catch (IOException e) {
+            return false; // It has no division to close.
+        }
     }
 
     /** Returns whether this node is the leader and has applied all previously committed entries. */
@@ -408,16 +430,29 @@ final class ReplicaServer implements AutoCloseable {
                 .setType(RaftClientRequest.writeRequestType())
                 .build();
         try {
-            RaftClientReply reply =
-                    server.submitClientRequestAsync(request).get(COMMIT_TIMEOUT_SECONDS, TimeUnit.SECONDS);
+            RaftClientReply reply = CompletableFuture.completedFuture(request)
+                    .thenComposeAsync(write -> submit(server, write), submitter)
+                    .get(COMMIT_TIMEOUT_SECONDS, TimeUnit.SECONDS);
             if (!reply.isSuccess()) {
                 throw new JournalException("the cluster did not commit the entry: " + reply.getException());
             }
-        } catch (IOException | ExecutionException | TimeoutException e) {
+        } catch (RejectedExecutionException | ExecutionException | TimeoutException e) {
             throw new JournalException("the cluster did not commit the entry: " + e, e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new JournalException("interrupted while waiting for the cluster to commit", e);
+        }
+    }
+
+    /**
+     * Submits to the division, because the server would use Ratis' client executor. A removed leader waits for that
+     * executor while it holds the lock that a write needs, which deadlocks.
+     */
+    private CompletableFuture<RaftClientReply> submit(RaftServer server, RaftClientRequest request) {
+        try {
+            return ((RaftClientAsynchronousProtocol) server.getDivision(group)).submitClientRequestAsync(request);
+        } catch (IOException e) {
+            return CompletableFuture.failedFuture(e);
         }
     }
 
@@ -458,6 +493,7 @@ final class ReplicaServer implements AutoCloseable {
         }
         closed = true;
         report.close();
+        submitter.shutdown();
         Threads.shutdownOrInterrupt(watchdog, CLOSE_TIMEOUT_MS);
         try {
             synchronized (this) {

@@ -13,6 +13,7 @@ import io.otedama.chain.Hash256;
 import io.otedama.chain.ShareTarget;
 import io.otedama.error.PoolException;
 import io.otedama.internal.Directories;
+import io.otedama.internal.JournalEndedException;
 import io.otedama.internal.LittleEndian;
 import io.otedama.security.TlsFiles;
 import io.otedama.spi.ShareRecord;
@@ -144,6 +145,27 @@ class ReplicaGroupTest {
         assertThat(pool.ended()).isDone();
         write(other.awaitLeadership(), 1);
         assertThat(b.durableSequence()).isEqualTo(112);
+    }
+
+    @Test
+    @Tag(Tags.SLOW)
+    void removedLeaderFailsItsPendingWriteAndStops() throws Exception {
+        members.set(1, members.get(1).as(Kind.MACHINE));
+        Replica first = Replica.found(config("a", 1), journal("a"));
+        resources.add(0, first);
+        ReplicatedJournal pool = first.awaitLeadership();
+        Replica.copyJournal(config("b", 2), directory.resolve("b").resolve("journal"), sequence -> {});
+        Replica other = Replica.join(config("b", 2), journal("b"));
+        resources.add(0, other);
+
+        new Membership(config("b", 2)).remove("a");
+
+        assertThat(CompletableFuture.runAsync(() -> write(pool, 1)))
+                .failsWithin(Duration.ofMinutes(2))
+                .withThrowableThat()
+                .withCauseInstanceOf(JournalEndedException.class);
+        assertThatThrownBy(first::awaitLeadership).isInstanceOf(MemberRemovedException.class);
+        write(other.awaitLeadership(), 1);
     }
 
     /** This is what allows a node to acknowledge a batch without an fsync of its journal. */
