@@ -10,6 +10,7 @@ import io.otedama.pool.console.CommandOutput;
 import io.otedama.pool.console.StopSignal;
 import io.otedama.pool.settings.DataDirectory;
 import io.otedama.pool.testkit.CommandRun;
+import io.otedama.pool.testkit.CommandThread;
 import io.otedama.pool.testkit.StepMiner;
 import io.otedama.pow.Sha256dProofOfWork;
 import io.otedama.spi.JournalCursor;
@@ -188,10 +189,11 @@ class ReleasedDataIT extends ReleasedDirectories {
         assertThat(balances(restored)).isEqualTo(balances(expected(name).get(1)));
     }
 
+    /** Three blocks of its chain are another miner's, and are no part of the pool's earnings. */
     @Test
-    void demoResumesFromAReleasedDirectory() throws IOException {
+    void demoResumesFromAReleasedDirectory() throws Exception {
         Path data = unpack(WALLET);
-        CommandRun demo = CommandRun.of(
+        try (CommandThread demo = CommandThread.start(
                 "demo",
                 "--listen",
                 "127.0.0.1:0",
@@ -202,10 +204,12 @@ class ReleasedDataIT extends ReleasedDirectories {
                 "--payout",
                 DEMO_TERMS,
                 "--data",
-                data.toString());
-
-        assertThat(demo.exitCode()).as(demo.err()).isZero();
-        assertThat(demo.out().get(1)).endsWith(" authority=" + expected(WALLET).get(2));
+                data.toString())) {
+            assertThat(demo.awaitExit()).as(demo.err()).isZero();
+            assertThat(demo.err()).doesNotContain("differ from the chain");
+            assertThat(demo.out().get(1))
+                    .endsWith(" authority=" + expected(WALLET).get(2));
+        }
         assertLedgerResumes(WALLET, data);
     }
 

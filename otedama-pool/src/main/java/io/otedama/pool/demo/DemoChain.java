@@ -6,6 +6,7 @@ import io.otedama.internal.SafeClose;
 import io.otedama.node.regtest.RegtestBlock;
 import io.otedama.node.regtest.RegtestChain;
 import io.otedama.pow.ProofOfWork;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
@@ -37,6 +38,7 @@ public final class DemoChain implements AutoCloseable {
     private final int targetBlocks;
     private final MiningGate gate;
 
+    private final String coinbaseTag;
     private final long paidBefore;
 
     private int blocks;
@@ -54,6 +56,7 @@ public final class DemoChain implements AutoCloseable {
         this.chain = daemon.server().chain();
         this.targetBlocks = settings.blocks();
         this.gate = gate;
+        this.coinbaseTag = settings.pool().engine().coinbaseTag();
         this.paidBefore = paidBetween(0, chain.height());
         chain.addListener(this::onTip);
         String externalAddress = network.equals(Network.LITECOIN_REGTEST) ? LITECOIN_ADDRESS : BITCOIN_ADDRESS;
@@ -95,20 +98,26 @@ public final class DemoChain implements AutoCloseable {
         return paid;
     }
 
-    /** Returns the total reward of all blocks in the chain, including earlier runs. */
+    /** Returns the total reward of all the pool's blocks in the chain, including earlier runs. */
     synchronized long paidEver() {
         return paidBefore + paid;
     }
 
     /**
-     * Returns the total reward of the best chain's blocks from height {@code afterHeight} (exclusive) to
+     * Returns the total reward of the pool's blocks in the best chain from height {@code afterHeight} (exclusive) to
      * {@code lastHeight} (inclusive).
      */
     long paidBetween(int afterHeight, int lastHeight) {
         return IntStream.rangeClosed(afterHeight + 1, lastHeight)
                 .mapToObj(height -> chain.blockAt(height).orElseThrow())
+                .filter(this::hasPoolTag)
                 .mapToLong(block -> block.coinbase().outputValue())
                 .sum();
+    }
+
+    /** A stored chain may also have blocks of other miners. */
+    private boolean hasPoolTag(RegtestBlock block) {
+        return new String(block.coinbase().inputs().get(0).script(), StandardCharsets.UTF_8).contains(coinbaseTag);
     }
 
     int height() {
