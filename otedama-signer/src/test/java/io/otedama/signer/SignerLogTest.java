@@ -61,7 +61,7 @@ class SignerLogTest {
         wallet.mine(1);
         wallet.init();
 
-        assertThatThrownBy(wallet::init).hasMessageContaining("never overwrites");
+        assertThatThrownBy(wallet::init).hasMessageContaining("is never overwritten");
         assertThat(sign()).isNotEmpty();
     }
 
