@@ -32,6 +32,7 @@ public final class FreeSpace {
 
     private final Reading reading;
     private final PoolClock clock;
+    private final long readTimeoutMs;
     private final AtomicBoolean refreshing = new AtomicBoolean();
     private volatile long bytes = UNKNOWN;
     private volatile long refreshedNs;
@@ -44,8 +45,13 @@ public final class FreeSpace {
     }
 
     public FreeSpace(Reading reading, PoolClock clock) {
+        this(reading, clock, READ_TIMEOUT_MS);
+    }
+
+    FreeSpace(Reading reading, PoolClock clock, long readTimeoutMs) {
         this.reading = reading;
         this.clock = clock;
+        this.readTimeoutMs = readTimeoutMs;
     }
 
     /** Returns the free space in bytes, or {@value #UNKNOWN} if it cannot be determined. */
@@ -59,7 +65,7 @@ public final class FreeSpace {
             } catch (OutOfMemoryError e) { // No thread could be created; the next caller retries.
                 refreshing.set(false);
             }
-            Threads.join(thread, READ_TIMEOUT_MS);
+            Threads.join(thread, readTimeoutMs);
         }
         return bytes;
     }

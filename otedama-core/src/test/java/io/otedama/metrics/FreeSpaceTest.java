@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.otedama.spi.ComponentHealth;
 import io.otedama.spi.ComponentHealth.Status;
-import io.otedama.testkit.Tags;
 import io.otedama.testkit.VirtualClock;
 import java.io.IOException;
 import java.time.Duration;
@@ -12,7 +11,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class FreeSpaceTest {
@@ -61,10 +59,9 @@ class FreeSpaceTest {
     }
 
     @Test
-    @Tag(Tags.SLOW)
     void queryOfHangingDiskTimesOut() {
         CompletableFuture<Long> response = new CompletableFuture<>();
-        FreeSpace hanging = new FreeSpace(response::join, clock);
+        FreeSpace hanging = new FreeSpace(response::join, clock, 50);
         try {
             assertThat(CompletableFuture.supplyAsync(hanging::bytes))
                     .succeedsWithin(Duration.ofMinutes(1))
