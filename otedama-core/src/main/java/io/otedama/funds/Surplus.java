@@ -35,13 +35,6 @@ public record Surplus(long unexplained, long spare, boolean hasSigner) {
             throw new PoolException(reason);
         });
         AuditedCoin coin = AuditedCoin.stopped(chain, ledger, policy);
-        // Without a tip, every immature block counts as early.
-        if (ledger.ask(accounting ->
-                        Liabilities.of(accounting, coin.spendableHeight()).early() > 0)
-                && wallet.rewards(1).isEmpty()) {
-            throw new PoolException(
-                    "this wallet cannot tell which rewards have matured since the pool stopped. Start the pool first");
-        }
         return read(coin, wallet, WalletFunds.ofStoppedPool(wallet, coin.openPayments()));
     }
 

@@ -1,12 +1,10 @@
 package io.otedama.accounting;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.otedama.chain.Hash256;
 import io.otedama.chain.Network;
 import io.otedama.contract.NetworkBits;
-import io.otedama.error.PoolException;
 import io.otedama.funds.AuditedCoin;
 import io.otedama.funds.Surplus;
 import io.otedama.payment.PaymentPolicy;
@@ -109,16 +107,6 @@ class SurplusTest {
         mine(NEXT, Status.MATURE);
 
         assertThat(whileRunning(SPENDABLE - 1)).isEqualTo(whileRunning(SPENDABLE));
-    }
-
-    @Test
-    void withoutAListOfRewardsAStoppedPoolDoesNotGuessWhetherABlockHasMatured() {
-        wallet.listsRewards = false;
-        assertThat(surplus()).isEqualTo(AT_START);
-
-        mine(NEXT, Status.IN_CHAIN);
-
-        assertThatThrownBy(this::surplus).isInstanceOf(PoolException.class).hasMessageContaining("Start the pool");
     }
 
     @Test
