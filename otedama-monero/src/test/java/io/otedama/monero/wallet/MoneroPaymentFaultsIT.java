@@ -92,6 +92,8 @@ class MoneroPaymentFaultsIT {
     @AfterEach
     void stopPool() {
         pool.close();
+        // Outputs that a failed test has left frozen would fail all later ones.
+        frozenKeyImages().forEach(image -> wallet.call("thaw", Map.of("key_image", image)));
     }
 
     private void start(InMemoryJournal journal) {
@@ -182,11 +184,19 @@ class MoneroPaymentFaultsIT {
         return survivingJournal.get();
     }
 
-    /** Replaces the newest blocks with a longer branch that has none of their transactions. */
-    private static void reorganise(int depth) {
-        daemonRpc.post("pop_blocks", Map.of("nblocks", depth));
-        daemon.call("flush_txpool", Map.of());
-        daemon.generate(depth + 1, MoneroSamples.POOL);
+    /**
+     * Replaces the newest blocks with a longer branch that has none of their transactions. A real reorganisation is one step, so
+     * no payout round may see the shorter chains in between.
+     */
+    private void reorganise(int depth) {
+        pool.payouts()
+                .inspect(betweenRounds -> {
+                    daemonRpc.post("pop_blocks", Map.of("nblocks", depth));
+                    daemon.call("flush_txpool", Map.of());
+                    daemon.generate(depth + 1, MoneroSamples.POOL);
+                    return depth;
+                })
+                .join();
     }
 
     @Test
