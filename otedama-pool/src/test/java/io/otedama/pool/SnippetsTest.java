@@ -40,7 +40,7 @@ class SnippetsTest {
     private static final Pattern IMPORT = Pattern.compile("(?m)^import [^;]+;");
     private static final Pattern PACKAGE = Pattern.compile("(?m)^package ");
     private static final Pattern NOT_EXPORTED = Pattern.compile(
-            "io\\.otedama\\.(internal|accounting|pool(?!\\.embed)|examples|spring|bench).*|com\\.example\\..*");
+            "io\\.otedama\\.(internal|accounting|recovery|outcome|pool(?!\\.embed)|examples|spring|bench).*|com\\.example\\..*");
     private static final List<String> JDK_PACKAGES =
             List.of("java.math", "java.net", "java.nio.file", "java.security", "java.time", "java.util");
 

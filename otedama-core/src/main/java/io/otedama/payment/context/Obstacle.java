@@ -145,8 +145,6 @@ public enum Obstacle {
             "Check that the wallet and its daemon respond. If they do and this persists, restart the pool."),
     OTHER(HealthCode.PAYMENTS_FAILING, "See the detail. They are retried automatically.");
 
-
-
     /** The key of a fact that is true if an issue waits for a reconciliation sheet, instead of its usual remedy. */
     public static final String AWAITS_SHEET = "awaitsSheet";
 
