@@ -61,4 +61,4 @@ jobs:
         uses: actions/upload-artifact@v4
         with:
           name: test-reports-${{ matrix.part }}
-          path: "**/target/**/*-reports"
+          path: "**/target/*-reports"
