@@ -16,7 +16,6 @@ class FirstPayoutGuideIT extends GuideRunner {
     private final Excerpt startNode = block("^bitcoind");
     private final Excerpt init = block("otedama init");
     private final Excerpt initOutput = block("Wrote pool.yaml");
-    private final Excerpt pplns = block("payout: pplns");
     private final Excerpt run = block("otedama run");
     private final Excerpt mine = block("otedama mine");
     private final Excerpt creditedBlock = block("is IN_CHAIN");
@@ -39,7 +38,6 @@ class FirstPayoutGuideIT extends GuideRunner {
         laptop.save("node/bitcoin.conf", Substitutions.ISOLATED_DAEMON + bitcoinConf.text());
         laptop.run(startNode.text());
         laptop.run(init.text()).assertShows(initOutput.text());
-        laptop.addSettings("pool.yaml", pplns.text());
         RunningPool pool = laptop.startPool(run.text());
 
         laptop.run(mine.text());

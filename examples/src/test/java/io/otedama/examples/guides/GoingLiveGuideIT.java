@@ -24,7 +24,6 @@ class GoingLiveGuideIT extends GuideRunner {
     private final Excerpt run = block("otedama init");
     private final Excerpt mine = block("otedama mine");
     private final Excerpt firstTrial = block("First trial block");
-    private final Excerpt pplns = block("payout: pplns");
     private final Excerpt transactions = block("listtransactions");
     private final Excerpt restore = block("otedama restore");
     private final Excerpt check = block("otedama check");
@@ -45,23 +44,17 @@ class GoingLiveGuideIT extends GuideRunner {
         Command miner = startMiner(rehearsal);
         pool.command().awaitOutput("First trial block.*\\n");
         pool.command().assertShows(rehearsal.substitute(firstTrial.text()));
-        await().until(() -> node.height() > 0);
-        pool.command().stop();
-
-        int firstPaidHeight = node.height() + 1;
-        rehearsal.addSettings("pool.yaml", pplns.text());
-        RunningPool paying = rehearsal.startPool(Host.OTEDAMA + " run");
         await("a mature block")
                 .atMost(MATURITY_TIMEOUT)
                 .pollInterval(Duration.ofSeconds(2))
                 .failFast("the miner has exited", () -> !miner.shell().isAlive())
-                .until(() -> node.height() >= firstPaidHeight + 100);
+                .until(() -> node.height() > 100);
         await("a payment from the wallet")
                 .pollInterval(Duration.ofSeconds(1))
                 .until(() -> rehearsal.run(transactions.text()).output().contains("\"send\""));
 
         miner.kill();
-        paying.command().kill();
+        pool.command().kill();
         node.stop();
         restoreAndPayAgain(rehearsal, startNode(rehearsal));
 

@@ -22,7 +22,6 @@ class HostCustomersGuideIT extends GuideRunner {
     private final Excerpt startUpstream = block("--mode solo");
     private final Excerpt init = block("--mode hosting");
     private final Excerpt initOutput = block("Wrote pool.yaml");
-    private final Excerpt interval = block("interval:");
     private final Excerpt run = block("otedama run$");
     private final Excerpt writeCustomers = block("cat > customers");
     private final Excerpt fund = block("sendtoaddress");
@@ -52,7 +51,6 @@ class HostCustomersGuideIT extends GuideRunner {
         Command upstream = laptop.start(startUpstream.text());
         upstream.awaitOutput("stratum: listening on");
         laptop.run(init.text()).assertShows(initOutput.text());
-        laptop.addSettings("pool.yaml", interval.text());
         RunningPool pool = laptop.startPool(run.text());
 
         laptop.run(writeCustomers.text());

@@ -54,7 +54,7 @@ import picocli.CommandLine.Option;
             "Examples:",
             "  init",
             "  init --yes --mode solo",
-            "  init --yes --mode shared --fee 1 --wallet otedama",
+            "  init --yes --mode shared --scheme pplns --fee 1 --wallet otedama",
             "  init --mode hosting",
             "  init --node http://user:password@192.168.1.20:8332",
             "  init --upstream stratum+tcp://pool.example:3333 --user farm.otedama",
@@ -79,6 +79,13 @@ public final class InitCommand extends PoolCommand implements ReadingCommand {
             description = "Who gets a block's reward: solo (its finder; default), own (always --address), shared"
                     + " (all miners, by recent work) or hosting (named customers, from what --upstream pays).")
     private @Nullable String mode;
+
+    @Option(
+            names = "--scheme",
+            paramLabel = "NAME",
+            description = "The payout scheme of a shared or hosting pool, such as pplns or pplns:window=4."
+                    + " Default: tides, or pplns for hosting.")
+    private @Nullable String scheme;
 
     @Option(
             names = "--address",
@@ -223,11 +230,11 @@ public final class InitCommand extends PoolCommand implements ReadingCommand {
     private void rejectContradictions() {
         upstreams.rejectContradictions(isHostingByOption());
         if (isWithoutNode()
-                && Stream.of(node, cookie, nodeDirectory, nodeConfig, mode, fee, address)
+                && Stream.of(node, cookie, nodeDirectory, nodeConfig, mode, scheme, fee, address)
                         .anyMatch(Objects::nonNull)) {
             throw new ConfigurationException(
                     "--upstream",
-                    "sets up a pool without a node, so it takes no --mode, --fee, --address or node option",
+                    "sets up a pool without a node, so it takes no --mode, --scheme, --fee, --address or node option",
                     "Remove those, use --mode hosting to share what that pool pays, or use --mode own --backup URL to fail over from your node to that pool");
         }
         if (cookie != null && node == null) {
@@ -308,6 +315,7 @@ public final class InitCommand extends PoolCommand implements ReadingCommand {
                 null,
                 pools,
                 Mode.OWN,
+                Mode.OWN.defaultScheme(),
                 BigDecimal.ZERO,
                 PaymentPlan.withoutWallet(null),
                 stratum,
@@ -328,12 +336,16 @@ public final class InitCommand extends PoolCommand implements ReadingCommand {
         FoundNode found = findNode(dialogue);
         output().note("Found a node: " + found.description());
         Mode chosen = dialogue.ask(
-                new Question("--mode", "Who gets the reward of a block?\n" + Mode.menu() + "Mode", "solo"),
+                new Question(
+                        "--mode",
+                        "Who gets the reward of a block?\n" + Mode.menu() + "Mode",
+                        scheme == null ? "solo" : "shared"),
                 mode,
                 Mode::parse);
         wallet.rejectContradictions(chosen);
+        SchemeChoice payout = schemeFor(chosen);
         if (chosen == Mode.HOSTING) {
-            return planHosting(dialogue, found, stratum, dashboard);
+            return planHosting(dialogue, found, payout, stratum, dashboard);
         }
         if (chosen != Mode.OWN && upstreams.hasBackup()) {
             throw new ConfigurationException(
@@ -350,16 +362,33 @@ public final class InitCommand extends PoolCommand implements ReadingCommand {
                 : dialogue.ask(new Question("--fee", "Pool fee in percent", "0"), fee, PoolPlan::parseFee);
         boolean needsAddress = chosen == Mode.OWN || percent.signum() > 0 || address != null;
         PaymentPlan payments = chosen == Mode.SHARED
-                ? wallet.ask(dialogue, found, address)
+                ? wallet.ask(dialogue, found, address, payout)
                 : PaymentPlan.withoutWallet(needsAddress ? askForAddress(dialogue, chosen, found.chain()) : null);
         UpstreamPlan backup =
                 chosen == Mode.OWN ? upstreams.ask(dialogue, found.chain(), payments.address()) : UpstreamPlan.NONE;
         return new PoolPlan(
-                found.chain(), found, backup, chosen, percent, payments, stratum, dashboard, dataDirectory());
+                found.chain(), found, backup, chosen, payout, percent, payments, stratum, dashboard, dataDirectory());
+    }
+
+    private SchemeChoice schemeFor(Mode chosen) {
+        if (scheme == null) {
+            return chosen.defaultScheme();
+        }
+        if (!chosen.keepsBalances()) {
+            throw new ConfigurationException(
+                    "--scheme",
+                    "has no effect, because mode " + chosen + " shares no rewards",
+                    "Remove it, or use --mode shared or hosting");
+        }
+        return SchemeChoice.parse(scheme);
     }
 
     private PoolPlan planHosting(
-            Dialogue dialogue, FoundNode found, InetSocketAddress stratum, @Nullable InetSocketAddress dashboard) {
+            Dialogue dialogue,
+            FoundNode found,
+            SchemeChoice payout,
+            InetSocketAddress stratum,
+            @Nullable InetSocketAddress dashboard) {
         if (address != null) {
             throw new ConfigurationException(
                     "--address", "has no effect, because the upstream pays a new address of the wallet", "Remove it");
@@ -379,6 +408,7 @@ public final class InitCommand extends PoolCommand implements ReadingCommand {
                 found,
                 UpstreamPlan.probe(found.chain(), pools.get(0), pools.size() > 1 ? pools.get(1) : null),
                 Mode.HOSTING,
+                payout,
                 percent,
                 new PaymentPlan(null, wallets.url(name), false, wallets.advice()),
                 stratum,

@@ -1,7 +1,6 @@
 package io.otedama.pool.init;
 
 import io.otedama.error.ConfigurationException;
-import java.math.BigDecimal;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
@@ -27,12 +26,8 @@ enum Mode {
         this.parameters = parameters;
     }
 
-    /** Returns the value of {@code payout}, with a fee in percent. */
-    String payout(BigDecimal fee) {
-        String all = Stream.of(fee.signum() == 0 ? "" : "fee=" + fee.toPlainString() + "%", parameters)
-                .filter(parameter -> !parameter.isEmpty())
-                .collect(Collectors.joining(","));
-        return scheme + (all.isEmpty() ? "" : ":" + all);
+    SchemeChoice defaultScheme() {
+        return new SchemeChoice(scheme, parameters);
     }
 
     /** Returns whether the pool can owe its miners money. */

@@ -27,6 +27,7 @@ record PoolPlan(
         @Nullable FoundNode node,
         UpstreamPlan upstreams,
         Mode mode,
+        SchemeChoice scheme,
         BigDecimal fee,
         PaymentPlan payments,
         InetSocketAddress listen,
@@ -140,7 +141,7 @@ record PoolPlan(
     private void addRewards(List<String> lines) {
         lines.add("# " + mode.description());
         if (mode != Mode.OWN) {
-            lines.add(entry("payout", mode.payout(fee)));
+            lines.add(entry("payout", scheme.payout(fee)));
         }
         String address = address();
         if (address != null) {
@@ -148,7 +149,9 @@ record PoolPlan(
                 lines.add("# The pool's address, which receives only the fee.");
             } else if (mode == Mode.SHARED) {
                 lines.add(
-                        "# The pool's address: it receives the fee, and the rewards of miners who do not fit in a coinbase.");
+                        scheme.paysInCoinbase()
+                                ? "# The pool's address: it receives the fee, and the rewards of miners who do not fit in a coinbase."
+                                : "# The pool's address: it receives the fee, and the rewards of all miners.");
             }
             lines.add(entry("address", address));
         }

@@ -22,7 +22,9 @@ final class WalletQuestions {
     /** Matches a valid wallet name. Slashes are excluded because a daemon would treat the name as a path. */
     private static final Pattern NAME = Pattern.compile("[^./\\\\\\p{Cntrl}][^/\\\\\\p{Cntrl}]*");
 
-    private static final String EXPLANATION = """
+    private static final String ALL_ARE_OWED =
+            "The rewards of all miners go to the pool's address, and the pool owes them.\n";
+    private static final String SOME_ARE_OWED = """
             A coinbase has room for a limited number of miners, with some ASICs fewer than 20.
             The rewards of the others go to the pool's address, and the pool owes them.
             """;
@@ -94,7 +96,8 @@ final class WalletQuestions {
      *
      * @param address the value of {@code --address}, if it was given
      */
-    PaymentPlan ask(Dialogue dialogue, FoundNode node, @Nullable String address) {
+    PaymentPlan ask(Dialogue dialogue, FoundNode node, @Nullable String address, SchemeChoice scheme) {
+        String explanation = scheme.paysInCoinbase() ? SOME_ARE_OWED : ALL_ARE_OWED;
         Network chain = node.chain();
         NodeWallets wallets = new NodeWallets(node.endpoint());
         String givenAddress = address == null ? null : parseAddress(address.strip(), chain);
@@ -117,16 +120,16 @@ final class WalletQuestions {
                     dialogue,
                     wallets,
                     askForAddress(dialogue, chain, givenAddress),
-                    EXPLANATION + "The node has no wallet.\n",
+                    explanation + "The node has no wallet.\n",
                     null);
         }
         String name = proposed.get();
         if (givenAddress != null) {
-            return confirmManual(dialogue, wallets, givenAddress, EXPLANATION, name);
+            return confirmManual(dialogue, wallets, givenAddress, explanation, name);
         }
         Question offer = new Question(
                 WALLET,
-                EXPLANATION + capitalize(describeAction(name))
+                explanation + capitalize(describeAction(name))
                         + " to pay them? Enter yes, or your own address to do without",
                 "yes");
         String answer = dialogue.ask(offer, null, text -> isYesOrNo(text) ? text : parseAddress(text, chain));

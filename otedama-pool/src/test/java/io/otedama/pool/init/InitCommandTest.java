@@ -83,6 +83,33 @@ class InitCommandTest {
                         "stratum+tcp://127.0.0.1:" + settings().listen().getPort());
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "PPLNS, 'pplns:underfull=scale'",
+        "pplns:underfull=keep, pplns:underfull=keep",
+        "prop, prop",
+        "pps:reserve=0.5BTC, pps:reserve=50000000"
+    })
+    void schemeCanBeChosen(String option, String terms) throws IOException {
+        startWithCookie("bitcoin", Network.BITCOIN_REGTEST);
+
+        assertThat(init("", "--yes", "--scheme", option, "--fee", "2", "--wallet", "pool"))
+                .isEqualTo(ExitCode.OK);
+
+        assertThat(settings().payout()).isEqualTo(PayoutTerms.parse(terms).withFee(200));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"shared, pplsn", "shared, solo", "shared, prop:fee=0", "solo, pplns"})
+    void unsuitableSchemeWritesNoFile(String mode, String scheme) throws IOException {
+        startWithCookie("bitcoin", Network.BITCOIN_REGTEST);
+
+        assertThatThrownBy(() -> init("", "--yes", "--mode", mode, "--scheme", scheme))
+                .hasMessageContaining("--scheme");
+
+        assertThat(file()).doesNotExist();
+    }
+
     @Test
     void promptIsRepeatedAfterInvalidAnswer() throws IOException {
         startWithCookie("bitcoin", Network.BITCOIN_REGTEST);
