@@ -89,7 +89,7 @@ address: bcrt1qw508d6qejxtdg4y5r3zarvary0c5xw7kygt080
 
 # Payout scheme: solo, prop, pplns, tides, pps, fpps or a plug-in. With a scheme, miners must log in with an address of the mined
 # network. Default: all rewards go to address.
-# payout: "pplns:window=2,fee=100,underfull=scale"
+# payout: "pplns:window=2,fee=1%,underfull=scale"
 
 # The node's wallet from which miners are paid. Default: no payments are sent.
 # wallet: "http://otedama:${OTEDAMA_RPC_PASSWORD}@127.0.0.1:8332/wallet/pool"
@@ -105,7 +105,7 @@ address: bcrt1qw508d6qejxtdg4y5r3zarvary0c5xw7kygt080
 #   addressDelay: 172800   # seconds for which a change of payout address suspends an account's payouts
 #   workerSilence: 600     # seconds without a share after which a worker is reported offline
 
-# Payment policy. Amounts are in base units (satoshis).
+# Payment policy. Write amounts like 0.01 BTC; a bare number is in base units (satoshis).
 # payments:
 #   threshold: 1000000   # minimum payout
 #   thresholds: {}       # ADDRESS: amount, the minimum payout of an individual miner

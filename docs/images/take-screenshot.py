@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 """Takes the README's picture of the dashboard from a running demo. Needs chromium and chromedriver on the PATH.
 
-    otedama demo --payout pplns:fee=100 --maturity 2 --data demo-data &
+    otedama demo --payout pplns:fee=1% --maturity 2 --data demo-data &
     docs/images/take-screenshot.py
 """
 import argparse

@@ -6,7 +6,7 @@ nodes:
 address: bcrt1qw508d6qejxtdg4y5r3zarvary0c5xw7kygt080
 
 # What differs between the two:
-payout: pplns:window=2,fee=100
+payout: pplns:window=2,fee=1%
 wallet: http://127.0.0.1:8332/wallet/pool
 data: /var/lib/otedama/shared
 coinbaseTag: /shared/

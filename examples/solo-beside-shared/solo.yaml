@@ -6,7 +6,7 @@ nodes:
 address: bcrt1qw508d6qejxtdg4y5r3zarvary0c5xw7kygt080
 
 # What differs between the two:
-payout: solo:fee=100
+payout: solo:fee=1%
 data: /var/lib/otedama/solo
 coinbaseTag: /solo/
 listen: 0.0.0.0:3334

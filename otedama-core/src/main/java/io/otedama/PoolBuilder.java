@@ -6,6 +6,7 @@ import io.otedama.chain.Difficulty;
 import io.otedama.chain.Network;
 import io.otedama.engine.PoolLifecycle;
 import io.otedama.engine.PoolSetup;
+import io.otedama.error.ConfigProblem;
 import io.otedama.error.ConfigurationException;
 import io.otedama.error.ErrorHandler;
 import io.otedama.event.PoolEvent;
@@ -45,6 +46,7 @@ import io.otedama.upstream.WorkSources;
 import io.otedama.watch.SyncWait;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -389,6 +391,13 @@ public final class PoolBuilder {
         return this;
     }
 
+    /** Sets a further check of the settings, which runs once the chain is known and before the ledger is opened. */
+    @Internal
+    public PoolBuilder problemsByChain(Function<Network, List<ConfigProblem>> check) {
+        setup.problemsByChain = Objects.requireNonNull(check, "problemsByChain");
+        return this;
+    }
+
     /** Makes the pool private: a login must carry this password before the {@link #authenticator} sees it. Default: no password. */
     @Internal
     public PoolBuilder minerPassword(MinerPassword password) {
@@ -396,7 +405,7 @@ public final class PoolBuilder {
         return this;
     }
 
-    /** Sets the source of additional coinbase outputs. By default the coinbase pays only the pool. */
+    /** Sets the source of additional coinbase outputs, for a pool without a payout scheme. By default the coinbase pays only the pool. */
     public PoolBuilder coinbaseSplits(CoinbaseSplitSource source) {
         setup.splits = Objects.requireNonNull(source, "coinbaseSplits");
         return this;

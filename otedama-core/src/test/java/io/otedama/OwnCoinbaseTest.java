@@ -1,12 +1,14 @@
 package io.otedama;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.otedama.chain.Difficulty;
 import io.otedama.chain.Hex;
 import io.otedama.chain.Network;
 import io.otedama.chain.ShareTarget;
+import io.otedama.payout.PayoutTerms;
 import io.otedama.security.AddressAuthenticator;
 import io.otedama.session.ShareSubmission;
 import io.otedama.share.ShareVerdict;
@@ -52,6 +54,16 @@ class OwnCoinbaseTest {
                 .authenticator(new AddressAuthenticator(Network.BITCOIN_REGTEST))
                 .build();
         pool.start();
+    }
+
+    @Test
+    void splitsCannotBeCombinedWithAPayoutScheme() {
+        PoolBuilder builder =
+                PlainPool.builder(new FakeNode(FakeNode.EASY_BITS), frontEnd).coinbaseSplits(new Fee(1, false));
+        pool = builder.build();
+
+        assertThatThrownBy(() -> builder.payout(PayoutTerms.pplns()).build())
+                .hasMessageContaining("coinbaseSplits: cannot be combined with payout");
     }
 
     private FakeMiner miner(String user, String userAgent) {

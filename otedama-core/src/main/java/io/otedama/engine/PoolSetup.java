@@ -166,6 +166,8 @@ public final class PoolSetup implements Cloneable {
     /** Returns {@link #authenticator} for the node's chain. */
     public @Nullable Function<Network, MinerAuthenticator> authenticatorByChain;
 
+    public Function<Network, List<ConfigProblem>> problemsByChain = chain -> List.of();
+
     public @Nullable MinerPassword minerPassword;
 
     public CoinbaseSplitSource splits = NO_SPLITS;
@@ -219,6 +221,14 @@ public final class PoolSetup implements Cloneable {
         checks.addAll(upstreams.applicable(configProblems, config.payoutAddress()).stream()
                 .filter(problem -> mainPool == null || !problem.key().equals("payoutAddress"))
                 .toList());
+        if (chain != null) {
+            checks.addAll(problemsByChain.apply(chain));
+        }
+        checks.require(
+                config.payout() == null || splits.equals(NO_SPLITS),
+                "coinbaseSplits",
+                "cannot be combined with payout, which divides the whole reward itself",
+                "Remove one of the two");
         checkRegions(checks, chain);
         checks.addAll(upstreams.problems(chain, config.payout() != null));
         boolean hasNode = node != null && !(node instanceof NoNode);

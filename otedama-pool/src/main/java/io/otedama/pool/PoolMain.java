@@ -36,6 +36,7 @@ import io.otedama.pool.data.LedgerWithdrawCommand;
 import io.otedama.pool.data.LedgerWriteOffCommand;
 import io.otedama.pool.data.StoreRebuildCommand;
 import io.otedama.pool.data.amounts.PaidAmounts;
+import io.otedama.pool.input.AmountArguments;
 import io.otedama.pool.input.Problems;
 import io.otedama.pool.input.TypedPath;
 import io.otedama.pool.input.WrittenNumber;
@@ -180,11 +181,26 @@ public final class PoolMain extends CommandGroup {
     public int execute(String... args) {
         String[] expandedArgs;
         try {
-            expandedArgs = ArgumentFiles.expand(PaidAmounts.escapeListArguments(args));
+            expandedArgs = withWholeAmounts(ArgumentFiles.expand(PaidAmounts.escapeListArguments(args)));
         } catch (ConfigurationException e) {
             return reportFailure(e);
         }
         return parserOf(expandedArgs).execute(expandedArgs);
+    }
+
+    /** The word after an amount is its unit, unless the command needs it, as in {@code account settle --total 5 dash}. */
+    private String[] withWholeAmounts(String[] args) {
+        String[] joined = AmountArguments.joinUnits(args);
+        return joined.length == args.length || (!parses(joined) && parses(args)) ? args : joined;
+    }
+
+    private boolean parses(String[] args) {
+        try {
+            new PoolMain(output, stop).parserOf(args).parseArgs(args);
+            return true;
+        } catch (CommandLine.ParameterException e) {
+            return false;
+        }
     }
 
     /**

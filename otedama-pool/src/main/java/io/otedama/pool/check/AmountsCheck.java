@@ -6,7 +6,6 @@ import io.otedama.payment.PaymentPolicy;
 import io.otedama.payout.PayoutTerms;
 import io.otedama.payout.ReserveUse;
 import io.otedama.pool.input.Problems;
-import io.otedama.pool.run.GatewayRun;
 import io.otedama.pool.settings.PoolSettings;
 import io.otedama.pool.settings.WalletSettings;
 import java.math.BigDecimal;
@@ -24,9 +23,6 @@ final class AmountsCheck {
 
     /** The fee suggested to a pool that takes none, in basis points. */
     private static final int SUGGESTED_FEE_BASIS_POINTS = 200;
-
-    /** 0.1%, in basis points. No pool is known to take less, so a value up to this was probably meant as percent. */
-    private static final int SUSPICIOUS_FEE_BASIS_POINTS = 10;
 
     private final PoolSettings settings;
     private final Problems hints;
@@ -79,11 +75,12 @@ final class AmountsCheck {
     private static String remedy(PayoutTerms terms, long subsidy) {
         int fee = terms.feeBasisPoints() == 0 ? SUGGESTED_FEE_BASIS_POINTS : terms.feeBasisPoints();
         int blocks = requiredReserveBlocks(fee);
+        String percent = BigDecimal.valueOf(fee, 2).stripTrailingZeros().toPlainString() + "%";
         if (!ReserveUse.of(terms).hasParameter()) {
-            return "Unless you have done so, fund a reserve worth " + blocks + " blocks at fee=" + fee
+            return "Unless you have done so, fund a reserve worth " + blocks + " blocks at fee=" + percent
                     + ", and book it with " + ReserveUse.DEPOSIT_COMMAND;
         }
-        return "Fund a reserve worth " + blocks + " blocks and declare it: " + terms.scheme() + ":fee=" + fee
+        return "Fund a reserve worth " + blocks + " blocks and declare it: " + terms.scheme() + ":fee=" + percent
                 + ",reserve=" + (subsidy == 0 ? "BASE_UNITS" : blocks * subsidy);
     }
 
@@ -94,25 +91,12 @@ final class AmountsCheck {
      * @param network the nodes' chain; null if unknown
      */
     void checkUnits(@Nullable Network network) {
-        PayoutTerms terms = settings.payout();
-        if (terms != null) {
-            checkFee("fee", terms.feeBasisPoints());
-            checkFee("donation", terms.donationBasisPoints());
-        }
+        settings.units().warnings().forEach(warning -> hints.add(warning.key(), warning.problem(), warning.remedy()));
         Network chain = network == null
                 ? settings.coin().expectedChain(settings.address()).orElse(null)
                 : network;
         checkThreshold("payments", settings.wallet(), chain);
         settings.merged().forEach(coin -> checkThreshold(coin.key() + ".payments", coin.wallet(), coin.chain()));
-    }
-
-    private void checkFee(String name, int basisPoints) {
-        if (basisPoints > 0 && basisPoints <= SUSPICIOUS_FEE_BASIS_POINTS) {
-            hints.add(
-                    "payout",
-                    "takes a " + name + " of " + GatewayRun.percent(basisPoints),
-                    "If you meant " + basisPoints + " %, write " + name + "=" + basisPoints + "%");
-        }
     }
 
     private void checkThreshold(String section, @Nullable WalletSettings wallet, @Nullable Network chain) {
@@ -135,7 +119,8 @@ final class AmountsCheck {
             hints.add(
                     key,
                     "has " + unit.format(units) + " " + coin + ", which is below the dust limit",
-                    "Write base units: " + unit.toBaseUnits(BigDecimal.ONE) + " are one " + coin);
+                    "Write the ticker after an amount in coins. A bare number is in base units: "
+                            + unit.toBaseUnits(BigDecimal.ONE) + " are one " + coin);
         }
     }
 }

@@ -9,7 +9,7 @@ import io.otedama.operator.CorrectionAction;
 import io.otedama.operator.OperatorAction;
 import io.otedama.pool.console.TextTable;
 import io.otedama.pool.data.text.AlreadyPaidText;
-import io.otedama.pool.input.BaseUnits;
+import io.otedama.pool.input.WrittenAmount;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -40,10 +40,10 @@ public final class LedgerCorrectCommand extends BookingCommand<CorrectionReport>
 
     @Option(
             names = "--amount",
-            converter = BaseUnits.class,
-            paramLabel = "N",
-            description = "Amount in base units. Default: the whole transferable balance.")
-    private @Nullable Long amount;
+            converter = WrittenAmount.Converter.class,
+            paramLabel = "AMOUNT",
+            description = "The amount; by default, the whole transferable balance." + WrittenAmount.HELP)
+    private @Nullable WrittenAmount amount;
 
     @Option(
             names = "--reference",
@@ -60,7 +60,8 @@ public final class LedgerCorrectCommand extends BookingCommand<CorrectionReport>
 
     @Override
     protected OperatorAction<CorrectionReport> action(Network chain) {
-        return new CorrectionAction(new Correction(from, to, amount, reason(), additional.isSet(), reference));
+        Long units = amount == null ? null : amount.on(chain, "--amount");
+        return new CorrectionAction(new Correction(from, to, units, reason(), additional.isSet(), reference));
     }
 
     @Override

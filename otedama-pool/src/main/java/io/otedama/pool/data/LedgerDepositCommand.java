@@ -5,7 +5,7 @@ import io.otedama.Withdrawal;
 import io.otedama.chain.Network;
 import io.otedama.operator.DepositAction;
 import io.otedama.operator.OperatorAction;
-import io.otedama.pool.input.BaseUnits;
+import io.otedama.pool.input.WrittenAmount;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -22,11 +22,11 @@ public final class LedgerDepositCommand extends BookingCommand<Deposit.Report> {
 
     @Option(
             names = "--amount",
-            converter = BaseUnits.class,
-            paramLabel = "N",
+            converter = WrittenAmount.Converter.class,
+            paramLabel = "AMOUNT",
             required = true,
-            description = "Base units.")
-    private long amount;
+            description = "The amount." + WrittenAmount.HELP)
+    private @Nullable WrittenAmount amount;
 
     @Option(
             names = "--reference",
@@ -40,7 +40,8 @@ public final class LedgerDepositCommand extends BookingCommand<Deposit.Report> {
 
     @Override
     protected OperatorAction<Deposit.Report> action(Network chain) {
-        return new DepositAction(new Deposit(to, amount, reason(), reference));
+        long units = Objects.requireNonNull(amount).on(chain, "--amount");
+        return new DepositAction(new Deposit(to, units, reason(), reference));
     }
 
     @Override

@@ -4,7 +4,7 @@ import io.otedama.Withdrawal;
 import io.otedama.chain.Network;
 import io.otedama.operator.OperatorAction;
 import io.otedama.operator.WithdrawalAction;
-import io.otedama.pool.input.BaseUnits;
+import io.otedama.pool.input.WrittenAmount;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -25,11 +25,11 @@ public final class LedgerWithdrawCommand extends BookingCommand<Withdrawal.Repor
 
     @Option(
             names = "--amount",
-            converter = BaseUnits.class,
-            paramLabel = "N",
+            converter = WrittenAmount.Converter.class,
+            paramLabel = "AMOUNT",
             required = true,
-            description = "Base units, including the transaction fee.")
-    private long amount;
+            description = "The amount, including the transaction fee." + WrittenAmount.HELP)
+    private @Nullable WrittenAmount amount;
 
     @Option(
             names = "--reference",
@@ -43,7 +43,8 @@ public final class LedgerWithdrawCommand extends BookingCommand<Withdrawal.Repor
 
     @Override
     protected OperatorAction<Withdrawal.Report> action(Network chain) {
-        return new WithdrawalAction(new Withdrawal(from, amount, reason(), reference));
+        long units = Objects.requireNonNull(amount).on(chain, "--amount");
+        return new WithdrawalAction(new Withdrawal(from, units, reason(), reference));
     }
 
     @Override

@@ -39,6 +39,9 @@ import org.jspecify.annotations.Nullable;
  * </pre>
  */
 final class RecordReader {
+    /** The keys that take a ticker. A fee rate is not among them, because it would be read per 1,000 bytes. */
+    private static final Set<String> AMOUNTS = Set.of("threshold", "maxFee", "maxBumpFee", "coldStorage");
+
     private final Section section;
     private final Map<String, String> names;
 
@@ -69,7 +72,7 @@ final class RecordReader {
             entry(
                     long.class,
                     (section, name, defaultValue) ->
-                            section.baseUnits(name, (long) Objects.requireNonNull(defaultValue))),
+                            section.longInteger(name, (long) Objects.requireNonNull(defaultValue))),
             entry(
                     boolean.class,
                     (section, name, defaultValue) -> section.has(name) ? section.flag(name) : defaultValue),
@@ -166,6 +169,9 @@ final class RecordReader {
         }
         if (defaultValue instanceof Integer millis && name.endsWith("Millis")) {
             return from.millis(name, millis);
+        }
+        if (defaultValue instanceof Long units && AMOUNTS.contains(name)) {
+            return from.amount(name, units);
         }
         ValueReader reader = READERS.get(type);
         if (reader != null) {

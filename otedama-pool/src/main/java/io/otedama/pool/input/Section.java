@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
@@ -36,7 +37,7 @@ public final class Section {
 
     /** Examples for keys that take a single string but that users tend to write as sections. */
     private static final Map<String, String> EXAMPLES = Map.of(
-            "payout", "pplns:fee=100",
+            "payout", "pplns:fee=1%",
             "wallet", "http://user:password@127.0.0.1:8332/wallet/NAME",
             "listen", "0.0.0.0:3333",
             "sv2", "0.0.0.0:3336",
@@ -53,12 +54,23 @@ public final class Section {
     private final Problems problems;
     private final EnvironmentText environment;
     private final StringValues strings;
+    private final Map<String, WrittenAmount> amountsWithUnit;
     private final Set<String> knownKeys = new LinkedHashSet<>();
     private final Set<String> sections = new HashSet<>();
     private final Set<String> forbidden = new HashSet<>();
 
     /** @param path the section's key followed by a dot; empty for the root */
     public Section(String path, Map<?, ?> values, Problems problems, EnvironmentText environment) {
+        this(path, values, problems, environment, new LinkedHashMap<>());
+    }
+
+    private Section(
+            String path,
+            Map<?, ?> values,
+            Problems problems,
+            EnvironmentText environment,
+            Map<String, WrittenAmount> amountsWithUnit) {
+        this.amountsWithUnit = amountsWithUnit;
         this.path = path;
         this.values = values;
         this.problems = problems;
@@ -287,9 +299,34 @@ public final class Section {
         return values.get(name) instanceof CodeSettings.Overlay overlay ? type.cast(overlay.value()) : null;
     }
 
-    /** Reads an amount in base units; {@code defaultValue} if the key is absent or invalid. */
-    public long baseUnits(String name, long defaultValue) {
-        return number(name, defaultValue).asBaseUnits();
+    /** Reads a whole number; {@code defaultValue} if the key is absent or invalid. */
+    public long longInteger(String name, long defaultValue) {
+        return number(name, defaultValue).asLong();
+    }
+
+    /** Reads a {@link WrittenAmount} as base units; {@code defaultValue} if the key is absent or invalid. */
+    public long amount(String name, long defaultValue) {
+        String text = strings.text(key(name), raw(name), "an amount, default " + defaultValue);
+        Long units = text == null ? null : attempt(name, () -> toBaseUnits(name, WrittenAmount.parse(text, key(name))));
+        return units == null ? defaultValue : units;
+    }
+
+    /**
+     * Converts an amount in the value of a key, and adds it to {@link #amountsWithUnit}.
+     *
+     * @throws io.otedama.error.ConfigurationException if it is no amount of a known coin
+     */
+    public long toBaseUnits(String name, WrittenAmount amount) {
+        long units = amount.onAnyChain(key(name));
+        if (amount.hasUnit()) {
+            amountsWithUnit.put(key(name), amount);
+        }
+        return units;
+    }
+
+    /** Returns the amounts read so far in any section, by full key, whose units must still be compared with the chain. */
+    public Map<String, WrittenAmount> amountsWithUnit() {
+        return Map.copyOf(amountsWithUnit);
     }
 
     private NumberValue number(String name, long defaultValue) {
@@ -334,7 +371,7 @@ public final class Section {
         Map<String, Long> read = new HashMap<>();
         amounts.values.keySet().forEach(key -> {
             String account = String.valueOf(key);
-            read.put(account, amounts.baseUnits(account, EXAMPLE_UNITS));
+            read.put(account, amounts.amount(account, EXAMPLE_UNITS));
         });
         return read;
     }
@@ -442,7 +479,12 @@ public final class Section {
         if (value != null && !(value instanceof Map)) {
             addProblem(name, "is " + describeType(value), "Write its keys below it, indented, or leave it out");
         }
-        return new Section(key(name) + '.', value instanceof Map<?, ?> map ? map : Map.of(), problems, environment);
+        return new Section(
+                key(name) + '.',
+                value instanceof Map<?, ?> map ? map : Map.of(),
+                problems,
+                environment,
+                amountsWithUnit);
     }
 
     /** Returns the elements of a list; a single element need not be written as a list. */
@@ -493,7 +535,7 @@ public final class Section {
     }
 
     public Section element(String name, int index, Map<?, ?> map) {
-        return new Section(elementKey(name, index) + '.', map, problems, environment);
+        return new Section(elementKey(name, index) + '.', map, problems, environment, amountsWithUnit);
     }
 
     public String elementKey(String name, int index) {

@@ -158,6 +158,7 @@ public record PoolAssembly(
         }
         Optional.ofNullable(mainPool).ifPresent(builder::region);
         builder.awaitNodeSync(sync);
+        builder.problemsByChain(chain -> settings.units().problems(chain, settings.merged()));
         Pool pool = builder.build();
         plugins.attachTo(pool);
         if (journal instanceof CustomJournal customJournal) {

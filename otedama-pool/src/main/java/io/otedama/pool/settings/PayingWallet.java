@@ -177,7 +177,7 @@ public record PayingWallet(
 
     /** Reads {@code feeRate}, which fixes the rate, or {@code feeTarget}, the confirmation target of the node's estimate. */
     private static FeeRate feeRate(Section payments, FeeRate defaults) {
-        long fixed = payments.baseUnits("feeRate", 0);
+        long fixed = payments.longInteger("feeRate", 0);
         int target = payments.integer("feeTarget", defaults.targetBlocks());
         if (fixed < 0) {
             payments.addProblem(

@@ -28,7 +28,7 @@ final class PayoutReader {
             return fromCode;
         }
         try {
-            PayoutTerms fromSettings = PayoutText.parse(text);
+            PayoutTerms fromSettings = PayoutText.parse(text, reserve -> root.toBaseUnits(KEY, reserve));
             return fromCode == null ? fromSettings : merge(fromCode, fromSettings);
         } catch (ConfigurationException e) {
             root.problems().addAll(e, key -> key);

@@ -1,11 +1,16 @@
 package io.otedama.pool.settings;
 
+import io.otedama.error.ConfigProblem;
 import io.otedama.error.ConfigurationException;
 import io.otedama.payout.FppsScheme;
 import io.otedama.payout.PayoutSchemes;
 import io.otedama.payout.PayoutTerms;
 import io.otedama.pool.input.Section;
+import io.otedama.pool.input.WrittenAmount;
+import java.math.BigDecimal;
+import java.util.List;
 import java.util.Locale;
+import java.util.function.ToLongFunction;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -19,6 +24,9 @@ public final class PayoutText {
 
     /** Detects a comma inside a number, where it would be taken for a parameter separator. */
     private static final Pattern COMMA_IN_NUMBER = Pattern.compile("[:,]([^=,]+)=(\\d+(?:,\\d+)+)( ?%)?(?=,|$)");
+
+    private static final Pattern RESERVE_WITH_UNIT = Pattern.compile("(?<=[:,]reserve=)[^,]*\\d\\h*(\\p{L}+)(?=,|$)");
+    private static final Pattern BASIS_POINTS = Pattern.compile("(?i)[:,](fee|donation)=0*([1-9]\\d{0,4})(?=,|$)");
 
     private PayoutText() {}
 
@@ -37,7 +45,12 @@ public final class PayoutText {
      * @throws ConfigurationException listing every error
      */
     public static PayoutTerms parse(String text) {
-        String compact = text.strip().replaceAll("\\s*([:,=])\\s*", "$1").replaceAll("[:,]$", "");
+        return parse(text, reserve -> reserve.onAnyChain("payout"));
+    }
+
+    /** @param baseUnits converts a {@code reserve} that is written with a unit; the journal stores base units */
+    static PayoutTerms parse(String text, ToLongFunction<WrittenAmount> baseUnits) {
+        String compact = compact(text);
         int colon = compact.indexOf(':');
         String scheme = colon < 0 ? compact : compact.substring(0, colon);
         // Used only for built-in schemes: a plug-in's name may contain upper-case letters.
@@ -56,7 +69,42 @@ public final class PayoutText {
                 ? lowerCaseScheme
                         + KEY.matcher(parameters).replaceAll(key -> Matcher.quoteReplacement(builtInKey(key.group())))
                 : scheme + parameters;
-        return PayoutTerms.parse(terms);
+        return PayoutTerms.parse(inBaseUnits(terms, baseUnits));
+    }
+
+    /** Returns the terms with a {@code reserve} that is written with a unit converted to base units. */
+    public static String inBaseUnits(String terms, ToLongFunction<WrittenAmount> baseUnits) {
+        Matcher reserve = RESERVE_WITH_UNIT.matcher(terms);
+        if (reserve.find() && WrittenAmount.isUnit(reserve.group(1))) {
+            long units = baseUnits.applyAsLong(WrittenAmount.parse(reserve.group(), "payout"));
+            return reserve.replaceFirst(Long.toString(units));
+        }
+        return terms;
+    }
+
+    /** Warns about each fee or donation without a percent sign: it is in basis points, but people read it as percent. */
+    public static List<ConfigProblem> warnings(String text) {
+        return BASIS_POINTS
+                .matcher(compact(text))
+                .results()
+                .map(rate -> warning(rate.group(1).toLowerCase(Locale.ROOT), Integer.parseInt(rate.group(2))))
+                .toList();
+    }
+
+    private static ConfigProblem warning(String name, int basisPoints) {
+        String percent = BigDecimal.valueOf(basisPoints, 2).stripTrailingZeros().toPlainString();
+        String alternative = basisPoints < 100
+                ? "If you meant " + basisPoints + " %, write " + name + "=" + basisPoints + "%. "
+                : "";
+        return new ConfigProblem(
+                "payout",
+                "takes a " + name + " of " + percent + " %",
+                alternative + "A number without % is in basis points; write " + name + "=" + percent
+                        + "% to confirm it");
+    }
+
+    private static String compact(String text) {
+        return text.strip().replaceAll("\\s*([:,=])\\s*", "$1").replaceAll("[:,]$", "");
     }
 
     /** Returns the spelling of a key that the built-in schemes expect. */

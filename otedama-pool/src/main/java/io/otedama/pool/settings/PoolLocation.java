@@ -154,7 +154,13 @@ public final class PoolLocation {
     /** Returns the policy by which the running pool pays a coin. */
     public PaymentPolicy payments(OfflineCoin coin, Network chain) {
         PaymentPolicy defaults = coin.defaultPayments(chain);
-        return readCoin(coin, section -> PayingWallet.readPolicy(section, defaults))
+        return readCoin(coin, section -> {
+                    PaymentPolicy policy = PayingWallet.readPolicy(section, defaults);
+                    section.amountsWithUnit()
+                            .forEach((key, amount) ->
+                                    section.problems().attempt(unused -> key, () -> amount.on(chain, key)));
+                    return policy;
+                })
                 .orElse(defaults);
     }
 

@@ -47,6 +47,7 @@ import org.jspecify.annotations.Nullable;
  * @param plugins the login, listener and metrics plug-ins
  * @param custom the components that an application supplies as objects
  * @param upstreams the other pools that supply work
+ * @param units how amounts and fees were written
  */
 public record PoolSettings(
         PoolConfig engine,
@@ -76,7 +77,8 @@ public record PoolSettings(
         List<NotifyTarget> notifyTargets,
         PluginSettings plugins,
         CustomParts custom,
-        UpstreamSettings upstreams) {
+        UpstreamSettings upstreams,
+        WrittenUnits units) {
     static final String DEFAULT_LISTEN = "127.0.0.1:3333";
 
     public PoolSettings {
@@ -110,7 +112,8 @@ public record PoolSettings(
                 /* notifyTargets= */ List.of(),
                 PluginSettings.NONE,
                 CustomParts.NONE,
-                UpstreamSettings.NONE);
+                UpstreamSettings.NONE,
+                WrittenUnits.NONE);
     }
 
     /** Returns a builder that starts from the defaults. */
@@ -175,6 +178,7 @@ public record PoolSettings(
         return Stream.of(
                         sources.applicable(engineProblems, address()),
                         sources.problems(chain, payout() != null),
+                        units.problems(chain, merged),
                         regions == null
                                 ? List.<ConfigProblem>of()
                                 : MainConfig.problemsOf(engine, sources.usesOwnNodes()),

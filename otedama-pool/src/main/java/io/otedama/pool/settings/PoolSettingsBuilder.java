@@ -121,6 +121,10 @@ public final class PoolSettingsBuilder {
         return set("upstreams", upstreams);
     }
 
+    public PoolSettingsBuilder units(WrittenUnits units) {
+        return set("units", units);
+    }
+
     public PoolSettings build() {
         return RecordCopy.with(original, changes);
     }

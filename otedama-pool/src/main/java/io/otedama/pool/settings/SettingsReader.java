@@ -114,6 +114,7 @@ public final class SettingsReader {
         readPortsAndStorage(builder, engine, coin.defaultVardiff(), custom);
         builder.plugins(PluginSettings.read(root, host));
         readPlainKeys(builder);
+        builder.units(WrittenUnits.of(root));
         root.end();
         PoolSettings settings = resolvePortConflicts(builder.build());
         custom.stores().check(root, settings.journal());

@@ -8,7 +8,9 @@ import io.otedama.pool.input.EnvironmentText;
 import io.otedama.pool.input.ListenAddress;
 import io.otedama.pool.input.Problems;
 import io.otedama.pool.input.Section;
+import io.otedama.pool.input.WrittenAmount;
 import io.otedama.pool.input.YamlFile;
+import java.math.BigDecimal;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -24,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  * image sets some, and one host may run several signers. Its {@code toString} reveals no secret.
  *
  * @param passphrase null if the wallet is not encrypted
- * @param dailyLimit in base units
+ * @param dailyLimit as written; see {@link #dailyLimitOn}
  * @param income as written, because the chain is not known yet; see {@link #incomeOn}
  */
 public record SignerSettings(
@@ -32,7 +34,7 @@ public record SignerSettings(
         @Nullable Supplier<char[]> passphrase,
         InetSocketAddress listen,
         Path data,
-        long dailyLimit,
+        WrittenAmount dailyLimit,
         List<String> income,
         List<NotifyTarget> notifyTargets) {
     private static final String WALLET = "wallet";
@@ -65,7 +67,7 @@ public record SignerSettings(
         InetSocketAddress listen = root.parsed("listen", ListenAddress::parse);
         root.require("data", "Name a directory for this signer alone");
         Path data = root.path("data");
-        long dailyLimit = readDailyLimit(root);
+        WrittenAmount dailyLimit = readDailyLimit(root);
         List<String> income = root.texts(INCOME);
         List<NotifyTarget> targets = SettingsReader.readNotify(root, Duration.ZERO);
         if (targets.stream().anyMatch(NotifyTarget::customers)) {
@@ -100,15 +102,20 @@ public record SignerSettings(
         return url == null ? null : PayingWallet.endpoint(WALLET, url, root.problems());
     }
 
-    private static long readDailyLimit(Section root) {
+    private static WrittenAmount readDailyLimit(Section root) {
         String remedy =
-                "Give the base units that transaction fees and corrections may take a day, such as " + EXAMPLE_LIMIT;
+                "Give the amount that transaction fees and corrections may take a day, such as " + EXAMPLE_LIMIT;
         root.require(DAILY_LIMIT, remedy);
-        long limit = root.baseUnits(DAILY_LIMIT, EXAMPLE_LIMIT);
+        long limit = root.amount(DAILY_LIMIT, EXAMPLE_LIMIT);
         if (limit <= 0) {
             root.addProblem(DAILY_LIMIT, "is " + limit + ", so no transaction fee could be paid", remedy);
         }
-        return limit;
+        return root.amountsWithUnit().getOrDefault(DAILY_LIMIT, new WrittenAmount(BigDecimal.valueOf(limit), ""));
+    }
+
+    /** @throws io.otedama.error.ConfigurationException if the limit is written in another coin */
+    public long dailyLimitOn(Network chain) {
+        return dailyLimit.on(chain, DAILY_LIMIT);
     }
 
     /**

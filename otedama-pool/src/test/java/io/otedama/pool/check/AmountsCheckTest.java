@@ -83,9 +83,19 @@ class AmountsCheckTest {
     void warnsAboutPercentWrittenInsteadOfBasisPoints() throws IOException {
         assertThat(hints("payout: pplns:fee=1"))
                 .contains("payout: takes a fee of 0.01 %. If you meant 1 %, write fee=1%");
-        assertThat(hints("payout: prop:fee=100,donation=2,donation-to=" + ADDRESS))
+        assertThat(hints("payout: prop:fee=1%,donation=2,donation-to=" + ADDRESS))
                 .contains("takes a donation of 0.02 %")
                 .doesNotContain("fee of");
+    }
+
+    @Test
+    void everyFeeWithoutAPercentSignGetsAWarning() throws IOException {
+        assertThat(hints("payout: pplns:fee=15")).contains("0.15 %", "fee=15%", "fee=0.15%");
+        assertThat(hints("payout: 'PPLNS: Fee = 200, window=2'"))
+                .contains("fee=2%")
+                .doesNotContain("200%");
+        assertThat(hints("payout: pplns:fee=0.05%")).isEqualTo("[]");
+        assertThat(hints("payout: pplns:fee=0")).isEqualTo("[]");
     }
 
     @Test

@@ -121,7 +121,7 @@ class PoolCheckTest {
     @Test
     void warnsOfReserveThatWalletLacks() {
         try (RegtestServer node = RegtestServer.start(RegtestChain.builder().build())) {
-            CommandRun run = check(node, "--payout", "pps:fee=200,reserve=300000000");
+            CommandRun run = check(node, "--payout", "pps:fee=2%,reserve=300000000");
 
             assertThat(run.exitCode()).isZero();
             assertThat(run.err()).contains("--wallet: lacks 3 BTC of the 3 BTC");
@@ -193,12 +193,11 @@ class PoolCheckTest {
     @Test
     void warnsAboutInsufficientPpsReserve() {
         try (RegtestServer node = RegtestServer.start(RegtestChain.builder().build())) {
-            CommandRun check = check(node, "--payout", "pps:fee=200");
+            CommandRun check = check(node, "--payout", "pps:fee=2%");
             assertThat(check.exitCode()).as(check.err()).isZero();
-            String enough = "pps:fee=200,reserve=865000000000"; // 173 blocks
+            String enough = "pps:fee=2%,reserve=865000000000"; // 173 blocks
             assertThat(check.err()).contains("--payout: ", "every share is rejected", enough);
-            assertThat(check(node, "--payout", "pps:fee=200,reserve=80000000000")
-                            .err())
+            assertThat(check(node, "--payout", "pps:fee=2%,reserve=80000000000").err())
                     .contains("--payout: ", "16.0 blocks", "52.7 %", enough);
             assertThat(check(node, "--payout", "pps:reserve=865000000000").err())
                     .contains("--payout: ", "without a fee", enough);

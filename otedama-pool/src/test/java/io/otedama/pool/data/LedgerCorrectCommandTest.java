@@ -103,7 +103,31 @@ class LedgerCorrectCommandTest {
     }
 
     @Test
-    void anAmountInCoinsIsRejectedWithTheSizeOfABaseUnit() {
-        assertThat(correct("pool:reserve", "--amount", "0.5").err()).contains("One coin is 100000000 base units");
+    void amountMayHaveAUnitWithOrWithoutQuotes() {
+        for (String words : List.of(
+                "--amount|0.5 BTC",
+                "--amount|0.5|BTC",
+                "--amount=0,5|btc",
+                "--amount|.5BTC",
+                "--amount|50000000|sats")) {
+            assertThat(correct("pool:reserve", (words + "|--dry-run").split("\\|"))
+                            .out())
+                    .as(words)
+                    .contains("correction: amount=50000000 record=none alreadyPaid=0");
+        }
+    }
+
+    @Test
+    void doubtfulAmountIsRejected() {
+        for (String amount : List.of("0.5 LTC", "1,500 BTC", "0.000000001 BTC", "1e30 BTC", "-1 BTC", "1 mBTC")) {
+            CommandRun rejected = correct("pool:reserve", "--amount=" + amount);
+            assertThat(rejected.exitCode()).as(amount).isEqualTo(ExitCode.CONFIGURATION);
+            assertThat(rejected.err()).contains("--amount");
+        }
+    }
+
+    @Test
+    void fractionWithoutATickerIsRejected() {
+        assertThat(correct("pool:reserve", "--amount", "0.5").err()).contains("Write coins with their ticker");
     }
 }

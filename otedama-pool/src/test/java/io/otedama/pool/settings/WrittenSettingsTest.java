@@ -196,11 +196,10 @@ class WrittenSettingsTest {
         assertThat(read("difficulty: 010").difficulty().fixed()).isEqualTo(Difficulty.of(10));
         assertThat(read("difficulty: \"1_000\"").difficulty().fixed()).isEqualTo(Difficulty.of(1000));
         assertThat(problem("startTimeout: soon").remedy()).contains("seconds", "such as 60", "30s");
-        for (String coins : List.of("0.05", "'0,5'", "0.1 XMR", "1 BTC")) {
+        for (String coins : List.of("0.05", "'0,5'", "1 mBTC", "5 EUR", "5.000 sat")) {
             assertThat(problem("wallet: http://u:p@127.0.0.1:8332\npayments: { threshold: " + coins + " }")
                             .remedy())
-                    .startsWith("Write base units in digits alone, such as 1000000")
-                    .contains("One coin is 100000000 base units", "one XMR is 1000000000000");
+                    .startsWith("Write coins with their ticker");
         }
         assertThat(read("guard: { address: { connects: 10_000 / 1_000 } }")
                         .engine()
@@ -298,7 +297,7 @@ class WrittenSettingsTest {
     @Test
     void remedyShowsExpectedFormatOfKey() {
         assertThat(problem("payout: { scheme: pplns }").remedy())
-                .isEqualTo("Write a single string, such as pplns:fee=100");
+                .isEqualTo("Write a single string, such as pplns:fee=1%");
         assertThat(problem("wallet: http://127.0.0.1:8333/wallet/pool").remedy())
                 .isEqualTo("Write it as http://user:password@127.0.0.1:8332/wallet/NAME");
     }

@@ -139,7 +139,7 @@ public final class TestPool implements AutoCloseable {
     /**
      * Selects a payout scheme, and pays miners from the node's {@link #wallet()}.
      *
-     * @param terms as in {@code pool.yaml}, such as {@code pplns:fee=100}
+     * @param terms as in {@code pool.yaml}, such as {@code pplns:fee=1%}
      * @return this pool
      * @throws IllegalStateException if the pool has started
      */

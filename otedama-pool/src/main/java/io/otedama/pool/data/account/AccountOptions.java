@@ -10,7 +10,7 @@ import io.otedama.error.ConfigurationException;
 import io.otedama.gateway.csv.AccountNotation;
 import io.otedama.operator.AccountEdit;
 import io.otedama.operator.AccountEdit.OwnValue;
-import io.otedama.pool.input.BaseUnits;
+import io.otedama.pool.input.WrittenAmount;
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.regex.Matcher;
@@ -46,10 +46,9 @@ final class AccountOptions {
 
     @Option(
             names = "--threshold",
-            paramLabel = "N",
-            converter = Threshold.class,
-            description = "The minimum payout for the coin in base units, or 'pool' for the pool's.")
-    private @Nullable OwnValue threshold;
+            paramLabel = "AMOUNT",
+            description = "The minimum payout for the coin, or 'pool' for the pool's." + WrittenAmount.HELP)
+    private @Nullable String threshold;
 
     @Option(
             names = "--schedule",
@@ -73,7 +72,23 @@ final class AccountOptions {
             throw new ConfigurationException("--fee", "is more than 100%", "Use 0% to 100%, or pool");
         }
         return new AccountEdit(
-                chain.rules().ticker(), fee, payTo == null ? null : parts(payTo), threshold, schedule, held, closed);
+                chain.rules().ticker(),
+                fee,
+                payTo == null ? null : parts(payTo),
+                threshold(chain),
+                schedule,
+                held,
+                closed);
+    }
+
+    private @Nullable OwnValue threshold(Network chain) {
+        if (threshold == null) {
+            return null;
+        }
+        if (threshold.strip().equalsIgnoreCase(POOL)) {
+            return new OwnValue(null);
+        }
+        return new OwnValue(WrittenAmount.parse(threshold, "--threshold").on(chain, "--threshold"));
     }
 
     private static List<Payout.Part> parts(List<String> written) {
@@ -124,13 +139,6 @@ final class AccountOptions {
                         + " most two decimals, such as 3.5%, or write pool");
             }
             return new OwnValue(basisPoints.longValue());
-        }
-    }
-
-    static final class Threshold implements ITypeConverter<OwnValue> {
-        @Override
-        public OwnValue convert(String text) {
-            return new OwnValue(text.strip().equalsIgnoreCase(POOL) ? null : new BaseUnits().convert(text));
         }
     }
 

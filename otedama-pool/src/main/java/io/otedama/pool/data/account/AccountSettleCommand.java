@@ -5,11 +5,13 @@ import io.otedama.chain.Network;
 import io.otedama.offline.AccountSetup;
 import io.otedama.operator.OperatorAction;
 import io.otedama.operator.SettlementAction;
-import io.otedama.pool.input.BaseUnits;
+import io.otedama.pool.input.WrittenAmount;
 import io.otedama.spi.JournalSource;
 import io.otedama.spi.LedgerStore;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -26,11 +28,11 @@ final class AccountSettleCommand extends AccountActionCommand<Settlement> {
 
     @Option(
             names = "--total",
-            converter = BaseUnits.class,
-            paramLabel = "N",
+            converter = WrittenAmount.Converter.class,
+            paramLabel = "AMOUNT",
             required = true,
-            description = "The total ever settled for this account and coin, in base units.")
-    private long total;
+            description = "The total ever settled for this account and coin." + WrittenAmount.HELP)
+    private @Nullable WrittenAmount total;
 
     AccountSettleCommand() {
         super(Settlement.class);
@@ -56,7 +58,7 @@ final class AccountSettleCommand extends AccountActionCommand<Settlement> {
 
     @Override
     protected OperatorAction<Settlement> action(Network chain) {
-        return new SettlementAction(name, total);
+        return new SettlementAction(name, Objects.requireNonNull(total).on(chain, "--total"));
     }
 
     @Override

@@ -93,7 +93,7 @@ public final class PaidAmounts {
     }
 
     private void readPayee(String payee) {
-        Matcher parts = PAYEE.matcher(payee.strip());
+        Matcher parts = PAYEE.matcher(amounts.withoutTicker(payee));
         long amount = parts.matches() ? amounts.baseUnits(parts.group(2), false) : 0;
         if (amount <= 0) {
             String problem = parts.matches() ? "has no " + amounts.describeValidAmount() : "names no miner and amount";

@@ -78,4 +78,9 @@ public final class WrittenAmounts {
             return -1;
         }
     }
+
+    /** Removes this coin's ticker from the end of an argument in which a bare number means coins too. */
+    public String withoutTicker(String argument) {
+        return argument.strip().replaceFirst("(?i)(?<=\\d)\\h*" + Pattern.quote(ticker) + "$", "");
+    }
 }

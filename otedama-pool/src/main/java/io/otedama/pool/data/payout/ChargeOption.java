@@ -10,7 +10,7 @@ import java.util.regex.Pattern;
 final class ChargeOption {
     /** An address may contain a colon, and so does the name of the pool's account. */
     private static final Pattern CHARGE =
-            Pattern.compile("([^=]+)=(" + Charge.POOL + "|[^=:]+)(?::([0-9]*\\.?[0-9]+))?");
+            Pattern.compile("([^=]+)=(" + Charge.POOL + "|[^=:]+)(?::([0-9]*\\.?[0-9]+)\\h*([A-Za-z]+)?)?");
 
     private ChargeOption() {}
 
@@ -22,6 +22,9 @@ final class ChargeOption {
         }
         if (charge.group(3) == null) {
             return new Charge(charge.group(1), charge.group(2));
+        }
+        if (charge.group(4) != null && !charge.group(4).equalsIgnoreCase(ticker)) {
+            throw invalid(text, "has no amount of " + ticker);
         }
         long units = new WrittenAmounts(ticker).baseUnits(charge.group(3), false);
         if (units <= 0) {

@@ -322,9 +322,9 @@ public final class PayoutCommands extends CommandGroup {
         }
 
         private long deductedFee(Network chain) {
-            long units = deductedFee.matches("[0-9]*\\.?[0-9]+")
-                    ? new WrittenAmounts(chain.rules().ticker()).baseUnits(deductedFee, false)
-                    : -1;
+            WrittenAmounts amounts = new WrittenAmounts(chain.rules().ticker());
+            String number = amounts.withoutTicker(deductedFee);
+            long units = number.matches("[0-9]*\\.?[0-9]+") ? amounts.baseUnits(number, false) : -1;
             if (units < 0) {
                 throw new ConfigurationException(
                         "--deducted-fee",

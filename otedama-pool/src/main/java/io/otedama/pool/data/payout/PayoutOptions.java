@@ -4,13 +4,15 @@ import io.otedama.OfflineCoin;
 import io.otedama.chain.Network;
 import io.otedama.error.ConfigProblem;
 import io.otedama.payment.PaymentPolicy;
-import io.otedama.pool.input.BaseUnits;
 import io.otedama.pool.input.Problems;
+import io.otedama.pool.input.WrittenAmount;
 import io.otedama.pool.settings.PoolLocation;
 import io.otedama.spi.TransactionPlan.FeePayer;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.ToLongBiFunction;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -27,17 +29,17 @@ final class PayoutOptions {
 
     @Option(
             names = "--threshold",
-            converter = BaseUnits.class,
-            paramLabel = "N",
-            description = "Minimum payout in base units. Default: payments.threshold of the settings.")
-    private @Nullable Long threshold;
+            converter = WrittenAmount.Converter.class,
+            paramLabel = "AMOUNT",
+            description = "Minimum payout; by default, payments.threshold of the settings." + WrittenAmount.HELP)
+    private @Nullable WrittenAmount threshold;
 
     @Option(
             names = "--thresholds",
-            converter = {UseDefaultConverter.class, BaseUnits.class},
-            paramLabel = "ADDRESS=N",
+            converter = {UseDefaultConverter.class, WrittenAmount.Converter.class},
+            paramLabel = "ADDRESS=AMOUNT",
             description = "Minimum payout of one miner; repeatable. Replaces payments.thresholds of the settings.")
-    private Map<String, Long> thresholds = Map.of();
+    private Map<String, WrittenAmount> thresholds = Map.of();
 
     @Option(
             names = "--fee",
@@ -55,7 +57,7 @@ final class PayoutOptions {
      * @throws io.otedama.error.ConfigurationException listing every error
      */
     PaymentPolicy policy() {
-        return applyTo(PaymentPolicy.defaults());
+        return applyTo(PaymentPolicy.defaults(), WrittenAmount::onAnyChain);
     }
 
     /**
@@ -65,17 +67,19 @@ final class PayoutOptions {
      *     is not valid on that chain
      */
     PaymentPolicy policy(PoolLocation pool, OfflineCoin coin, Network chain) {
-        PaymentPolicy policy = applyTo(pool.payments(coin, chain));
+        PaymentPolicy policy = applyTo(pool.payments(coin, chain), (amount, option) -> amount.on(chain, option));
         throwIfAny(policy.thresholdProblems(chain));
         return policy;
     }
 
-    private PaymentPolicy applyTo(PaymentPolicy base) {
-        PaymentPolicy policy = thresholds.isEmpty() ? base : base.withThresholds(thresholds);
+    private PaymentPolicy applyTo(PaymentPolicy base, ToLongBiFunction<WrittenAmount, String> baseUnits) {
+        Map<String, Long> own = new LinkedHashMap<>();
+        thresholds.forEach((miner, amount) -> own.put(miner, baseUnits.applyAsLong(amount, "--thresholds")));
+        PaymentPolicy policy = thresholds.isEmpty() ? base : base.withThresholds(own);
         if (Objects.requireNonNull(command).commandLine().getParseResult().hasMatchedOption("--fee")) {
             policy = policy.withFeePayer(fee == Fee.POOL ? FeePayer.WALLET : FeePayer.OUTPUTS);
         }
-        policy = threshold == null ? policy : policy.withThreshold(threshold);
+        policy = threshold == null ? policy : policy.withThreshold(baseUnits.applyAsLong(threshold, "--threshold"));
         throwIfAny(policy.problems());
         return policy;
     }

@@ -2,6 +2,8 @@ package io.otedama.pool.data.simulate;
 
 import static io.otedama.operation.Operation.LEDGER_VERIFY;
 
+import io.otedama.OfflineCoin;
+import io.otedama.chain.Network;
 import io.otedama.error.ConfigurationException;
 import io.otedama.error.JournalException;
 import io.otedama.error.PoolException;
@@ -14,6 +16,7 @@ import io.otedama.pool.console.ReadingCommand;
 import io.otedama.pool.data.DirectoryCommand;
 import io.otedama.pool.input.Problems;
 import io.otedama.pool.settings.DataDirectory;
+import io.otedama.pool.settings.PayoutText;
 import io.otedama.pool.settings.PoolLocation;
 import io.otedama.simulator.PayoutSimulation;
 import io.otedama.simulator.SimulationReport;
@@ -27,6 +30,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -144,7 +148,7 @@ public final class SimulateCommand extends DirectoryCommand implements ReadingCo
             location().loadChains();
         }
         PayoutSimulation simulation = synthetic.simulation(problems);
-        payouts.forEach(payout -> simulation.payout(payout.strip()));
+        payouts.forEach(payout -> simulation.payout(terms(payout, () -> synthetic.network(problems))));
         simulation.progress(new SimulationProgress(output(), System::nanoTime));
         SimulationReport report;
         try {
@@ -163,7 +167,9 @@ public final class SimulateCommand extends DirectoryCommand implements ReadingCo
                         "Leave one of them out"));
         Map<String, PayoutTerms> schemes = new LinkedHashMap<>();
         for (String payout : payouts) {
-            schemes.put(payout.strip(), problems.attempt(key -> "--" + key, () -> PayoutTerms.parse(payout.strip())));
+            schemes.put(
+                    payout.strip(),
+                    problems.attempt(key -> "--" + key, () -> PayoutTerms.parse(terms(payout, this::recordedChain))));
         }
         long start = from == null ? Long.MIN_VALUE : time("--from", from, problems);
         long end = to == null ? Long.MAX_VALUE : time("--to", to, problems);
@@ -175,6 +181,18 @@ public final class SimulateCommand extends DirectoryCommand implements ReadingCo
         } catch (IllegalStateException | IllegalArgumentException | ArithmeticException e) {
             throw new JournalException("the recorded ledger cannot be recomputed: " + e.getMessage()
                     + ". Check it with " + suggest(LEDGER_VERIFY.command()));
+        }
+    }
+
+    private String terms(String payout, Supplier<Network> chain) {
+        PayoutText.warnings(payout).forEach(warning -> output().printMessage("--" + warning));
+        return PayoutText.inBaseUnits(payout.strip(), reserve -> reserve.on(chain.get(), "payout"));
+    }
+
+    private Network recordedChain() {
+        try (JournalReader journal = JournalReader.open(DataDirectory.existingJournal(data()));
+                LedgerStore snapshots = snapshots()) {
+            return OfflineCoin.OWN.requireNetwork(journal, snapshots);
         }
     }
 

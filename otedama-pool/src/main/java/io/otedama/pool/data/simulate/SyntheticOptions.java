@@ -163,7 +163,7 @@ final class SyntheticOptions {
         }
     }
 
-    private Network network(Problems problems) {
+    Network network(Problems problems) {
         return Network.named(chain.strip().toLowerCase(Locale.ROOT)).orElseGet(() -> {
             problems.add(
                     "--chain",

@@ -7,28 +7,34 @@ import io.otedama.chain.SavedText;
 import io.otedama.error.ConfigurationException;
 import io.otedama.internal.BoundedFile;
 import io.otedama.pool.input.TypedPath;
+import io.otedama.pool.input.WrittenAmount;
 import io.otedama.security.RepeatLog;
 import java.io.IOException;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.regex.Matcher;
+import java.util.Objects;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /**
- * Parses the arguments of {@code signer allow}: {@code ADDRESS=AMOUNT} in base units, or {@code @FILE} with such pairs. It
+ * Parses the arguments of {@code signer allow}: {@code ADDRESS=AMOUNT} in base units or with a ticker, or {@code @FILE} with such pairs. It
  * skips no line but a comment, and guesses no unit, because an allowance cannot be taken back.
  */
 final class AllowanceList {
     private static final String FORM =
-            "Write ADDRESS=AMOUNT, with base units in digits alone, and put # before any other line of a file";
+            "Write ADDRESS=AMOUNT, with base units in digits alone or coins with their ticker, and put # before any other line of a file";
     private static final int MAX_FILE_BYTES = 16 * BoundedFile.MIB;
 
     /** A word between the separators and quotes of a list or a spreadsheet's export. */
     private static final Pattern WORD = Pattern.compile("[^=,;|\"'\\s\\h\\p{Cf}\\x1a]+");
 
-    private static final Pattern AMOUNT = Pattern.compile("0*[1-9][0-9]{0,17}");
+    private static final Pattern BASE_UNITS = Pattern.compile("0*[1-9][0-9]{0,17}");
+    private static final Pattern WITH_UNIT = Pattern.compile("[0-9]*\\.?[0-9]+[A-Za-z]+");
 
     private final Network chain;
     private final Map<String, Map.Entry<Address, Long>> byScript = new LinkedHashMap<>();
@@ -68,18 +74,37 @@ final class AllowanceList {
         }
     }
 
+    /** Returns 0 if the words do not start with an amount. */
+    private long takeAmount(Deque<String> words, String place) {
+        String amount = Objects.requireNonNullElse(words.poll(), "");
+        if (!words.isEmpty() && WrittenAmount.isUnit(words.element())) {
+            amount += words.remove();
+        }
+        if (BASE_UNITS.matcher(amount).matches()) {
+            return Long.parseLong(amount);
+        }
+        return WITH_UNIT.matcher(amount).matches()
+                ? WrittenAmount.parse(amount, place).on(chain, place)
+                : 0;
+    }
+
     private void add(String place, String line) {
-        Matcher word = WORD.matcher(line);
-        while (word.find() && !word.group().startsWith("#")) {
-            String written = word.group();
-            if (!word.find() || !AMOUNT.matcher(word.group()).matches()) {
+        Deque<String> words = WORD.matcher(line)
+                .results()
+                .map(MatchResult::group)
+                .takeWhile(word -> !word.startsWith("#"))
+                .collect(Collectors.toCollection(ArrayDeque::new));
+        while (!words.isEmpty()) {
+            String written = words.remove();
+            long amount = takeAmount(words, place);
+            if (amount <= 0) {
                 throw new ConfigurationException(
                         place,
                         "'" + RepeatLog.clean(line) + "' is not an address with a whole amount above zero",
                         FORM);
             }
             Address address = Address.ofSetting(place, written, chain);
-            if (byScript.put(Hex.encode(address.script()), Map.entry(address, Long.parseLong(word.group()))) != null) {
+            if (byScript.put(Hex.encode(address.script()), Map.entry(address, amount)) != null) {
                 throw new ConfigurationException(place, "repeats " + address, "Write the sum of its amounts once");
             }
         }

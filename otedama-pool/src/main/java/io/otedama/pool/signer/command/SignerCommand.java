@@ -35,7 +35,7 @@ abstract class SignerCommand extends PoolCommand {
                         settings.passphrase(),
                         chain,
                         settings.data(),
-                        settings.dailyLimit(),
+                        settings.dailyLimitOn(chain),
                         settings.incomeOn(chain)));
         return ExitCode.OK;
     }

@@ -248,7 +248,7 @@ class AccountCommandsIT {
             {"set alice --fee 2", "'2' is not a percentage"},
             {"set alice --fee 2.555%", "at most two decimals"},
             {"set alice --fee 101%", "--fee: is more than 100%"},
-            {"set alice --threshold 0.5", "One coin is 100000000 base units"},
+            {"set alice --threshold 0.5", "Write coins with their ticker"},
             {"set alice --threshold 0", "--threshold: is 0"},
             {"set alice --schedule hourly", "'hourly' is not a schedule"},
             {"set alice --held maybe", "'maybe' is not a boolean"},

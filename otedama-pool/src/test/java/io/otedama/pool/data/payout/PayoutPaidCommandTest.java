@@ -142,7 +142,7 @@ class PayoutPaidCommandTest {
                         .err())
                 .contains("at most 8 decimals");
         assertThat(run("payout", "plan", "--thresholds", ALICE + "=0.1").err())
-                .contains("One coin is 100000000 base units");
+                .contains("Write coins with their ticker");
     }
 
     /** Uses the formats in which editors, spreadsheets and Windows save lists. */

@@ -1,0 +1,133 @@
+package io.otedama.pool.input;
+
+import io.otedama.chain.CoinUnit;
+import io.otedama.chain.Network;
+import io.otedama.error.ConfigProblem;
+import io.otedama.error.ConfigurationException;
+import io.otedama.gateway.csv.WrittenValue;
+import java.math.BigDecimal;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import picocli.CommandLine.ITypeConverter;
+import picocli.CommandLine.TypeConversionException;
+
+/**
+ * An amount in a setting or an option: {@code 0.5 BTC}, {@code 5000 sat}, or base units without a unit. It keeps its unit,
+ * because the pool's chain is known only once a node has responded or the journal is open.
+ *
+ * @param unit as written; empty for base units
+ */
+public record WrittenAmount(BigDecimal number, String unit) {
+    /** Ends the help text of an option. */
+    public static final String HELP = " Write it like 0.5 BTC, or in base units.";
+
+    private static final String REMEDY =
+            "Write coins with their ticker, such as 0.5 BTC, or base units in digits alone";
+    private static final Pattern SATOSHIS = Pattern.compile("(?i)sat(oshi)?s?");
+
+    /** @throws ConfigurationException under {@code key} */
+    public static WrittenAmount parse(String text, String key) {
+        try {
+            return parse(text);
+        } catch (ConfigurationException e) {
+            throw Problems.renamed(e, unused -> key);
+        }
+    }
+
+    private static WrittenAmount parse(String text) {
+        Long baseUnits = WrittenNumber.parseInteger(text);
+        if (baseUnits != null) {
+            return new WrittenAmount(BigDecimal.valueOf(baseUnits), "");
+        }
+        WrittenValue value = WrittenValue.parse(text, false, "0.5 BTC");
+        WrittenAmount amount = new WrittenAmount(value.number(), value.unit());
+        // In many countries, 5.000 sat means five thousand.
+        if (!amount.hasUnit() || (amount.isInSatoshis() && value.number().scale() > 0)) {
+            throw WrittenValue.invalid(text, "is not a whole number", REMEDY);
+        }
+        return amount;
+    }
+
+    /** Returns whether a word names satoshis or a known coin. */
+    public static boolean isUnit(String word) {
+        return new WrittenAmount(BigDecimal.ZERO, word).knownChain().isPresent();
+    }
+
+    public boolean hasUnit() {
+        return !unit.isEmpty();
+    }
+
+    /**
+     * Returns the base units on a chain.
+     *
+     * @throws ConfigurationException under {@code key}, if this is no amount of that chain's coin
+     */
+    public long on(Network chain, String key) {
+        String ticker = chain.rules().ticker();
+        if (!fits(chain)) {
+            throw new ConfigurationException(
+                    key, "'" + this + "' is not an amount of " + ticker, "Write it in " + ticker);
+        }
+        CoinUnit coin = CoinUnit.of(chain);
+        boolean isInCoins = hasUnit() && !isInSatoshis();
+        if (isInCoins && coin.decimals() != chain.rules().decimals()) {
+            throw new ConfigurationException(
+                    key,
+                    "'" + this + "' is ambiguous, because the node and the pool show " + ticker
+                            + " with different decimals",
+                    "Write base units in digits alone");
+        }
+        try {
+            return isInCoins ? coin.toBaseUnits(number) : number.longValueExact();
+        } catch (ArithmeticException e) {
+            throw new ConfigurationException(
+                    key,
+                    "'" + this + "' is too large or has too many decimals",
+                    "Check the amount, and write " + ticker + " with at most " + coin.decimals() + " decimals");
+        }
+    }
+
+    /**
+     * Returns the base units of whichever coin the unit names. Call {@link #on} too, once the chain is known.
+     *
+     * @throws ConfigurationException under {@code key}, if this is no amount of a known coin
+     */
+    public long onAnyChain(String key) {
+        Network chain = knownChain()
+                .orElseThrow(() -> new ConfigurationException(key, "'" + this + "' has an unknown unit", REMEDY));
+        return on(chain, key);
+    }
+
+    private Optional<Network> knownChain() {
+        return Network.known().stream().filter(this::fits).findFirst();
+    }
+
+    private boolean fits(Network chain) {
+        if (isInSatoshis()) {
+            return CoinUnit.of(chain).equals(CoinUnit.BITCOIN);
+        }
+        return !hasUnit() || unit.equalsIgnoreCase(chain.rules().ticker());
+    }
+
+    private boolean isInSatoshis() {
+        return SATOSHIS.matcher(unit).matches();
+    }
+
+    @Override
+    public String toString() {
+        return (number.toPlainString() + " " + unit).strip();
+    }
+
+    /** Reads an option. */
+    public static final class Converter implements ITypeConverter<WrittenAmount> {
+        @Override
+        public WrittenAmount convert(String text) {
+            try {
+                return parse(text);
+            } catch (ConfigurationException e) {
+                ConfigProblem problem = e.problems().get(0);
+                throw new TypeConversionException(problem.problem() + ". " + problem.remedy());
+            }
+        }
+    }
+}
