@@ -239,6 +239,15 @@ class AccountCommandsIT {
     }
 
     @Test
+    void accountThatIsNamedLikeACoinIsNotTakenForAUnit() throws IOException {
+        lines("create --threshold 54321 dash");
+        assertThat(json("show dash").toString()).contains(":54321");
+
+        lines("set --threshold 2 BTC dash");
+        assertThat(json("show dash").toString()).contains(":200000000");
+    }
+
+    @Test
     void badInputNamesItsOptionAndChangesNothing() throws IOException {
         json("create alice");
 

@@ -126,8 +126,19 @@ class PayoutPaidCommandTest {
         assertThat(balance(BOB)).isEqualTo("119000000 30000000");
     }
 
+    @Test
+    void amountsMayHaveTheirTicker() throws Exception {
+        assertThat(run("payout", "paid", TRANSACTION, ALICE + "=0.9", "LTC").exitCode())
+                .isEqualTo(ExitCode.CONFIGURATION);
+
+        run("payout", "paid", TRANSACTION, ALICE + "=0.9", "BTC", BOB + "=0.3btc", "--deducted-fee", "0.04", "BTC");
+
+        assertThat(balance(ALICE)).isEqualTo("57000000 90000000");
+        assertThat(balance(BOB)).isEqualTo("119000000 30000000");
+    }
+
     @ParameterizedTest
-    @ValueSource(strings = {"-1", "much", "", "0.000000001", "2000"})
+    @ValueSource(strings = {"-1", "much", "0.01 LTC", "", "0.000000001", "2000"})
     void invalidDeductedFeeRecordsNothing(String fee) throws Exception {
         CommandRun paid = run("payout", "paid", TRANSACTION, ALICE + "=0.9", "--deducted-fee=" + fee);
 
