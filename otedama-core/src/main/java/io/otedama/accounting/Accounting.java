@@ -465,6 +465,11 @@ public final class Accounting implements AutoCloseable {
         return state.rules.supportsHosting();
     }
 
+    /** Returns whether every reader of the journal supports the records of BOOT format 14. */
+    public boolean tracksRoutine() {
+        return state.rules.tracksRoutine();
+    }
+
     public ImportedBalances importedBalances() {
         return state.importedBalances;
     }

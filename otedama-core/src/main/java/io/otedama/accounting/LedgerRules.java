@@ -39,6 +39,8 @@ import io.otedama.spi.BootRecord;
  *       restore, and a reconciliation sheet can be approved.
  *   <li>Version 14 starts with BOOT format 12. Accounts can have an owner's link and an opening balance.
  *   <li>Version 15 starts with BOOT format 13. A CONFIG record can pass a plug-in's state on to the new settings.
+ *   <li>Version 16 starts with BOOT format 14. An earnings account follows its upstream to a new address, and the payout
+ *       schemes learn of the blocks that a restore has lost.
  * </ul>
  */
 final class LedgerRules {
@@ -56,7 +58,8 @@ final class LedgerRules {
     static final int RECONCILIATION = 13;
     static final int HOSTING = 14;
     static final int HANDOVERS = 15;
-    static final int NEWEST = HANDOVERS;
+    static final int ROUTINE = 16;
+    static final int NEWEST = ROUTINE;
 
     private int version = OLDEST;
 
@@ -71,7 +74,9 @@ final class LedgerRules {
                     + " on, the journal uses the accounting rules of a newer version of Otedama. Run that"
                     + " version or a later one");
         }
-        if (boot.supportsHandovers()) {
+        if (boot.tracksRoutine()) {
+            upgradeTo(ROUTINE);
+        } else if (boot.supportsHandovers()) {
             upgradeTo(HANDOVERS);
         } else if (boot.supportsHosting()) {
             upgradeTo(HOSTING);
@@ -153,6 +158,10 @@ final class LedgerRules {
 
     boolean supportsHandovers() {
         return version >= HANDOVERS;
+    }
+
+    boolean tracksRoutine() {
+        return version >= ROUTINE;
     }
 
     boolean supportsRegions() {

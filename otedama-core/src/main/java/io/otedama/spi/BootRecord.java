@@ -44,6 +44,7 @@ public final class BootRecord extends RecordView {
     private static final byte FORMAT_RECONCILIATION = 11;
     private static final byte FORMAT_HOSTING = 12;
     private static final byte FORMAT_HANDOVERS = 13;
+    private static final byte FORMAT_ROUTINE = 14;
 
     /**
      * Format 3.
@@ -63,7 +64,7 @@ public final class BootRecord extends RecordView {
 
     /** Returns the newest format that this version writes and reads. */
     public static int newestFormat() {
-        return FORMAT_HANDOVERS;
+        return FORMAT_ROUTINE;
     }
 
     public BootRecord encode(ByteBuffer bytes, long epochMillis, long bootNumber, Hash256 genesis, String poolName) {
@@ -167,6 +168,12 @@ public final class BootRecord extends RecordView {
     @Internal
     public boolean supportsHandovers() {
         return format() >= FORMAT_HANDOVERS;
+    }
+
+    /** Returns whether the records of an operator's routine may follow, such as an upstream's change of address. */
+    @Internal
+    public boolean tracksRoutine() {
+        return format() >= FORMAT_ROUTINE;
     }
 
     public long bootNumber() {
