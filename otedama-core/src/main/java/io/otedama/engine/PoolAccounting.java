@@ -264,6 +264,7 @@ final class PoolAccounting {
     long open() {
         BooksStart start = new BooksStart(settings.journal, ledgerStore);
         long from = start.restore(accounting, settings.config.name(), chain);
+        start.checkDigest();
         long startedFrom = accounting.lastSequence();
         if (snapshots != null || settings.mainPool != null) {
             settings.journal.retain(settings.journal.firstSequence()); // until the next verified snapshot

@@ -99,6 +99,20 @@ public final class BooksStart {
         return Optional.empty();
     }
 
+    /**
+     * Verifies that the snapshot that {@link #restore} used, if any, was made from this journal.
+     *
+     * @throws JournalException if it was not
+     */
+    @Internal
+    public void checkDigest() {
+        if (begin.isPresent() && !new SnapshotOrigin(journal, snapshots).isProven(begin.get())) {
+            throw new JournalException(
+                    "the snapshot of record " + begin.get().sequence() + " in " + store
+                            + " does not match this journal, and may have another pool's balances: give this pool its own ledger store");
+        }
+    }
+
     /** Returns the snapshot that {@link #restore} used, if any. */
     public Optional<LedgerSnapshot> begin() {
         return begin;
