@@ -81,6 +81,7 @@ public final class Accounting implements AutoCloseable {
 
     private final CreditedShare credited;
     private final RemoteCredits remoteCredits;
+    private final boolean isPrimaryCoin;
 
     /** Creates an empty ledger. The journal is re-read to find the shares that leave a payout window. */
     public Accounting(JournalSource journal) {
@@ -91,6 +92,7 @@ public final class Accounting implements AutoCloseable {
         state = new LedgerState(journal, postings);
         credited = new CreditedShare(state.workers::name);
         remoteCredits = new RemoteCredits(state);
+        isPrimaryCoin = journal.isPoolPaid();
     }
 
     /**
@@ -363,6 +365,9 @@ public final class Accounting implements AutoCloseable {
         int account = state.workers.account(worker);
         state.schemes.rewards().load(credited, share, account);
         state.credits.credit(worker, credited.workHi(), credited.workLo());
+        if (isPrimaryCoin && state.rules.tracksRoutine()) {
+            state.registry.onShare(share, account);
+        }
         if (share.isUpstream()) {
             state.earnings.onShare(share, account);
             return;

@@ -11,6 +11,7 @@ import static io.otedama.accounting.LedgerRules.RECONCILIATION;
 import static io.otedama.accounting.LedgerRules.REGIONS;
 import static io.otedama.accounting.LedgerRules.RESTORES;
 import static io.otedama.accounting.LedgerRules.REVERSALS;
+import static io.otedama.accounting.LedgerRules.ROUTINE;
 
 import io.otedama.chain.Hash256;
 import io.otedama.ledger.AccountTable;
@@ -128,7 +129,9 @@ final class LedgerState {
                         new Section(RECONCILIATION, reconciliations::write, reconciliations::read),
                         new Section(HOSTING, customers::writeLastRecords, customers::readLastRecords),
                         new Section(HOSTING, registry.workerMarks()::write, registry.workerMarks()::read),
-                        new Section(HOSTING, importedBalances::write, importedBalances::read))
+                        new Section(HOSTING, importedBalances::write, importedBalances::read),
+                        new Section(ROUTINE, registry.workerGaps()::write, registry.workerGaps()::read),
+                        new Section(ROUTINE, registry.accountGaps()::write, registry.accountGaps()::read))
                 .filter(section -> section.since <= format);
     }
 

@@ -199,7 +199,7 @@ final class EngineAssembly {
         awaitFirstJob();
         submission.resume();
         role.start(accounting, outcomes, coinbases);
-        attacks.start();
+        attacks.start(primary.gate());
         Fleet fleet = watchWorkers(accounting);
         ports.open(settings.frontEnds);
         submission.warmUp();

@@ -6,6 +6,7 @@ import io.otedama.spi.DifficultyPinRecord;
 import io.otedama.spi.FundsRecord;
 import io.otedama.spi.PaymentNoteRecord;
 import io.otedama.spi.RecordView;
+import io.otedama.spi.ShareRecord;
 import io.otedama.spi.WorkerMarkRecord;
 
 /** The journaled state that is not money. It has no access to balances. Not thread-safe, except for the credentials. */
@@ -16,6 +17,8 @@ public final class Registry {
     private final BanDecisions banDecisions = new BanDecisions();
     private final CredentialBook credentials = new CredentialBook();
     private final BackupStatus backupStatus = new BackupStatus();
+    private final BlockGaps workerGaps = new BlockGaps();
+    private final BlockGaps accountGaps = new BlockGaps();
 
     public BestShareBook bestShares() {
         return bestShares;
@@ -39,6 +42,22 @@ public final class Registry {
 
     public BackupStatus backupStatus() {
         return backupStatus;
+    }
+
+    public BlockGaps workerGaps() {
+        return workerGaps;
+    }
+
+    public BlockGaps accountGaps() {
+        return accountGaps;
+    }
+
+    public void onShare(ShareRecord share, int account) {
+        if (!share.isRemote()) { // Its regional server watches a remote worker.
+            long probability = BlockGaps.probability(share.workHi(), share.workLo(), share.bits());
+            workerGaps.add(share.workerId(), probability, share.meetsNetworkTarget());
+            accountGaps.add(account, probability, share.meetsNetworkTarget());
+        }
     }
 
     /** @param bootNumber that of the latest start before this record */

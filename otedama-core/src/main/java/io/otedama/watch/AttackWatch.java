@@ -1,32 +1,44 @@
 package io.otedama.watch;
 
+import io.otedama.accounting.Accounting;
 import io.otedama.error.ErrorHandler;
+import io.otedama.error.PoolException;
 import io.otedama.event.EventBus;
 import io.otedama.event.PoolEvent;
 import io.otedama.internal.Threads;
+import io.otedama.pipeline.BooksGate;
+import io.otedama.registry.BlockGaps;
+import io.otedama.registry.Registry;
 import io.otedama.security.detect.AlarmKind;
 import io.otedama.security.detect.AlarmLog;
 import io.otedama.security.detect.AttackDetectors;
+import io.otedama.security.detect.BlockHistory;
 import io.otedama.security.detect.DetectionConfig;
+import io.otedama.security.detect.WorkerSample;
 import io.otedama.session.LoginObserver;
+import io.otedama.session.Worker;
 import io.otedama.session.WorkerTable;
 import io.otedama.spi.MetricsSink;
 import io.otedama.spi.MetricsSink.Counter;
 import io.otedama.spi.PoolClock;
 import io.otedama.spi.PoolControl.Alarm;
+import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.EnumMap;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Runs attack detection on its own thread. Every few seconds it samples the {@link WatchedWorkers}, and reports each
  * finding in the alarm log, as an event and in a counter. It adds no work to the share path.
  *
- * <p>Expected and found blocks survive a restart, as far back as the journal is replayed; the block withholding test
- * receives only their totals, so it does not repeat the resets to zero that it made along the way. The other detectors'
+ * <p>The withholding tests continue from the ledger's {@link BlockGaps} after a restart, or a worker's absence. The other detectors'
  * windows refill within minutes, and hashrate history within hours. The alarm log is lost.
  */
 public final class AttackWatch implements LoginObserver, AutoCloseable {
@@ -67,11 +79,14 @@ public final class AttackWatch implements LoginObserver, AutoCloseable {
      * Starts sampling, if detection is enabled. Call after the journal has been replayed and before the first miner
      * connects.
      */
-    public void start() {
+    public void start(BooksGate ledger) {
         if (config.isOn()) {
+            if (ledger.ask(Accounting::tracksRoutine)) {
+                watchedWorkers.excludeReplayedBlocks();
+            }
             workers.observeLogins(this);
             var unused = scheduler.scheduleWithFixedDelay(
-                    () -> errors.guard("attack detection", this::runDetectors),
+                    () -> errors.guard("attack detection", () -> runDetectors(ledger)),
                     0,
                     config.sampleMs(),
                     TimeUnit.MILLISECONDS);
@@ -88,9 +103,44 @@ public final class AttackWatch implements LoginObserver, AutoCloseable {
         detectors.logins().onMined(address, account, clock.epochMillis());
     }
 
-    private void runDetectors() {
+    private void runDetectors(BooksGate ledger) {
         long now = clock.epochMillis();
-        detectors.sample(now, watchedWorkers.samples(now), this::raise);
+        List<WorkerSample> samples = new ArrayList<>();
+        watchedWorkers.samples(now).forEachRemaining(samples::add);
+        List<Worker> newWorkers = samples.stream()
+                .map(WorkerSample::name)
+                .filter(detectors::needsHistory)
+                .flatMap(name -> Stream.ofNullable(workers.find(name)))
+                .toList();
+        BlockHistory history;
+        try {
+            history = newWorkers.isEmpty() ? BlockHistory.NONE : ledger.ask(state -> historyOf(newWorkers, state));
+        } catch (PoolException e) {
+            return; // Health reports a stalled ledger. The samples are totals, so the next round makes up for this one.
+        }
+        detectors.sample(now, samples.iterator(), history, this::raise);
+    }
+
+    private static BlockHistory historyOf(List<Worker> workers, Accounting state) {
+        Registry registry = state.registry();
+        Map<String, double[]> byWorker = new HashMap<>();
+        Map<String, double[]> byAccount = new HashMap<>();
+        for (Worker worker : workers) {
+            byWorker.computeIfAbsent(
+                    worker.name(), name -> inBlocks(registry.workerGaps().of(worker.id())));
+            byAccount.computeIfAbsent(
+                    worker.account(),
+                    name -> inBlocks(registry.accountGaps().of(state.accounts().find(name))));
+        }
+        return new BlockHistory(byWorker, byAccount);
+    }
+
+    private static double @Nullable [] inBlocks(long[] gaps) {
+        return gaps.length == 0
+                ? null
+                : Arrays.stream(gaps)
+                        .mapToDouble(gap -> (double) gap / BlockGaps.ONE_BLOCK)
+                        .toArray();
     }
 
     /** Raises an alarm on behalf of another component. Thread-safe. */

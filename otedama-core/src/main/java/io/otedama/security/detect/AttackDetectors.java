@@ -56,6 +56,18 @@ public final class AttackDetectors {
      * @param alarms receives the alarms raised
      */
     public void sample(long nowMillis, Iterator<WorkerSample> samples, Consumer<Alarm> alarms) {
+        sample(nowMillis, samples, BlockHistory.NONE, alarms);
+    }
+
+    /** Returns whether a sample of this worker would begin its watch. */
+    @Internal
+    public boolean needsHistory(String worker) {
+        return workers.size() < config.maxWorkers() && !workers.containsKey(worker);
+    }
+
+    /** Runs one round, in which the withholding tests of new workers and accounts continue their history. */
+    @Internal
+    public void sample(long nowMillis, Iterator<WorkerSample> samples, BlockHistory history, Consumer<Alarm> alarms) {
         round++;
         List<WorkerWatch> sampled = new ArrayList<>();
         while (samples.hasNext()) {
@@ -70,10 +82,10 @@ public final class AttackDetectors {
         computePoolTotals(sampled);
         for (WorkerWatch watch : sampled) {
             checkShares(watch, nowMillis, alarms);
-            checkBlocks(watch, nowMillis, alarms);
+            checkBlocks(watch, history, nowMillis, alarms);
         }
         accounts.entrySet().removeIf(e -> e.getValue().round != round);
-        accounts.forEach((name, account) -> account.checkWithholding(name, nowMillis, alarms));
+        accounts.forEach((name, account) -> account.checkWithholding(name, history, nowMillis, alarms));
         for (LoginEnumeration.Suspect suspect : logins.suspects(nowMillis)) {
             alarms.accept(alarm(
                     nowMillis,
@@ -143,10 +155,11 @@ public final class AttackDetectors {
         }
     }
 
-    private void checkBlocks(WorkerWatch watch, long nowMillis, Consumer<Alarm> alarms) {
+    private void checkBlocks(WorkerWatch watch, BlockHistory history, long nowMillis, Consumer<Alarm> alarms) {
         double expected = watch.newExpected;
         long blocks = watch.newBlocks;
-        checkWithholding(watch.withholding, expected, blocks, watch.last.name, nowMillis, alarms);
+        double[] gaps = watch.firstRound == round ? history.workers().get(watch.last.name) : null;
+        checkWithholding(watch.withholding, gaps, expected, blocks, watch.last.name, nowMillis, alarms);
         AccountWatch account = accounts.computeIfAbsent(
                 watch.last.account, name -> new AccountWatch(config.newWithholdingTest(), round));
         account.round = round;
@@ -158,9 +171,16 @@ public final class AttackDetectors {
         }
     }
 
+    /** @param gaps the history of a new test, which replaces the totals */
     private static void checkWithholding(
-            WithholdingTest test, double expected, long blocks, String subject, long now, Consumer<Alarm> alarms) {
-        int alternative = test.observe(expected, blocks);
+            WithholdingTest test,
+            double @Nullable [] gaps,
+            double expected,
+            long blocks,
+            String subject,
+            long now,
+            Consumer<Alarm> alarms) {
+        int alternative = gaps == null ? test.observe(expected, blocks) : test.recall(gaps);
         if (alternative != WithholdingTest.NONE) {
             alarms.accept(alarm(
                     now,
@@ -199,8 +219,9 @@ public final class AttackDetectors {
             this.firstRound = firstRound;
         }
 
-        void checkWithholding(String name, long nowMillis, Consumer<Alarm> alarms) {
-            AttackDetectors.checkWithholding(test, expected, blocks, name, nowMillis, alarms);
+        void checkWithholding(String name, BlockHistory history, long nowMillis, Consumer<Alarm> alarms) {
+            double[] gaps = firstRound == round ? history.accounts().get(name) : null;
+            AttackDetectors.checkWithholding(test, gaps, expected, blocks, name, nowMillis, alarms);
             expected = 0;
             blocks = 0;
         }

@@ -95,6 +95,15 @@ public final class WithholdingTest {
         return triggered;
     }
 
+    /** Observes the gaps of a {@link BlockHistory}. Only the last can raise an alarm, because the others have had theirs. */
+    int recall(double[] gaps) {
+        for (int i = 0; i < gaps.length - 1; i++) {
+            observe(gaps[i], 0);
+            observe(0, 1);
+        }
+        return observe(gaps[gaps.length - 1], 0);
+    }
+
     /** Returns the withheld fraction that an alternative hypothesis assumes. */
     public double withheld(int alternative) {
         return withheld[alternative];
