@@ -45,6 +45,7 @@ import io.otedama.spi.ShareRecord;
 import io.otedama.spi.SnapshotRecord;
 import io.otedama.spi.SplitRecord;
 import io.otedama.spi.TransferRecord;
+import io.otedama.spi.WalletSendRecord;
 import io.otedama.spi.WeighingRecord;
 import io.otedama.spi.WithdrawalRecord;
 import io.otedama.spi.WriteOffRecord;
@@ -154,7 +155,8 @@ public final class Accounting implements AutoCloseable {
             case PAYMENT_STATUS -> state.decisions.apply(PaymentStatusRecord.of(record));
             case CONFIG -> applyConfig(ConfigRecord.of(record));
             case CORRECTION -> applyCorrection(CorrectionRecord.of(record));
-            case WITHDRAWAL -> state.decisions.apply(WithdrawalRecord.of(record));
+            case WITHDRAWAL -> applyWithdrawal(WithdrawalRecord.of(record));
+            case WALLET_SEND -> state.outsideSends.onRecord(WalletSendRecord.of(record));
             case REVERSAL -> applyReversal(ReversalRecord.of(record));
             case JOIN -> state.decisions.apply(JoinRecord.of(record));
             case TRANSFER -> state.decisions.apply(TransferRecord.of(record));
@@ -207,6 +209,7 @@ public final class Accounting implements AutoCloseable {
         if (boot.tracksFunds()) {
             state.origin.onBoot(boot, state.bootNumber);
         }
+        state.outsideSends.onBoot(boot);
         state.bootNumber = boot.bootNumber();
         state.poolName = boot.poolName();
         state.genesis = boot.genesis();
@@ -231,6 +234,13 @@ public final class Accounting implements AutoCloseable {
         }
         state.decisions.apply(correction);
         state.earnings.onMovedOut(unassigned - state.earnings.unassigned());
+    }
+
+    private void applyWithdrawal(WithdrawalRecord withdrawal) {
+        state.decisions.apply(withdrawal);
+        if (!isRefused(withdrawal.sequence())) {
+            state.outsideSends.onWithdrawal(withdrawal);
+        }
     }
 
     private void applyFunds(FundsRecord record) {
@@ -473,6 +483,10 @@ public final class Accounting implements AutoCloseable {
     /** Returns whether every reader of the journal supports the records of BOOT format 14. */
     public boolean tracksRoutine() {
         return state.rules.tracksRoutine();
+    }
+
+    public OutsideSendBook outsideSends() {
+        return state.outsideSends;
     }
 
     public ImportedBalances importedBalances() {

@@ -40,7 +40,7 @@ import io.otedama.spi.BootRecord;
  *   <li>Version 14 starts with BOOT format 12. Accounts can have an owner's link and an opening balance.
  *   <li>Version 15 starts with BOOT format 13. A CONFIG record can pass a plug-in's state on to the new settings.
  *   <li>Version 16 starts with BOOT format 14. An earnings account follows its upstream to a new address, and the payout
- *       schemes learn of the blocks that a restore has lost.
+ *       schemes learn of the blocks that a restore has lost. The state keeps the wallet's transfers and outflows.
  * </ul>
  */
 final class LedgerRules {

@@ -44,6 +44,7 @@ final class LedgerState {
     final RecoveredRewards recovered = new RecoveredRewards(this);
     final Reconciliations reconciliations = new Reconciliations(this);
     final ImportedBalances importedBalances = new ImportedBalances(this);
+    final OutsideSendBook outsideSends = new OutsideSendBook(this);
     final LedgerRules rules = new LedgerRules();
     final RegionBook regions = new RegionBook(rules::tracksFunds);
     final BlockBook blocks = new BlockBook(rules::keepsHistory, rules::tracksFunds);
@@ -130,6 +131,7 @@ final class LedgerState {
                         new Section(HOSTING, customers::writeLastRecords, customers::readLastRecords),
                         new Section(HOSTING, registry.workerMarks()::write, registry.workerMarks()::read),
                         new Section(HOSTING, importedBalances::write, importedBalances::read),
+                        new Section(ROUTINE, outsideSends::write, outsideSends::read),
                         new Section(ROUTINE, registry.workerGaps()::write, registry.workerGaps()::read),
                         new Section(ROUTINE, registry.accountGaps()::write, registry.accountGaps()::read))
                 .filter(section -> section.since <= format);

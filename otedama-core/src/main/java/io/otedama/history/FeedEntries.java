@@ -163,7 +163,7 @@ public final class FeedEntries implements PostingListener {
             case JOIN -> Kind.ACCOUNT_MERGE;
             case TRANSFER -> Kind.TRANSFER;
             case SETTLEMENT -> Kind.SETTLEMENT;
-            case CORRECTION, RECONCILIATION, OPENING_BALANCES, NONE -> Kind.CORRECTION;
+            case CORRECTION, RECONCILIATION, OPENING_BALANCES, WALLET_SEND, NONE -> Kind.CORRECTION;
         };
     }
 

@@ -11,6 +11,7 @@ import io.otedama.spi.ReceiptRecord;
 import io.otedama.spi.RecordView;
 import io.otedama.spi.ReversalRecord;
 import io.otedama.spi.WalletReceipt;
+import io.otedama.spi.WalletSendRecord;
 import io.otedama.spi.WithdrawalRecord;
 import java.util.Objects;
 
@@ -59,6 +60,8 @@ record RecordSubject(String reference, long number, String reason) {
             case JOIN -> ofReason(JoinRecord.of(record).reason());
             // A statement describes a correction that has a reference as an offset.
             case FUNDS -> ofReason(FundsRecord.of(record).reason());
+            case WALLET_SEND ->
+                ofReason("fee of transaction " + WalletSendRecord.of(record).txid());
             case RECONCILIATION -> ofReason("reconciliation after a restore");
             case OPENING_BALANCES -> ofReason("imported opening balance");
             case PAYMENT_INTENT, CONFIG, WEIGHING, EARNINGS, OVERPAYMENT, WRITE_OFF, TRANSFER, SETTLEMENT, NONE -> NONE;

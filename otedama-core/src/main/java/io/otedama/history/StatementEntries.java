@@ -123,7 +123,7 @@ public final class StatementEntries implements PostingListener {
                     case SETTLEMENT -> Map.of(EntryKind.SETTLEMENT, change.unpaid);
                     case CORRECTION ->
                         Map.of(isReturn(record) ? EntryKind.TRANSFER_RETURNED : EntryKind.CORRECTION, change.unpaid);
-                    case RECONCILIATION -> Map.of(EntryKind.CORRECTION, change.unpaid);
+                    case RECONCILIATION, WALLET_SEND -> Map.of(EntryKind.CORRECTION, change.unpaid);
                     case OPENING_BALANCES -> Map.of(EntryKind.IMPORTED_BALANCE, change.unpaid);
                     // These have no kind of their own in a statement.
                     case PAYMENT_INTENT, JOIN, WEIGHING, EARNINGS, OVERPAYMENT, WRITE_OFF, NONE ->

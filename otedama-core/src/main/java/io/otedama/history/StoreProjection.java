@@ -152,6 +152,7 @@ public final class StoreProjection {
                     FUNDS,
                     RECONCILIATION,
                     OPENING_BALANCES,
+                    WALLET_SEND,
                     NONE -> accounting.apply(record);
         }
         rounds.apply(record);

@@ -41,7 +41,8 @@ public enum RecordType {
     CREDENTIAL(35, Coins.ONE, Money.NONE),
     RECONCILIATION(36, Coins.ONE, Money.RECONCILIATION),
     OPENING_BALANCES(37, Coins.ONE, Money.OPENING_BALANCES),
-    WORKER_MARK(38, Coins.ONE, Money.NONE);
+    WORKER_MARK(38, Coins.ONE, Money.NONE),
+    WALLET_SEND(39, Coins.ONE, Money.WALLET_SEND);
 
     /** The coins whose ledgers apply a record. */
     public enum Coins {
@@ -76,7 +77,8 @@ public enum RecordType {
         SETTLEMENT,
         FUNDS,
         RECONCILIATION,
-        OPENING_BALANCES
+        OPENING_BALANCES,
+        WALLET_SEND
     }
 
     private static final RecordType[] BY_CODE = new RecordType[values()[values().length - 1].code + 1];

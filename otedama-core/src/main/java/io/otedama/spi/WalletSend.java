@@ -8,7 +8,8 @@ import java.util.List;
  *
  * @param txid the transaction's id
  * @param epochMillis when the wallet first saw it
- * @param outputs the outputs that do not belong to the wallet
+ * @param outputs the outputs that do not belong to the wallet. The pool disregards any others that {@link
+ *     Wallet#recognisesAddress} reveals
  * @param height its block's height, or {@link #WAITS} or {@link #UNTOLD}
  * @param payeesUnknown whether the wallet knows only that it paid somebody, as on a chain that hides recipients. If the
  *     journal has no record of such a transaction, payouts are suspended until the operator decides

@@ -202,7 +202,8 @@ public final class PaymentJournal {
             // These divide income by work, which needs a login.
             case BLOCK, WEIGHING, REVERSAL, EARNINGS, RECEIPT, ASSIGNMENT, WRITE_OFF -> List.of();
             // These pay balances out.
-            case PAYMENT_INTENT, PAYMENT_STATUS, OVERPAYMENT, WITHDRAWAL, TRANSFER, SETTLEMENT -> List.of();
+            case PAYMENT_INTENT, PAYMENT_STATUS, OVERPAYMENT, WITHDRAWAL, WALLET_SEND, TRANSFER, SETTLEMENT ->
+                List.of();
             // These have their own rules in firstPayableHeights.
             case RECONCILIATION, JOIN -> List.of();
         };

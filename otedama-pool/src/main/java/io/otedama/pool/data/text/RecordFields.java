@@ -41,6 +41,7 @@ import io.otedama.spi.SplitRecord;
 import io.otedama.spi.TargetRecord;
 import io.otedama.spi.TransferRecord;
 import io.otedama.spi.WalletReceipt;
+import io.otedama.spi.WalletSendRecord;
 import io.otedama.spi.WeighingRecord;
 import io.otedama.spi.WithdrawalRecord;
 import io.otedama.spi.WorkerMark;
@@ -89,6 +90,7 @@ public final class RecordFields {
             case CORRECTION -> correction(fields, view(new CorrectionRecord(), record));
             case REVERSAL -> reversal(fields, view(new ReversalRecord(), record));
             case WITHDRAWAL -> withdrawal(fields, view(new WithdrawalRecord(), record));
+            case WALLET_SEND -> walletSend(fields, WalletSendRecord.of(record));
             case EARNINGS -> earnings(fields, view(new EarningsRecord(), record));
             case RECEIPT -> receipt(fields, view(new ReceiptRecord(), record).receipt());
             case ASSIGNMENT -> assignment(fields, view(new AssignmentRecord(), record));
@@ -398,6 +400,15 @@ public final class RecordFields {
         if (!withdrawal.reference().isEmpty()) {
             fields.put("reference", withdrawal.reference());
         }
+    }
+
+    private static void walletSend(Map<String, Object> fields, WalletSendRecord send) {
+        fields.put("kind", send.kind().name());
+        fields.put("txid", send.txid().toString());
+        fields.put("amount", send.amount());
+        fields.put("fee", send.fee());
+        fields.put("sentMillis", send.sentMillis());
+        fields.put("booking", send.booking());
     }
 
     private static void funds(Map<String, Object> fields, FundsRecord funds) {
