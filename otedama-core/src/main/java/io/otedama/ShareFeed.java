@@ -40,6 +40,7 @@ public final class ShareFeed implements AutoCloseable {
     private final JournalCursor cursor;
     private final Runnable awaitChanges;
     private Position position;
+    private boolean isUpstream;
 
     ShareFeed(JournalSource journal, @Nullable LedgerStore snapshots, Position position, Runnable awaitChanges) {
         this.awaitChanges = awaitChanges;
@@ -138,6 +139,7 @@ public final class ShareFeed implements AutoCloseable {
                 position = Position.of(record);
                 if (record.type() == RecordType.SHARE) {
                     share.wrap(record);
+                    isUpstream = share.isUpstream();
                     int worker = share.workerId();
                     return Optional.of(new Share(
                             record.sequence(),
@@ -155,6 +157,14 @@ public final class ShareFeed implements AutoCloseable {
             requireNoGap();
             throw e;
         }
+    }
+
+    /**
+     * Returns whether the last share that {@link #poll} returned was mined on an upstream pool's job. Such a share counts
+     * towards that pool's payments, and not towards this pool's blocks.
+     */
+    public boolean isUpstream() {
+        return isUpstream;
     }
 
     private void requireNoGap() {
@@ -204,7 +214,7 @@ public final class ShareFeed implements AutoCloseable {
     }
 
     /**
-     * A credited share.
+     * A credited share. {@link ShareFeed#isUpstream()} returns whether it was mined for an upstream pool.
      *
      * @param sequence its journal sequence
      * @param time the cluster leader's clock time, which is not monotonic

@@ -149,6 +149,31 @@ class ShareFeedTest {
     }
 
     @Test
+    void marksTheSharesOfUpstreamJobs() {
+        write(1);
+        journal.append(new ShareRecord()
+                .encode(
+                        bytes,
+                        startMillis,
+                        1,
+                        0,
+                        ShareRecord.upstreamFlags(0, false),
+                        new byte[32],
+                        ShareTarget.of(Difficulty.ONE, 1),
+                        0x1d00ffff));
+        write(1);
+
+        List<Boolean> marks = new ArrayList<>();
+        try (ShareFeed feed = ShareFeed.open(journal, null, ShareFeed.Position.behind(0))) {
+            while (feed.poll().isPresent()) {
+                marks.add(feed.isUpstream());
+            }
+        }
+
+        assertThat(marks).containsExactly(false, true, false);
+    }
+
+    @Test
     void followsJournalAcrossRestartAndReturnsOnlyAcknowledgedShares() {
         try (ShareFeed feed = feed(0)) {
             assertThat(feed.poll()).isEmpty();
