@@ -177,7 +177,7 @@ public final class CoinAccounting implements BlockStatusListener, AutoCloseable 
             startupRecords.addAll(mergeAddressSpellings(accounting, coin.chain(), now));
         }
         if (coin.wallet() == null) {
-            untrackedPayments = LedgerWarnings.untrackedPayments(accounting, clock);
+            untrackedPayments = LedgerWarnings.untrackedPayments(accounting, coin.manualPayments(), clock);
         }
         ConfigRecord terms = PayoutSchemeChange.record(accounting, coin.terms(), coin.chain(), now);
         PayoutSchemeChange.requireFormat(accounting, coin.terms(), terms, bootFormat);

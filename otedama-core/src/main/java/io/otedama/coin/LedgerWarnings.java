@@ -78,10 +78,13 @@ public final class LedgerWarnings {
 
     /**
      * Reports pending payments in a pool without a wallet. Nothing rebroadcasts them or detects their confirmation, and
-     * no coinbase pays their amounts in the meantime. The status is degraded once the oldest has waited longer than a
-     * payment should take.
+     * no coinbase pays their amounts in the meantime.
+     *
+     * @param paysManually whether the operator has declared that such payments are routine. They then degrade the status only
+     *     once the oldest has waited longer than a payment should take
      */
-    static Supplier<@Nullable ComponentHealth> untrackedPayments(Accounting accounting, PoolClock clock) {
+    static Supplier<@Nullable ComponentHealth> untrackedPayments(
+            Accounting accounting, boolean paysManually, PoolClock clock) {
         List<Payment> open = accounting.payments().open().stream()
                 .filter(payment -> !payment.isByHand())
                 .toList();
@@ -92,7 +95,7 @@ public final class LedgerWarnings {
         String detail = "pending payments that no wallet is tracking: " + open.size()
                 + ". They are not rebroadcast if a node drops them. Configure the wallet"
                 + " that made them until they are confirmed, or stop the pool and use " + PAYOUT_RUN.command();
-        return () -> clock.epochMillis() - sinceMillis > MEMPOOL_EXPIRY_MILLIS
+        return () -> !paysManually || clock.epochMillis() - sinceMillis > MEMPOOL_EXPIRY_MILLIS
                 ? ComponentHealth.degraded("payments", detail)
                         .dueTo(
                                 HealthCode.PAYMENTS_UNTRACKED,
