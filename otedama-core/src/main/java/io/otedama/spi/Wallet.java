@@ -198,6 +198,12 @@ public interface Wallet {
         return OptionalLong.empty();
     }
 
+    /** Returns this wallet's other transactions that spend an input of this one, such as its versions before a fee bump. */
+    @Internal
+    default List<Hash256> conflicts(Hash256 txid) {
+        return List.of();
+    }
+
     /**
      * Returns who built an outgoing transaction. The pool uses this to distinguish a payment that its journal has lost
      * from a withdrawal, even if nobody has marked the journal as restored.

@@ -590,6 +590,16 @@ public final class FakeWallet implements Wallet {
     }
 
     @Override
+    public synchronized List<Hash256> conflicts(Hash256 txid) {
+        List<TxOutPoint> inputs = find(txid).map(WalletTransaction::inputs).orElse(List.of());
+        return transactionsById.values().stream()
+                .filter(other ->
+                        !other.txid().equals(txid) && other.inputs().stream().anyMatch(inputs::contains))
+                .map(FakeTransaction::txid)
+                .toList();
+    }
+
+    @Override
     public synchronized OptionalLong amountSent(Hash256 txid) {
         return amountsSent.containsKey(txid) ? OptionalLong.of(amountsSent.get(txid)) : OptionalLong.empty();
     }

@@ -20,6 +20,7 @@ final class ReadOnlyWallet implements InvocationHandler {
             "amountSent",
             "checkCanSign",
             "coinbaseData",
+            "conflicts",
             "estimateFee",
             "find",
             "funds",

@@ -36,7 +36,7 @@ import java.util.Set;
  * @param transaction without its outputs; its fee is 0 if a manual booking has dealt with that
  * @param outputs what it paid outside the wallet, by canonical address
  * @param total what it sent outside the wallet, without the fee; may be empty if its payees are unknown
- * @param payeesBoreFee whether the pool's settings deduct the fee from the payees, and the pool may have built it
+ * @param payeesFee the part of the fee that was deducted from the payees
  * @param isWithdrawn whether the ledger has a withdrawal with its id as the reference
  */
 record LostSend(
@@ -46,7 +46,7 @@ record LostSend(
         Map<String, Long> outputs,
         OptionalLong total,
         Wallet.Origin origin,
-        boolean payeesBoreFee,
+        long payeesFee,
         boolean isWithdrawn) {
     /** Reads the wallet's history, oldest first. */
     static List<LostSend> read(AuditedCoin coin, WalletAccess access, Findings findings) {
@@ -101,8 +101,19 @@ record LostSend(
                 origin,
                 // A wallet that has forgotten the payees has also forgotten who built the transaction.
                 (origin != Wallet.Origin.OTHER || send.payeesUnknown())
-                        && coin.policy().feePayer() == FeePayer.OUTPUTS,
+                                && coin.policy().feePayer() == FeePayer.OUTPUTS
+                        ? feeBeforeBumps(wallet, send, fee)
+                        : 0,
                 coin.ledger().ask(accounting -> hasReference(accounting, send.txid())));
+    }
+
+    /** The pool pays for a fee bump, so the payees bore the fee of the cheapest version with the same amounts. */
+    private static long feeBeforeBumps(Wallet wallet, WalletSend send, long fee) {
+        return wallet.conflicts(send.txid()).stream()
+                .flatMap(other -> wallet.find(other).stream())
+                .filter(version -> !send.payeesUnknown() && version.outputs().containsAll(send.outputs()))
+                .mapToLong(WalletTransaction::fee)
+                .reduce(fee, Math::min);
     }
 
     private static OptionalLong totalOfUnknownPayees(WalletAccess access, WalletSend send) {
@@ -173,11 +184,6 @@ record LostSend(
                         + " and cancel it first.");
             }
         }
-    }
-
-    /** Returns the part of the fee that the payees bore. */
-    long payeesFee() {
-        return payeesBoreFee ? transaction.fee() : 0;
     }
 
     String format(long amount) {

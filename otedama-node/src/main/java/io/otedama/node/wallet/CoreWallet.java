@@ -227,6 +227,12 @@ public final class CoreWallet implements Wallet, AutoCloseable {
     }
 
     @Override
+    @Internal
+    public List<Hash256> conflicts(Hash256 txid) {
+        return execute(() -> history.conflicts(txid));
+    }
+
+    @Override
     public Origin origin(Hash256 txid) {
         return execute(() -> history.origin(txid));
     }

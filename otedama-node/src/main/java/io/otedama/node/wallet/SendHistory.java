@@ -65,6 +65,14 @@ final class SendHistory {
         });
     }
 
+    List<Hash256> conflicts(Hash256 txid) {
+        List<Hash256> others = new ArrayList<>();
+        rpc.find(txid)
+                .ifPresent(walletTx -> walletTx.path("walletconflicts")
+                        .forEach(other -> others.add(rpc.hash("gettransaction", other))));
+        return others;
+    }
+
     private WalletTransaction transaction(Hash256 txid, JsonNode walletTx, JsonNode decoded) {
         List<TxOutPoint> inputs = rpc.outPoints("decoderawtransaction", decoded.path("vin"));
         List<PaymentOutput> outputs = new ArrayList<>();
