@@ -28,6 +28,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -61,14 +62,12 @@ public final class Earnings {
     private final RestoreOffsets restoreOffsets;
     private final RecoveredRewards recovered;
 
-    /** Entries are never removed, because an upstream may pay long after it was removed from the settings. */
-    private final Map<String, EarningsAccount> byAddress = new LinkedHashMap<>();
-
+    private final EarningsAccounts index;
     private final @Nullable EarningsAccount[] bySlot = new EarningsAccount[ShareRecord.MAX_EARNINGS_SLOT + 1];
     private final Map<Key, Receipt> receipts = new LinkedHashMap<>();
 
     /** Empty under older rules, which match every receipt on its own and only once. */
-    private final WaitingReceipts waiting = new WaitingReceipts();
+    private final WaitingReceipts waiting;
 
     /** The division of the latest distributed receipt. Not part of the snapshot. */
     private @Nullable ReceiptShares lastShared;
@@ -83,6 +82,8 @@ public final class Earnings {
             RecoveredRewards recovered) {
         this.recovered = recovered;
         this.rules = rules;
+        this.index = new EarningsAccounts(rules);
+        this.waiting = new WaitingReceipts(index);
         this.accounts = accounts;
         this.ledger = ledger;
         this.schemes = schemes;
@@ -109,19 +110,15 @@ public final class Earnings {
     }
 
     void onAccount(EarningsRecord record) {
-        EarningsAccount account = open(record.address());
+        EarningsAccount account = index.apply(record);
         account.configure(EarningsRule.parse(record.rule()), record.maturity());
         bySlot[record.slot()] = account;
-    }
-
-    private EarningsAccount open(String address) {
-        return byAddress.computeIfAbsent(address, any -> new EarningsAccount(address, rules));
     }
 
     /** @param job an upstream job that carries a template of the pool's own node */
     void onJob(JobRecord job) {
         WorkPrice price = new WorkPrice(job.networkWork(), job.coinbaseValue());
-        for (EarningsAccount account : byAddress.values()) {
+        for (EarningsAccount account : index.list()) {
             if (rules.tracksRestores()) {
                 account.onHeight(job.height());
             }
@@ -141,7 +138,7 @@ public final class Earnings {
      * matched again.
      */
     void onReceipt(WalletReceipt reported, long nowMillis) {
-        if (!byAddress.containsKey(reported.address()) || reported.amount() <= 0) {
+        if (index.find(reported.address()) == null || reported.amount() <= 0) {
             return;
         }
         Receipt existing = find(reported.txid(), reported.address());
@@ -221,7 +218,7 @@ public final class Earnings {
         for (SheetApproval.Receipt receipt : listed) {
             WalletReceipt paid = receipt.paid();
             Receipt existing = find(paid.txid(), paid.address());
-            if (!byAddress.containsKey(paid.address())
+            if (index.find(paid.address()) == null
                     || (existing != null && (existing.sharedAt != 0 || !existing.paid.equals(paid)))) {
                 return false;
             }
@@ -249,7 +246,7 @@ public final class Earnings {
 
     /** Returns the expected value of the work that no upstream has paid for yet, and of the last day's in any case. */
     BlockWeights newestWork() {
-        List<EarningsPeriod> all = byAddress.values().stream()
+        List<EarningsPeriod> all = index.list().stream()
                 .flatMap(account -> account.periods().stream())
                 .toList();
         long newestHour = all.stream().mapToLong(EarningsPeriod::endHour).max().orElse(0);
@@ -263,7 +260,7 @@ public final class Earnings {
 
     /** Settles days without a payment. Returns false, and changes nothing, if they have no work. */
     boolean onWriteOff(WriteOffRecord record) {
-        EarningsAccount account = byAddress.get(record.address());
+        EarningsAccount account = index.find(record.address());
         if (account == null) {
             return false;
         }
@@ -298,7 +295,7 @@ public final class Earnings {
 
     /** Returns the earnings account that a recorded receipt was paid to. */
     public EarningsAccount accountOf(WalletReceipt paid) {
-        return Objects.requireNonNull(byAddress.get(paid.address()));
+        return index.get(paid.address());
     }
 
     /** Returns the lowest chain height at which the pool could have distributed a recorded receipt and paid it out. */
@@ -367,7 +364,16 @@ public final class Earnings {
 
     /** Returns every earnings account that was ever configured. They may be read on the ledger's thread only. */
     public List<EarningsAccount> accounts() {
-        return List.copyOf(byAddress.values());
+        return index.list();
+    }
+
+    /** Returns every address at which an upstream's payment counts, including former ones. */
+    public Set<String> addresses() {
+        return index.addresses();
+    }
+
+    public EarningsAccounts index() {
+        return index;
     }
 
     /** Returns the accounts in the current settings whose payment is overdue, for reading on the ledger's thread. */
@@ -396,11 +402,11 @@ public final class Earnings {
     }
 
     boolean isEmpty() {
-        return byAddress.isEmpty();
+        return index.list().isEmpty();
     }
 
     void write(StateWriter out) {
-        out.putAll(byAddress, (address, account) -> account.write(out.putText(address)));
+        index.write(out);
         for (EarningsAccount account : bySlot) {
             out.putText(account == null ? "" : account.address());
         }
@@ -411,10 +417,8 @@ public final class Earnings {
     }
 
     void read(StateReader in) {
-        for (int i = in.getInt(); i > 0; i--) {
-            open(in.getText()).read(in);
-        }
-        Arrays.setAll(bySlot, slot -> byAddress.get(in.getText()));
+        index.read(in);
+        Arrays.setAll(bySlot, slot -> index.find(in.getText()));
         in.getList(() -> new Receipt(readPaid(in), in.getLong())).forEach(this::put);
         if (rules.tracksRestores()) {
             waiting.read(

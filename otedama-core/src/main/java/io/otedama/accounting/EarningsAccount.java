@@ -37,7 +37,7 @@ public final class EarningsAccount {
      */
     private static final int SPARE_HEIGHTS = 100;
 
-    private final String address;
+    private String address;
     private final LedgerRules rules;
     private EarningsRule rule = EarningsRule.DEFAULT;
     private int maturity;
@@ -65,6 +65,10 @@ public final class EarningsAccount {
     void configure(EarningsRule newRule, int coinbaseMaturity) {
         rule = newRule;
         maturity = coinbaseMaturity;
+    }
+
+    void moveTo(String newAddress) {
+        address = newAddress;
     }
 
     void onShare(long epochMillis, int account, long workHi, long workLo) {
@@ -193,6 +197,7 @@ public final class EarningsAccount {
                 .reduce(BigInteger.ZERO, BigInteger::add);
     }
 
+    /** Returns the address that its upstreams were last set to pay. Payments to its former ones count too. */
     public String address() {
         return address;
     }

@@ -107,8 +107,8 @@ public final class RewardCredits {
         }
         List<Income> found = new ArrayList<>();
         Earnings earnings = accounting.earnings();
-        for (EarningsAccount account : earnings.accounts()) {
-            Earnings.Receipt receipt = earnings.find(txid, account.address());
+        for (String address : earnings.addresses()) {
+            Earnings.Receipt receipt = earnings.find(txid, address);
             if (receipt != null && (receipt.sharedAt() != 0 || earnings.isMovedOut(receipt))) {
                 found.add(new UpstreamPayment(receipt));
             }

@@ -53,6 +53,16 @@ final class WaitingReceipts {
      */
     private final Set<WalletReceipt> manual = new HashSet<>();
 
+    private final EarningsAccounts accounts;
+
+    WaitingReceipts(EarningsAccounts accounts) {
+        this.accounts = accounts;
+    }
+
+    private boolean paysAccountOf(WalletReceipt receipt, String address) {
+        return accounts.get(receipt.address()).equals(accounts.get(address));
+    }
+
     void add(WalletReceipt receipt) {
         waiting.put(receipt, Optional.empty());
         if (waiting.size() > MAX_RECEIPTS) {
@@ -81,7 +91,7 @@ final class WaitingReceipts {
 
     /** Lets all receipts of an address match, including inherited ones, which is the purpose of a write-off. */
     void onWriteOff(String address) {
-        manual.removeIf(receipt -> receipt.address().equals(address));
+        manual.removeIf(receipt -> paysAccountOf(receipt, address));
     }
 
     boolean contains(WalletReceipt receipt) {
@@ -123,7 +133,7 @@ final class WaitingReceipts {
                 .takeWhile(entry -> !entry.getKey().equals(receipt))
                 .filter(entry -> entry.getValue().isEmpty())
                 .map(Map.Entry::getKey)
-                .filter(other -> other.address().equals(receipt.address()))
+                .filter(other -> paysAccountOf(other, receipt.address()))
                 .toList();
     }
 

@@ -45,6 +45,10 @@ final class PoolEarnings {
     private final AttackWatch alarms;
     private final PoolClock clock;
     private final Map<String, String> addressBySource;
+
+    /** The address of the account that a payment to each current or former address counts for. */
+    private final Map<String, String> currentAddresses;
+
     private final AtomicBoolean querying = new AtomicBoolean();
     private volatile long nextQueryNs;
     private volatile EarningsReport report;
@@ -55,6 +59,7 @@ final class PoolEarnings {
         this.alarms = alarms;
         this.clock = clock;
         this.addressBySource = openAccounts(coin, sources, clock);
+        this.currentAddresses = coin.gate().ask(PoolEarnings::currentAddresses);
         this.report = coin.gate().ask(LedgerReports::earnings);
         this.nextQueryNs = clock.nanoTime();
     }
@@ -70,19 +75,29 @@ final class PoolEarnings {
                     "Upgrade every node first");
         }
         Map<String, String> addresses = new HashMap<>();
+        shared.forEach(source -> addresses.put(source.name(), addressOf(source, coin)));
+        UpstreamAddresses changes = new UpstreamAddresses(addresses);
         for (WorkSource source : shared) {
-            String address =
-                    Address.parse(source.earningsAccount(), coin.coin().chain()).canonical();
-            addresses.put(source.name(), address);
-            coin.gate()
-                    .write(EarningsRecord.of(
-                            clock.epochMillis(),
-                            sources.earningsSlot(source),
-                            address,
-                            source.pays().toString(),
-                            coin.coin().maturity()));
+            EarningsRecord record = EarningsRecord.of(
+                    clock.epochMillis(),
+                    sources.earningsSlot(source),
+                    addressOf(source, coin),
+                    source.pays().toString(),
+                    coin.coin().maturity());
+            coin.gate().write(coin.gate().ask(accounting -> changes.complete(record, source.name(), accounting)));
         }
         return Map.copyOf(addresses);
+    }
+
+    private static String addressOf(WorkSource source, CoinAccounting coin) {
+        return Address.parse(source.earningsAccount(), coin.coin().chain()).canonical();
+    }
+
+    private static Map<String, String> currentAddresses(Accounting accounting) {
+        return accounting.earnings().addresses().stream()
+                .collect(Collectors.toMap(
+                        address -> address,
+                        address -> accounting.earnings().index().get(address).address()));
     }
 
     /** Registers nothing for a pool that has never shared upstream earnings. */
@@ -178,11 +193,14 @@ final class PoolEarnings {
     private ComponentHealth overdueHealth(EarningsReport current, List<EarningsReport.Account> overdue) {
         String detail = overdue.stream().map(this::describe).collect(Collectors.joining("; "));
         String remedy = "Check the payout address and threshold at that pool, or raise overdue"
-                + " in its pays setting. Close days that will never be paid with " + LEDGER_WRITE_OFF.command() + ".";
+                + " in its pays setting. If it has paid a former wallet, forward that payment to paysTo."
+                + " Close days that will never be paid with " + LEDGER_WRITE_OFF.command() + ".";
         List<String> addresses =
                 overdue.stream().map(EarningsReport.Account::address).toList();
         long unassigned = current.receipts().stream()
-                .filter(receipt -> addresses.contains(receipt.address()) && !receipt.shared() && !receipt.movedOut())
+                .filter(receipt -> addresses.contains(currentAddresses.get(receipt.address()))
+                        && !receipt.shared()
+                        && !receipt.movedOut())
                 .mapToLong(EarningsReport.Receipt::amount)
                 .sum();
         if (unassigned > 0) {

@@ -115,8 +115,7 @@ final class RewardScan {
     }
 
     static boolean isEarningsAccount(Accounting accounting, String address) {
-        return accounting.earnings().accounts().stream()
-                .anyMatch(account -> account.address().equals(address));
+        return accounting.earnings().addresses().contains(address);
     }
 
     private void scan(Wallet wallet, String address) {

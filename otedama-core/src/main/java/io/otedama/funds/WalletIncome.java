@@ -1,7 +1,6 @@
 package io.otedama.funds;
 
 import io.otedama.accounting.Accounting;
-import io.otedama.accounting.EarningsAccount;
 import io.otedama.ledger.BlockBook;
 import io.otedama.payment.WalletFunds;
 import io.otedama.spi.BlockRecord;
@@ -37,9 +36,7 @@ record WalletIncome(
                     accounting.recoveredRewards().checkedHeight(),
                     accounting.origin().firstBoot(),
                     accounting.bootNumber(),
-                    accounting.earnings().accounts().stream()
-                            .map(EarningsAccount::address)
-                            .collect(Collectors.toSet()));
+                    accounting.earnings().addresses());
         }
 
         /** Returns whether a reward whose block the ledger lacks is one for {@link RewardScan} to recover. */

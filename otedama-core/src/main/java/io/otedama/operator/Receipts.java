@@ -38,8 +38,8 @@ public final class Receipts {
 
     /** Returns one receipt for each earnings account that the transaction paid. */
     static List<Earnings.Receipt> find(Accounting accounting, Hash256 txid) {
-        return accounting.earnings().accounts().stream()
-                .flatMap(account -> Stream.ofNullable(accounting.earnings().find(txid, account.address())))
+        return accounting.earnings().addresses().stream()
+                .flatMap(address -> Stream.ofNullable(accounting.earnings().find(txid, address)))
                 .toList();
     }
 

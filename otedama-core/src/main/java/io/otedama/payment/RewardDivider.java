@@ -3,7 +3,6 @@ package io.otedama.payment;
 import static io.otedama.operation.Operation.SIGNER_ALLOW;
 
 import io.otedama.accounting.AccountAmounts;
-import io.otedama.accounting.EarningsAccount;
 import io.otedama.accounting.RewardCredits;
 import io.otedama.accounting.RewardCredits.Income;
 import io.otedama.chain.Hash256;
@@ -173,12 +172,11 @@ final class RewardDivider {
             return true;
         }
         Hash256 txid = Hash256.ofDisplay(reward.id());
-        Set<String> unrecorded = ledger.query(accounting -> accounting.earnings().accounts().stream()
-                .map(EarningsAccount::address)
+        Set<String> unrecorded = ledger.query(accounting -> accounting.earnings().addresses().stream()
                 .filter(address -> accounting.earnings().find(txid, address) == null)
                 .collect(Collectors.toSet()));
         int recorded =
-                ledger.query(accounting -> accounting.earnings().accounts().size()) - unrecorded.size();
+                ledger.query(accounting -> accounting.earnings().addresses().size()) - unrecorded.size();
         return recorded == incomes.size()
                 && context.wallet().receipts(unrecorded, Integer.MAX_VALUE).stream()
                         .noneMatch(receipt -> receipt.txid().equals(txid) && unrecorded.contains(receipt.address()));

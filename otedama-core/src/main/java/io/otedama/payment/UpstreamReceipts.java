@@ -4,7 +4,6 @@ import static io.otedama.operation.Operation.LEDGER_EARNINGS;
 
 import io.otedama.accounting.Accounting;
 import io.otedama.accounting.Earnings;
-import io.otedama.accounting.EarningsAccount;
 import io.otedama.chain.Hash256;
 import io.otedama.payment.context.PaymentContext;
 import io.otedama.payment.context.PaymentLedger;
@@ -62,8 +61,10 @@ final class UpstreamReceipts {
      * @return why a receipt cannot be verified yet
      */
     Optional<String> recordFinalReceipts() {
-        Map<String, Integer> maturities = ledger.query(accounting -> accounting.earnings().accounts().stream()
-                .collect(Collectors.toMap(EarningsAccount::address, EarningsAccount::maturity)));
+        Map<String, Integer> maturities = ledger.query(accounting -> accounting.earnings().addresses().stream()
+                .collect(Collectors.toMap(
+                        address -> address,
+                        address -> accounting.earnings().index().get(address).maturity())));
         if (maturities.isEmpty()) {
             return Optional.empty();
         }

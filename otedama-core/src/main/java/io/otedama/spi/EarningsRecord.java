@@ -3,6 +3,7 @@ package io.otedama.spi;
 import io.otedama.annotation.Internal;
 import io.otedama.internal.LittleEndian;
 import java.nio.ByteBuffer;
+import java.util.stream.Stream;
 
 /**
  * A journal record that opens or updates an earnings account: the wallet address that upstream pools pay to. Every
@@ -17,11 +18,16 @@ import java.nio.ByteBuffer;
  * 28      4       coinbase maturity
  * 32      text    address
  * next    text    rule by which receipts are matched to work, written like the "pays" setting
+ * next    text    in format 2: the upstream's name
+ * next    text    in format 2: the address whose account continues under this one; empty if there is none
  * </pre>
+ *
+ * <p>Format 2 requires a {@link BootRecord} of format 14.
  */
 @Internal
 public final class EarningsRecord extends RecordView {
     private static final int ADDRESS_OFFSET = 32;
+    private static final byte NAMED_FORMAT = 2;
 
     public EarningsRecord() {}
 
@@ -32,9 +38,21 @@ public final class EarningsRecord extends RecordView {
 
     /** Creates a record in a buffer of its own. */
     public static EarningsRecord of(long epochMillis, int slot, String address, String rule, int maturity) {
-        ByteBuffer bytes = LittleEndian.bytes(ADDRESS_OFFSET + textBytes(address) + textBytes(rule));
+        return withTexts(epochMillis, slot, maturity, address, rule);
+    }
+
+    /** Returns a copy in format 2. */
+    public EarningsRecord forUpstream(String name, String formerAddress) {
+        EarningsRecord record = withTexts(epochMillis(), slot(), maturity(), address(), rule(), name, formerAddress);
+        record.buffer.put(FORMAT_OFFSET, NAMED_FORMAT);
+        return record;
+    }
+
+    private static EarningsRecord withTexts(long epochMillis, int slot, int maturity, String... texts) {
+        ByteBuffer bytes = LittleEndian.bytes(ADDRESS_OFFSET
+                + Stream.of(texts).mapToInt(RecordView::textBytes).sum());
         EarningsRecord record = new EarningsRecord();
-        record.beginWithTexts(bytes, RecordType.EARNINGS, epochMillis, ADDRESS_OFFSET, address, rule);
+        record.beginWithTexts(bytes, RecordType.EARNINGS, epochMillis, ADDRESS_OFFSET, texts);
         bytes.putInt(24, slot).putInt(28, maturity);
         return record;
     }
@@ -54,6 +72,16 @@ public final class EarningsRecord extends RecordView {
 
     public String address() {
         return text(ADDRESS_OFFSET);
+    }
+
+    /** Returns the upstream's name in lower case; empty in format 1. */
+    public String upstream() {
+        return format() >= NAMED_FORMAT ? text(ADDRESS_OFFSET, 2) : "";
+    }
+
+    /** Returns the address whose account continues under {@link #address}; empty if there is none. */
+    public String formerAddress() {
+        return format() >= NAMED_FORMAT ? text(ADDRESS_OFFSET, 3) : "";
     }
 
     /** Returns the rule that matches receipts to work, in the syntax of the {@code pays} setting. */

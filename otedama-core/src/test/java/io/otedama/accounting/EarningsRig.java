@@ -33,6 +33,9 @@ final class EarningsRig {
     /** The height of the local node's next template, and of the next receipt's block. */
     int height = 8;
 
+    /** Where the next receipt arrives. */
+    String payee = ADDRESS;
+
     private long transactions;
     private long jobs = 1_000;
 
@@ -98,15 +101,15 @@ final class EarningsRig {
 
     WalletReceipt receive(long hour, long amount, boolean coinbase) {
         Hash256 txid = AccountingRig.hash(++transactions);
-        WalletReceipt receipt = new WalletReceipt(txid, ADDRESS, amount, txid, height, millis(hour) + 1, coinbase, 100);
+        WalletReceipt receipt = new WalletReceipt(txid, payee, amount, txid, height, millis(hour) + 1, coinbase, 100);
         ledger.append(ReceiptRecord.of(millis(hour + 1), receipt));
         return receipt;
     }
 
     /** Assigns the receipt to a range of days, and returns whether the ledger accepted that. */
     boolean assign(WalletReceipt receipt, long firstDay, long lastDay) {
-        ledger.append(
-                AssignmentRecord.of(0, receipt.txid(), ADDRESS, FIRST_DAY + firstDay, FIRST_DAY + lastDay, "why"));
+        ledger.append(AssignmentRecord.of(
+                0, receipt.txid(), receipt.address(), FIRST_DAY + firstDay, FIRST_DAY + lastDay, "why"));
         return !ledger.accounting.isRefused(ledger.accounting.lastSequence());
     }
 

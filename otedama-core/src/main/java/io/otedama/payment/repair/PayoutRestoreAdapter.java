@@ -1,7 +1,6 @@
 package io.otedama.payment.repair;
 
 import io.otedama.accounting.Accounting;
-import io.otedama.accounting.EarningsAccount;
 import io.otedama.accounting.MinerScripts;
 import io.otedama.accounting.WaitingTransfer;
 import io.otedama.chain.Hash256;
@@ -61,9 +60,7 @@ final class PayoutRestoreAdapter implements PayoutAccess {
 
     @Override
     public List<WalletReceipt> upstreamReceipts() {
-        Set<String> addresses = ledger.query(accounting -> accounting.earnings().accounts().stream()
-                .map(EarningsAccount::address)
-                .collect(Collectors.toSet()));
+        Set<String> addresses = ledger.query(accounting -> accounting.earnings().addresses());
         return addresses.isEmpty() ? List.of() : wallet.receipts(addresses, Integer.MAX_VALUE);
     }
 

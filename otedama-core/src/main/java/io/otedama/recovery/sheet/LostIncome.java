@@ -3,7 +3,6 @@ package io.otedama.recovery.sheet;
 import io.otedama.Reconciliation.Income;
 import io.otedama.accounting.Accounting;
 import io.otedama.accounting.Earnings;
-import io.otedama.accounting.EarningsAccount;
 import io.otedama.accounting.RecoveredRewards;
 import io.otedama.accounting.RestoreGap;
 import io.otedama.accounting.SheetApproval.Receipt;
@@ -23,7 +22,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.IntPredicate;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -61,10 +59,8 @@ record LostIncome(
             findings.waitFor(immature + " lost block reward(s) have yet to mature.");
         }
 
-        Set<String> addresses = coin.ledger()
-                .ask(accounting -> accounting.earnings().accounts().stream()
-                        .map(EarningsAccount::address)
-                        .collect(Collectors.toSet()));
+        Set<String> addresses =
+                coin.ledger().ask(accounting -> accounting.earnings().addresses());
         List<WalletReceipt> all =
                 addresses.isEmpty() ? List.of() : access.wallet().receipts(addresses, Integer.MAX_VALUE);
         List<WalletReceipt> unbooked = coin.ledger()

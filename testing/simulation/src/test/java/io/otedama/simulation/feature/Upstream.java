@@ -36,7 +36,8 @@ final class Upstream implements WorkSource {
     private final World world;
     private final UpstreamServer server;
     private final UpstreamEarnings earnings;
-    private final String paysTo;
+    private String paysTo;
+    private String nextPayee;
     private long seenSubmissions;
     private boolean isPaymentScheduled;
     private int nextPaymentPercent = PAID_PERCENT;
@@ -51,6 +52,7 @@ final class Upstream implements WorkSource {
                 followsSuggestions);
         this.earnings = world.oracle().addUpstream();
         this.paysTo = world.coin().newWalletAddress();
+        this.nextPayee = paysTo;
         world.onClose(server::close);
         world.on(World.Hook.NEW_TIP, this::deliverJob);
     }
@@ -71,6 +73,12 @@ final class Upstream implements WorkSource {
 
     String paysTo() {
         return paysTo;
+    }
+
+    /** @param isDelayed whether the next payment still goes to the address that is in force */
+    void changeAddress(boolean isDelayed) {
+        paysTo = world.coin().newWalletAddress();
+        nextPayee = isDelayed ? nextPayee : paysTo;
     }
 
     /** Makes the next payment short, or with 0 leaves it out. */
@@ -96,7 +104,11 @@ final class Upstream implements WorkSource {
             long fees = ((RegtestCoin) world.coin()).highestTemplateFees();
             world.note("an upstream pays " + amount + " for work worth " + expected + ", with fees of up to " + fees
                     + " per block");
-            String txid = world.coin().send(paysTo, amount);
+            String txid = world.coin().send(nextPayee, amount);
+            if (!nextPayee.equals(paysTo)) {
+                world.note("that payment goes to its former address");
+                nextPayee = paysTo;
+            }
             earnings.paid(txid, day, amount, (double) fees / world.coin().subsidy());
         } else if (expected > 0) {
             world.after(OVERDUE_STEPS, () -> world.note("the skipped payment for " + day + " is overdue"));

@@ -17,6 +17,8 @@ import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -27,6 +29,7 @@ import java.util.SplittableRandom;
 /** Mining at upstream pools that may be down, stuck or dishonest, and sharing what they pay. */
 public final class Upstreams implements Feature {
     private final List<Upstream> upstreams = new ArrayList<>();
+    private final Set<Upstream> moved = new HashSet<>();
     private World world;
     private boolean isDifficultyRaised;
 
@@ -77,6 +80,10 @@ public final class Upstreams implements Feature {
         }
         world.addFault("upstream-pays-short", fault -> anyUpstream(fault).cheat(50));
         world.addFault("upstream-skips-payment", fault -> anyUpstream(fault).cheat(0));
+        if (!world.choices().isChosen("signer")) {
+            world.addFault("change-pays-to", fault -> changePaysTo(anyUpstream(fault), false));
+            world.addFault("change-pays-to-slowly", fault -> changePaysTo(anyUpstream(fault), true));
+        }
         world.excuses().allowAfter("^earnings", "^outcomes/payability");
         teachRemedies();
     }
@@ -94,7 +101,7 @@ public final class Upstreams implements Feature {
         Upstream upstream = new Upstream(world, name, followsSuggestions);
         upstreams.add(upstream);
         world.fleet().addSource(upstream);
-        return Map.of(
+        return new HashMap<>(Map.of(
                 "name",
                 name,
                 "url",
@@ -106,7 +113,24 @@ public final class Upstreams implements Feature {
                 "paysTo",
                 upstream.paysTo(),
                 "pays",
-                "daily:overdue=1d,tolerance=" + Upstream.TOLERANCE_PERCENT + "%");
+                "daily:overdue=1d,tolerance=" + Upstream.TOLERANCE_PERCENT + "%"));
+    }
+
+    /** An ordinary event, which excuses nothing. */
+    private void changePaysTo(Upstream upstream, boolean isDelayed) {
+        boolean mayBeRestored =
+                world.choices().isChosen("backups") || world.choices().isChosen("continuousBackup");
+        if (!moved.add(upstream) && mayBeRestored) {
+            world.note("skipped because an old copy would not know the address between two changes");
+            return;
+        }
+        String former = upstream.paysTo();
+        upstream.changeAddress(isDelayed);
+        world.settings().sections("upstreams").stream()
+                .filter(section -> former.equals(section.get("paysTo")))
+                .forEach(section -> section.put("paysTo", upstream.paysTo()));
+        world.note("the operator gives an upstream a new paysTo");
+        world.restart();
     }
 
     /** A miner that cannot go as low as an upstream's difficulty loses credit until the operator raises it. */
