@@ -162,6 +162,8 @@ class EarlierRestoreTest {
         rig.approve(rig.sheet());
         rig.pay();
 
+        rig.mine(ALICE, 1); // A server sends shares with its blocks. The backup's have left the window.
+        rig.mine(BOB, 1);
         rig.matureBlock(first, LOST_HEIGHT, BlockRecord.REMOTE_JOB, REWARD);
         rig.matureBlock(second, LOST_HEIGHT + 1_000, BlockRecord.REMOTE_JOB, REWARD);
         rig.wallet.fund(REWARD);

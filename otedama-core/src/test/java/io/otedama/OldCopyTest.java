@@ -117,14 +117,18 @@ class OldCopyTest {
     }
 
     @Test
-    void openRestoreHoldsNoPayout() {
+    void payoutsWaitUntilTheRestoreIsClosed() {
         restore(true);
         start();
 
         payouts().runNow().join();
 
+        assertThat(wallet.transactions()).isEmpty();
+
+        assertThat(coin().treasury().closeRestore()).isTrue();
+        payouts().runNow().join();
+
         assertThat(wallet.transactions()).hasSize(1);
-        assertThat(issue()).isPresent();
     }
 
     @Test

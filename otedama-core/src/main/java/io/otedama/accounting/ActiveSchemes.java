@@ -64,6 +64,7 @@ public final class ActiveSchemes implements ReserveAccount {
     private final SchemeTails.Source source;
     private final BooleanSupplier openRounds;
     private final PayoutPauses pauses = new PayoutPauses();
+    private final BackupDebts backupDebts = new BackupDebts();
     private final ShareRewards rewards;
     private final OwnFees ownFees;
     private final ShareCredits shareCredits;
@@ -186,6 +187,29 @@ public final class ActiveSchemes implements ReserveAccount {
                 return; // The remaining schemes began after the block.
             }
         }
+    }
+
+    /** Moves the windows of all schemes past the work that a restore has lost. */
+    void onLostWork(long afterSequence, int blocks) {
+        replaced.forEach(scheme -> scheme.tails().onLostWork(afterSequence, blocks));
+        if (current != null) {
+            current.tails().onLostWork(afterSequence, blocks);
+        }
+        publishTerms();
+    }
+
+    BackupDebts backupDebts() {
+        return backupDebts;
+    }
+
+    /** Returns the credits that the current scheme holds back until the reserve can pay them, by account number. */
+    Map<Integer, Long> heldCredits() {
+        HandoverTrial trial = current != null && current.book().bearsRisk() ? trial() : null;
+        Map<Integer, Long> held = new TreeMap<>();
+        if (trial != null) {
+            trial.debts().forEach((name, debt) -> held.merge(ledger.owner(accounts.find(name)), debt, Math::addExact));
+        }
+        return held;
     }
 
     /** Saves the decaying scores of all schemes, for a ledger that is further ahead. */
@@ -497,6 +521,7 @@ public final class ActiveSchemes implements ReserveAccount {
         if (current != null) {
             current.book().end(currentReserve());
             current.close();
+            backupDebts.clear();
             current = null;
             convertsCredits = false;
         }
@@ -581,8 +606,9 @@ public final class ActiveSchemes implements ReserveAccount {
 
     @Override
     public void credit(int account, long amount) {
-        ledger.post(PostingCause.SHARES, AccountTable.RESERVE, Bucket.PAYABLE, -amount);
-        ledger.post(PostingCause.SHARES, account, Bucket.PAYABLE, amount);
+        long due = backupDebts.deductFrom(ledger.owner(account), amount);
+        ledger.post(PostingCause.SHARES, AccountTable.RESERVE, Bucket.PAYABLE, -due);
+        ledger.post(PostingCause.SHARES, account, Bucket.PAYABLE, due);
     }
 
     /** Returns the first journal sequence that a scheme may re-read, or {@link Long#MAX_VALUE} if there is none. */

@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -55,6 +56,7 @@ final class BlockLifecycle {
     private final CarriedDebts carriedDebts;
     private final BlockWeigher weigher;
     private final LateRounds lateRounds;
+    private Consumer<UnsettledBlock> beforeMaturity = block -> {};
 
     /** The blocks that are not yet mature, in the order in which they were weighed. */
     private final LinkedHashMap<Hash256, UnsettledBlock> unsettled = new LinkedHashMap<>();
@@ -113,10 +115,7 @@ final class BlockLifecycle {
         List<UnsettledBlock> all = new ArrayList<>(unsettled.values());
         int position = all.size();
         if (weighing.rounds() != null && block.terms.roundBased()) {
-            UnsettledBlock next = all.stream()
-                    .filter(other -> other.terms.roundBased() && other.lastShare > block.lastShare)
-                    .findFirst()
-                    .orElse(null);
+            UnsettledBlock next = nextRoundEnd(block.lastShare);
             lateRounds.assignRounds(block, weighing.rounds(), next);
             position = next == null ? position : all.indexOf(next);
         }
@@ -125,6 +124,50 @@ final class BlockLifecycle {
         unsettled.clear();
         all.forEach(each -> unsettled.put(each.hash, each));
         repost();
+    }
+
+    /** Returns the first block after a sequence that has ended a round and is not mature, or null. */
+    @Nullable
+    UnsettledBlock nextRoundEnd(long sequence) {
+        return unsettled.values().stream()
+                .filter(block -> block.terms.roundBased() && block.lastShare > sequence)
+                .findFirst()
+                .orElse(null);
+    }
+
+    /** Ends a restored backup's rounds, and those of the orphans before them, because a block that it lacks has paid them. */
+    void endRounds(EndedRounds ofBackup) {
+        UnsettledBlock next = nextRoundEnd(ofBackup.lastSequence());
+        precedingOrphans(next).forEach(orphan -> orphan.consumed = true);
+        if (next == null) {
+            lateRounds.excludeFromNext(ofBackup);
+            return;
+        }
+        next.excludeRounds(ofBackup, weigher);
+        if (!next.posted) { // A later block has taken over its round.
+            unsettled.values().forEach(block -> block.basis = null);
+        }
+        repost();
+    }
+
+    /** Returns how a block would be divided after {@link #endRounds}; empty unless it pays those rounds. Changes nothing. */
+    Optional<BlockShares> divideWithout(UnsettledBlock block, EndedRounds ofBackup) {
+        List<UnsettledBlock> rounds = new ArrayList<>(precedingOrphans(block));
+        rounds.add(block);
+        int first = rounds.indexOf(nextRoundEnd(ofBackup.lastSequence()));
+        if (first < 0) {
+            return Optional.empty();
+        }
+        rounds.set(first, rounds.get(first).copy());
+        rounds.get(first).excludeRounds(ofBackup, weigher);
+        int last = rounds.size() - 1;
+        return Optional.of(divide(rounds.get(last), rounds.subList(first, last)));
+    }
+
+    /** See {@link LateRounds#endedByLostBlock}. */
+    @Nullable
+    EndedRounds endedByLostBlock() {
+        return lateRounds.endedByLostBlock();
     }
 
     private void describe(UnsettledBlock block, BlockRecord record) {
@@ -224,7 +267,13 @@ final class BlockLifecycle {
         ledger.post(AccountTable.CHAIN, Bucket.IMMATURE, -sign * shares.total());
     }
 
+    /** Sets the listener that sees each block just before it matures. */
+    void beforeMaturity(Consumer<UnsettledBlock> listener) {
+        beforeMaturity = listener;
+    }
+
     private void mature(UnsettledBlock block) {
+        beforeMaturity.accept(block);
         BlockShares shares = block.shares;
         shares.owed().forEach((account, amount) -> ledger.move(account, Bucket.IMMATURE, Bucket.PAYABLE, amount));
         shares.direct().forEach((account, amount) -> ledger.move(account, Bucket.IMMATURE, Bucket.PAID, amount));
@@ -240,8 +289,8 @@ final class BlockLifecycle {
         matured.add(block.hash);
     }
 
-    /** Returns the orphaned blocks directly before this one whose rounds it takes over. */
-    private List<UnsettledBlock> precedingOrphans(UnsettledBlock block) {
+    /** Returns the orphaned blocks directly before this one whose rounds it takes over; with null, those before the next block. */
+    private List<UnsettledBlock> precedingOrphans(@Nullable UnsettledBlock block) {
         List<UnsettledBlock> openRounds = new ArrayList<>();
         for (UnsettledBlock earlier : unsettled.values()) {
             if (earlier == block) {
@@ -249,7 +298,7 @@ final class BlockLifecycle {
             }
             updateOpenRounds(earlier, openRounds);
         }
-        return roundsFor(block, openRounds);
+        return block == null ? openRounds : roundsFor(block, openRounds);
     }
 
     private static List<UnsettledBlock> roundsFor(UnsettledBlock block, List<UnsettledBlock> openRounds) {

@@ -50,7 +50,7 @@ public record CoinbaseClaims(List<Claim> claims, long computedAt) {
      *
      * @param rest the block reward after fee and donation, in base units
      * @param includeDebts whether to include debts; they wait for a {@link SafetyHold}, and after a restore until the
-     *     chain has been checked
+     *     chain has been checked and the sheet approved
      */
     public static CoinbaseClaims byWeight(Accounting accounting, long rest, boolean includeDebts) {
         // A forecast lacks a round and every scheme after it. An output by that forecast would be too small,
@@ -72,6 +72,7 @@ public record CoinbaseClaims(List<Claim> claims, long computedAt) {
         List<Claim> claims = new ArrayList<>();
         boolean paysDebts = includeDebts
                 && accounting.restoreStatus().uncheckedSince() == 0
+                && !accounting.reconciliations().awaitsFirstSheet()
                 && SafetyHold.whyBalancesWait(accounting).isEmpty();
         for (int account = AccountTable.FIRST_MINER;
                 account < accounting.accounts().size();

@@ -20,6 +20,17 @@ import org.jspecify.annotations.Nullable;
  *     {@link SchemePart#lastShare}
  */
 record EndedRounds(long lastSequence, int knownBlocks, boolean isLegacy, Map<Long, byte[]> schemeStates) {
+    private static final int LOST_BLOCK = -1;
+
+    /** Returns the rounds at the end of a restored backup, which the first block that it lacks has ended. */
+    static EndedRounds ofBackup(long lastSequence, Map<Long, byte[]> schemeStates) {
+        return new EndedRounds(lastSequence, LOST_BLOCK, false, schemeStates);
+    }
+
+    boolean isOfBackup() {
+        return knownBlocks == LOST_BLOCK;
+    }
+
     static void write(StateWriter out, @Nullable EndedRounds rounds) {
         out.putBoolean(rounds != null);
         if (rounds != null) {

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Decides how a plug-in's state passes to new payout settings, by trying each way on copies of its book. No one way suits
  * every book: some reprice work that they have paid for unless {@code end} is called first, some would credit it twice after
- * that call, and some save their fee with their state. The decision is journaled, so a replay never runs a trial.
+ * that call, and some save their fee with their state. The decision is journaled, so a replay never repeats it.
  */
 final class HandoverTrial {
     /** The base units by which carried fractions can change what an account is credited. */

@@ -2,6 +2,7 @@ package io.otedama.accounting;
 
 import io.otedama.error.JournalException;
 import io.otedama.payout.CreditedShare;
+import io.otedama.payout.LostWorkListener;
 import io.otedama.payout.ShareTail;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
@@ -10,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * Re-reads credited shares from the journal as they leave a payout window, using batches that a {@link TailReader} has
  * prefetched when there are any. It opens the journal on first use. Used only on the ledger's thread.
  */
-final class JournalTail implements ShareTail, AutoCloseable {
+final class JournalTail implements ShareTail, LostWorkListener.Source, AutoCloseable {
     private static final long FIRST_SEQUENCE = 1;
 
     /**
@@ -29,6 +30,7 @@ final class JournalTail implements ShareTail, AutoCloseable {
     private int firstPause;
 
     private @Nullable ReadAhead readAhead;
+    private LostWorkListener window = (afterSequence, blocks) -> {};
 
     /**
      * @param lastOwnShare shares after this sequence are reported as {@linkplain ReplacedScheme#asLater later shares}
@@ -44,6 +46,15 @@ final class JournalTail implements ShareTail, AutoCloseable {
     public void seek(long sequence) {
         firstPause = source.pauses().firstRetained();
         moveTo(sequence);
+    }
+
+    @Override
+    public void reportLostWorkTo(LostWorkListener listener) {
+        window = listener;
+    }
+
+    void onLostWork(long afterSequence, int blocks) {
+        window.onLostWork(afterSequence, blocks);
     }
 
     private void moveTo(long sequence) {

@@ -61,7 +61,10 @@ final class LateRounds {
         long firstShare = next == null ? weigher.firstShare() : next.firstShare;
         boolean isUnpaid = paidUntil <= rounds.lastSequence() || (next != null && next.consumed);
         boolean hasStartedSince = rounds.isLegacy() && late.firstShare != 0 && firstShare > rounds.lastSequence();
-        if (!isUnpaid || hasStartedSince) {
+        EndedRounds excluded = next == null ? open : next.excludedRounds();
+        if (excluded != null && excluded.isOfBackup() && excluded.lastSequence() >= rounds.lastSequence()) {
+            late.consumed = true; // Its round has left the following one already, as part of the backup's.
+        } else if (!isUnpaid || hasStartedSince) {
             late.consumed = true;
             if (paid != null
                     && paid.knownBlocks() == rounds.knownBlocks()
@@ -77,6 +80,17 @@ final class LateRounds {
             late.excludeRounds(next.excludedRounds(), weigher);
             next.excludeRounds(rounds, weigher);
         }
+    }
+
+    /** Has the next block exclude a backup's rounds. They include those of any earlier late block. */
+    void excludeFromNext(EndedRounds ofBackup) {
+        open = ofBackup;
+    }
+
+    /** Returns a backup's rounds that have ended, but that the schemes still hold; null if there are none. */
+    @Nullable
+    EndedRounds endedByLostBlock() {
+        return open != null && open.isOfBackup() ? open : null;
     }
 
     /** Excludes the rounds of late blocks from a block that has just been found. */

@@ -7,6 +7,7 @@ import io.otedama.spi.JournalSource;
 import io.otedama.spi.MergedName;
 import io.otedama.spi.MergedRecord;
 import io.otedama.spi.PaymentNoteRecord;
+import io.otedama.spi.ReconciliationRecord;
 import io.otedama.spi.RecordType.Coins;
 import io.otedama.spi.RecordView;
 import io.otedama.spi.ShareRecord;
@@ -19,6 +20,7 @@ import io.otedama.spi.WorkerRecord;
  *
  * <pre>
  *   FUNDS, notes     unchanged if {@linkplain #concernsAllCoins they concern all coins}
+ *   RECONCILIATION   the same
  *   SHARE            unchanged, but never marked as a block
  *   WORKER           with its registered name, or else the address that it named for this chain, if any
  *   MERGED           the wrapped record, if it belongs to this chain
@@ -44,11 +46,12 @@ public record MergedJournal(JournalSource pool, String chain, String ticker) imp
         };
     }
 
-    /** Returns whether a record is about the continuous backup's end, and so belongs to no single coin. */
+    /** Returns whether a record is about the continuous backup's end or lost shares, and so belongs to no single coin. */
     public static boolean concernsAllCoins(RecordView record) {
         return switch (record.type()) {
             case FUNDS -> FundsRecord.of(record).kind() == FundsRecord.Kind.RUN_CUT;
             case PAYMENT_NOTE -> PaymentNoteRecord.of(record).isLogCut();
+            case RECONCILIATION -> ReconciliationRecord.of(record).isLostWork();
             default -> false;
         };
     }

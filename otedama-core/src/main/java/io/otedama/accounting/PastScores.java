@@ -30,11 +30,19 @@ record PastScores(Map<Long, List<byte[]>> byScheme) {
     /** Writes nothing unless there are scores, so that older cluster nodes can read the late blocks of all other schemes. */
     void writeLast(StateWriter out) {
         if (!byScheme.isEmpty()) {
-            out.putAll(byScheme, (scheme, states) -> out.putLong(scheme).putAll(states, out::putBytes));
+            write(out);
         }
     }
 
     static PastScores readLast(StateReader in) {
-        return in.hasMore() ? new PastScores(in.getMap(in::getLong, () -> in.getList(in::getBytes))) : NONE;
+        return in.hasMore() ? read(in) : NONE;
+    }
+
+    void write(StateWriter out) {
+        out.putAll(byScheme, (scheme, states) -> out.putLong(scheme).putAll(states, out::putBytes));
+    }
+
+    static PastScores read(StateReader in) {
+        return new PastScores(in.getMap(in::getLong, () -> in.getList(in::getBytes)));
     }
 }

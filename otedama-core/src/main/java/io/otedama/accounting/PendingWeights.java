@@ -6,7 +6,6 @@ import io.otedama.payout.PayoutBook;
 import java.math.BigInteger;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.function.Supplier;
 
 /**
  * The weights by which a block found now would be divided, read without changing the ledger or ending a round.
@@ -18,7 +17,7 @@ import java.util.function.Supplier;
 public record PendingWeights(Map<String, BigInteger> miners, BigInteger retained, BigInteger total) {
     /** Must be called on the thread that owns {@code accounting}. Takes one pass over the accounts. */
     public static PendingWeights of(Accounting accounting) {
-        return of(accounting, weights(accounting));
+        return of(accounting, accounting.reconciliations().pendingWeights());
     }
 
     /** Like {@link #of}, but while payouts are paused it returns the weights of the scheme that would resume. */
@@ -37,18 +36,30 @@ public record PendingWeights(Map<String, BigInteger> miners, BigInteger retained
         return new PendingWeights(miners, weights.retained(), weights.total());
     }
 
-    private static BlockWeights weights(Accounting accounting) {
-        return weights(accounting.schemes(), accounting::forecast);
-    }
-
-    /** @param forecast supplies {@link BlockWeigher#forecast} */
-    static BlockWeights weights(ActiveSchemes schemes, Supplier<BlockWeights> forecast) {
+    static BlockWeights weights(LedgerState state) {
+        ActiveSchemes schemes = state.schemes;
         PayoutBook book = schemes.book();
         if (book == null || !book.weighsShares()) {
             return BlockWeights.reserve();
         }
         // Weighing ends a round, so a round-based scheme is weighed on a copy.
         byte[] round = book.isRoundBased() ? schemes.rounds().get(SchemePart.CURRENT) : null;
-        return round == null ? forecast.get() : schemes.weigh(round, AccountTable.POOL);
+        return round == null
+                ? state.weigher.forecast()
+                : withoutBackupsRound(schemes.weigh(round, AccountTable.POOL), state);
+    }
+
+    private static BlockWeights withoutBackupsRound(BlockWeights round, LedgerState state) {
+        EndedRounds ended = state.lifecycle.endedByLostBlock();
+        byte[] paid = ended == null
+                        || state.schemes.replaced().stream()
+                                .anyMatch(scheme -> scheme.lastShare() >= ended.lastSequence())
+                ? null
+                : ended.schemeStates().get(SchemePart.CURRENT);
+        return paid == null
+                ? round
+                : new SchemePart(SchemePart.CURRENT, true, false, false, round)
+                        .minus(state.schemes.weigh(paid, AccountTable.POOL), AccountTable.POOL)
+                        .weights();
     }
 }

@@ -14,6 +14,7 @@ import io.otedama.ledger.PostingCause;
 import io.otedama.ledger.PostingListener;
 import io.otedama.ledger.StateReader;
 import io.otedama.ledger.StateWriter;
+import io.otedama.payout.BlockWeights;
 import io.otedama.payout.PayoutTerms;
 import io.otedama.spi.AssignmentRecord;
 import io.otedama.spi.BlockRecord;
@@ -43,6 +44,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Reconciliations {
     private final LedgerState state;
+    private final RestoredSchemes restoredSchemes;
     private @Nullable RestoreGap gap;
     private final EarlierRestores earlier = new EarlierRestores();
     private final List<byte[]> parts = new ArrayList<>();
@@ -69,6 +71,7 @@ public final class Reconciliations {
 
     Reconciliations(LedgerState state) {
         this.state = state;
+        this.restoredSchemes = new RestoredSchemes(state);
     }
 
     /**
@@ -105,11 +108,17 @@ public final class Reconciliations {
 
     void onRecord(ReconciliationRecord record) {
         if (record.isBoundary()) {
-            if (gap != null) {
-                gap.onTip(record.height());
-            }
-            return;
+            gap().ifPresent(open -> open.onTip(record.height()));
+        } else if (record.isLostWork()) {
+            state.schemes.onLostWork(record.afterSequence(), record.blocks());
+        } else if (record.isLostBlocks()) {
+            gap().ifPresent(open -> restoredSchemes.onLostBlocks(record, open));
+        } else {
+            onPart(record);
         }
+    }
+
+    private void onPart(ReconciliationRecord record) {
         if (record.part() == 0) {
             parts.clear(); // An approval was interrupted.
         }
@@ -166,6 +175,7 @@ public final class Reconciliations {
         approval.receipts().forEach(state.earnings::onSharedBySheet);
         for (Line line : approval.lines()) {
             int account = state.ledger.owner(state.accounts.acquire(line.account()));
+            restoredSchemes.onPart(account, line.part(), open);
             state.ledger.post(PostingCause.LOST_INCOME, account, Bucket.PAYABLE, line.part());
             state.ledger.post(account, Bucket.PAYABLE, line.correction());
             state.transfers.onDebit(account);
@@ -265,7 +275,7 @@ public final class Reconciliations {
     /** Call once a record other than a share is committed. */
     void afterCommit(RecordView record) {
         if (opensGap) {
-            openGap(record.epochMillis());
+            openGap(record);
         }
         SheetBooking next = bookings.peek();
         if (next != null && next.isCompletedBy(record) && !state.decisions.isRejected(record.sequence())) {
@@ -277,8 +287,9 @@ public final class Reconciliations {
         publishFlags();
     }
 
-    private void openGap(long nowMillis) {
-        RestoreGap next = RestoreGap.open(state, nowMillis, gap);
+    private void openGap(RecordView record) {
+        RestoreGap next = RestoreGap.open(state, record.epochMillis(), gap);
+        restoredSchemes.onRestored(record.sequence(), next);
         if (gap != null && gap.isApproved() && !gap.isReopened()) {
             earlier.add(gap.replacedBy(next));
         }
@@ -338,6 +349,19 @@ public final class Reconciliations {
                 || whyBalancesWait().isPresent();
     }
 
+    /**
+     * Returns whether an old copy has yet to have a sheet approved. The pool then pays no balance by itself, because only the
+     * operator knows of a lost pause, or of payments from another wallet.
+     */
+    public boolean awaitsFirstSheet() {
+        return gap != null && !gap.isApproved() && state.restores.openGap().isPresent();
+    }
+
+    /** Returns the records that report a sheet's lost blocks to the payout schemes, in order; none if they know of them. */
+    public List<ReconciliationRecord> schemeUpdates(SheetApproval approval, boolean isMerged, long nowMillis) {
+        return gap == null ? List.of() : restoredSchemes.updates(approval, gap, isMerged, nowMillis);
+    }
+
     /** Returns why no balance may be paid now, as the end of the sentence "payouts are …". */
     public Optional<String> whyBalancesWait() {
         if (!bookings.isEmpty()) {
@@ -378,6 +402,11 @@ public final class Reconciliations {
         return new Estimate(division.fee(), byName);
     }
 
+    /** Returns the weights of a block found now, without a backup's round that a sheet has ended. */
+    BlockWeights pendingWeights() {
+        return PendingWeights.weights(state);
+    }
+
     void write(StateWriter out) {
         out.putBoolean(gap != null);
         if (gap != null) {
@@ -386,6 +415,9 @@ public final class Reconciliations {
         out.putAll(parts, out::putBytes).putAll(bookings, booking -> booking.write(out));
         out.putText(lastId).putLong(lastSequence);
         earlier.write(out);
+        if (state.rules.tracksRoutine()) {
+            restoredSchemes.write(out);
+        }
     }
 
     void read(StateReader in) {
@@ -395,6 +427,9 @@ public final class Reconciliations {
         lastId = in.getText();
         lastSequence = in.getLong();
         earlier.read(in);
+        if (state.rules.tracksRoutine()) {
+            restoredSchemes.read(in);
+        }
         publishFlags();
     }
 }

@@ -55,6 +55,10 @@ final class ReplacedScheme {
         return book;
     }
 
+    SchemeTails tails() {
+        return scheme.tails();
+    }
+
     PrepaidWork prepaid() {
         return prepaid;
     }

@@ -85,7 +85,7 @@ public final class RestoreGap {
             laterBlocksMillis = Math.max(laterBlocksMillis, block.foundMillis() + 1);
             highestBlock = Math.max(highestBlock, block.height());
         }
-        BlockWeights ofBlocks = PendingWeights.weights(state.schemes, state.weigher::forecast);
+        BlockWeights ofBlocks = PendingWeights.weights(state);
         RestoreGap gap = new RestoreGap(nowMillis, laterBlocksMillis, highestBlock);
         gap.weights.put(UNKNOWN_HEIGHT, new BackupWeights(ofBlocks, state.earnings.newestWork()));
         for (int account = 0; account < state.accounts.size(); account++) {

@@ -51,6 +51,10 @@ final class SchemeTails implements SchemeContext {
         lastOwnShare = sequence;
     }
 
+    void onLostWork(long afterSequence, int blocks) {
+        tails.forEach(tail -> tail.onLostWork(afterSequence, blocks));
+    }
+
     void close() {
         tails.forEach(JournalTail::close);
     }

@@ -136,6 +136,12 @@ final class UnsettledBlock {
         }
     }
 
+    UnsettledBlock copy() {
+        StateWriter out = new StateWriter();
+        write(out, LedgerRules.NEWEST);
+        return read(new StateReader(out.toBytes()), LedgerRules.NEWEST);
+    }
+
     void write(StateWriter out, int format) {
         out.putHash(hash).putInt(finder);
         terms.write(out, format >= LedgerRules.KEEP_WORK);

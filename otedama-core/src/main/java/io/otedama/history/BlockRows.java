@@ -64,6 +64,16 @@ final class BlockRows {
         Hash256 hash = record.hash();
         addBlock(view.sequence(), hash);
         open.add(hash);
+        refreshCredits();
+    }
+
+    /** Applies a record that may divide immature blocks again. */
+    void applyRedivision(RecordView view) {
+        accounting.apply(view);
+        refreshCredits();
+    }
+
+    private void refreshCredits() {
         boolean hasNewMerges = joins != accounting.ledger().joins();
         joins = accounting.ledger().joins();
         open.removeIf(block -> refresh(block, hasNewMerges));

@@ -134,6 +134,7 @@ public final class StoreProjection {
     private List<StoredEntry> applyToLedger(RecordView record) {
         switch (record.type().money()) {
             case BLOCK -> blocks.apply(record);
+            case RECONCILIATION -> blocks.applyRedivision(record);
             case PAYMENT_INTENT, PAYMENT_STATUS -> payments.apply(record);
             // The rows of balances and statements follow from the postings.
             case CONFIG,
@@ -150,7 +151,6 @@ public final class StoreProjection {
                     TRANSFER,
                     SETTLEMENT,
                     FUNDS,
-                    RECONCILIATION,
                     OPENING_BALANCES,
                     WALLET_SEND,
                     NONE -> accounting.apply(record);

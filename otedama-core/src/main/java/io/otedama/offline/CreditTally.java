@@ -7,6 +7,7 @@ import io.otedama.ledger.PostingCause;
 import io.otedama.ledger.PostingListener;
 import io.otedama.spi.BlockRecord;
 import io.otedama.spi.BlockRecord.Status;
+import io.otedama.spi.ReconciliationRecord;
 import io.otedama.spi.RecordView;
 import java.util.HashMap;
 import java.util.Map;
@@ -28,6 +29,7 @@ final class CreditTally implements PostingListener {
         dividesRewards = switch (record.type()) {
             case BLOCK -> !isLossOrReturn(accounting, BlockRecord.of(record));
             case WEIGHING -> true;
+            case RECONCILIATION -> ReconciliationRecord.of(record).isLostBlocks();
             default -> false;
         };
         if (dividesRewards && isInPeriod) {

@@ -219,6 +219,12 @@ final class PayoutRounds {
                         "payouts wait until the regional servers can tell whether a second main pool is running");
             }
             transfers.returnStopped(); // Only now is it certain that the wallet has not paid them.
+            if (ledger.query(accounting -> accounting.reconciliations().awaitsFirstSheet())) {
+                setHeld(Obstacle.OLD_COPY.withDetail(
+                        "payouts are on hold until the sheet of this old copy is approved. Run "
+                                + Operation.LEDGER_RECONCILE.command().coin(ledger.network())));
+                return Optional.empty();
+            }
             if (approval != null && !startRun(approval)) {
                 // A rejected approval sends nothing, so a run that is due anyway waits for the next round.
                 return Optional.empty();
@@ -509,7 +515,7 @@ final class PayoutRounds {
         String detail = join(current.openPayments() + " payment(s) awaiting confirmation", current.reason());
         return switch (current.state()) {
             case HELD, RETRYING ->
-                cause == Obstacle.CHANGE_PENDING || cause == Obstacle.LISTENING
+                cause == Obstacle.CHANGE_PENDING || cause == Obstacle.LISTENING || cause == Obstacle.OLD_COPY
                         ? healthWhileWorking(name, detail)
                         : explain(cause, ComponentHealth.degraded(name, current.reason()));
             case AWAITING_APPROVAL ->

@@ -6,12 +6,16 @@ import io.otedama.ledger.StateWriter;
 import io.otedama.ledger.WorkSums;
 import java.math.BigDecimal;
 import java.math.BigInteger;
+import java.math.RoundingMode;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A sliding window limited by total weight. The oldest share stays in the sums while any part of it fits, and the part
  * that does not fit is subtracted when a block's reward is divided. Shares are ordered by sequence, never by time
  * (Rosenfeld, arXiv 1112.4980, section 5).
+ *
+ * <p>Work that a restore has lost takes up its room, so older shares leave when they would have. It has no weight, because
+ * nobody knows whose it was: the remaining shares divide its part.
  */
 final class WorkWindow extends SlidingWindow {
     private final BigDecimal blocks;
@@ -29,6 +33,13 @@ final class WorkWindow extends SlidingWindow {
     // There is no limit until the first job provides the work of a block.
     private long limitHi = -1;
     private long limitLo = -1;
+
+    private final WindowGaps gaps = new WindowGaps();
+
+    // The limit less the lost work after the oldest share, and the last share for which that holds.
+    private long roomHi = -1;
+    private long roomLo = -1;
+    private long roomUntil = Long.MAX_VALUE;
 
     /**
      * @param keepsUnfilled whether the reserve keeps the part of a block reward for which the window has no shares yet
@@ -50,6 +61,9 @@ final class WorkWindow extends SlidingWindow {
         if (scores != null) {
             setLimit(BigInteger.ONE.shiftLeft(ScoreTable.SCALE_BITS));
         }
+        if (tail instanceof LostWorkListener.Source journal) {
+            journal.reportLostWorkTo(this::onLostWork);
+        }
     }
 
     private Work setLimit(BigInteger blockWeight) {
@@ -57,13 +71,39 @@ final class WorkWindow extends SlidingWindow {
                 new BigDecimal(blockWeight).multiply(blocks).toBigInteger().max(BigInteger.ONE));
         limitHi = limit.hi();
         limitLo = limit.lo();
+        updateRoom();
         return limit;
+    }
+
+    private void onLostWork(long afterSequence, int lostBlocks) {
+        if (retainFrom() <= afterSequence) {
+            gaps.put(afterSequence, lostBlocks);
+            updateRoom();
+            shrink();
+        }
+    }
+
+    private void updateRoom() {
+        Work room = Work.of(roomFrom(tailSequence));
+        roomHi = room.hi();
+        roomLo = room.lo();
+        roomUntil = gaps.nextGap(tailSequence);
+    }
+
+    /** Returns the weight that the shares from this sequence on may have together. */
+    private BigInteger roomFrom(long sequence) {
+        BigInteger limit = new Work(limitHi, limitLo).toBigInteger();
+        BigInteger lost = new BigDecimal(limit.multiply(BigInteger.valueOf(gaps.blocksAfter(sequence))))
+                .divide(blocks, 0, RoundingMode.DOWN)
+                .toBigInteger();
+        return limit.subtract(lost).max(BigInteger.ZERO);
     }
 
     @Override
     public void onShare(CreditedShare share) {
         if (tailSequence == 0) {
             moveTail(share.sequence());
+            updateRoom();
         }
         measure(share);
         if (history != null) {
@@ -75,10 +115,18 @@ final class WorkWindow extends SlidingWindow {
 
     /** Drops the oldest shares as long as the window is full without them. */
     private void shrink() {
-        while (!WorkSums.less(sums.totalHi(), sums.totalLo(), limitHi, limitLo)) {
+        while (!WorkSums.less(sums.totalHi(), sums.totalLo(), roomHi, roomLo)) {
+            if (sums.isEmpty()) { // Lost work fills the window, which the next share begins anew.
+                tailSequence = 0;
+                return;
+            }
             readTail();
+            if (tailSequence > roomUntil) {
+                updateRoom();
+                continue;
+            }
             long restHi = sums.totalHi() - tailHi - (Long.compareUnsigned(sums.totalLo(), tailLo) < 0 ? 1 : 0);
-            if (WorkSums.less(restHi, sums.totalLo() - tailLo, limitHi, limitLo)) {
+            if (WorkSums.less(restHi, sums.totalLo() - tailLo, roomHi, roomLo)) {
                 return;
             }
             dropTail();
@@ -124,6 +172,7 @@ final class WorkWindow extends SlidingWindow {
             }
         }
         moveTail(oldest);
+        updateRoom();
         shrink();
     }
 
@@ -144,7 +193,12 @@ final class WorkWindow extends SlidingWindow {
 
     @Override
     BigInteger remainingCapacity() {
-        return new Work(limitHi, limitLo).toBigInteger().subtract(sums.total());
+        if (sums.isEmpty()) {
+            return new Work(limitHi, limitLo).toBigInteger();
+        }
+        BigInteger left = new Work(roomHi, roomLo).toBigInteger().subtract(sums.total());
+        // Lost work before the oldest share displaces nothing, but still fills the window.
+        return left.min(roomFrom(0).subtract(sums.total()).max(BigInteger.ZERO));
     }
 
     @Override
@@ -158,6 +212,9 @@ final class WorkWindow extends SlidingWindow {
             out.putInt(bits);
         }
         super.write(out);
+        if (!gaps.isEmpty()) { // A book does not know the state's format. No limit is 0, so that marks this part.
+            gaps.write(out.putWork(Work.ZERO));
+        }
         out.putLong(limitHi).putLong(limitLo);
         if (history != null) {
             history.write(out);
@@ -168,8 +225,14 @@ final class WorkWindow extends SlidingWindow {
     public void read(StateReader in) {
         bits = history == null ? 0 : in.getInt();
         super.read(in);
-        limitHi = in.getLong();
-        limitLo = in.getLong();
+        Work limit = in.getWork();
+        if (limit.equals(Work.ZERO)) {
+            gaps.read(in);
+            limit = in.getWork();
+        }
+        limitHi = limit.hi();
+        limitLo = limit.lo();
+        updateRoom();
         if (history != null) {
             history.read(in);
         }

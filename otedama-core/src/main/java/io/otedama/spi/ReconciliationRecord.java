@@ -21,6 +21,10 @@ import java.util.stream.IntStream;
  * </pre>
  *
  * <p>Format 2 ends the period that the ledger lacks. Its only field is the height of the chain's tip (4 bytes).
+ *
+ * <p>Formats 3 and 4 precede an approval, and require a BOOT record of format 14. They have the number of blocks that the restore
+ * has lost (4 bytes), and the sequence after which those belong (8 bytes). Format 3 reports these blocks to their coin's payout
+ * schemes, and format 4 reports as much work to the payout windows of all coins. The number is a total, so both can be repeated.
  */
 @Internal
 public final class ReconciliationRecord extends RecordView {
@@ -30,6 +34,9 @@ public final class ReconciliationRecord extends RecordView {
     private static final int PARTS_OFFSET = 28;
     private static final int CONTENT_OFFSET = 32;
     private static final byte BOUNDARY_FORMAT = 2;
+    private static final byte LOST_BLOCKS_FORMAT = 3;
+    private static final byte LOST_WORK_FORMAT = 4;
+    private static final int AFTER_SEQUENCE_OFFSET = 28;
 
     public ReconciliationRecord() {}
 
@@ -70,6 +77,38 @@ public final class ReconciliationRecord extends RecordView {
     /** Returns whether the record was created by {@link #boundary}, and so has only a {@link #height}. */
     public boolean isBoundary() {
         return format() == BOUNDARY_FORMAT;
+    }
+
+    public static ReconciliationRecord lostBlocks(long epochMillis, long afterSequence, int blocks) {
+        return loss(LOST_BLOCKS_FORMAT, epochMillis, afterSequence, blocks);
+    }
+
+    public static ReconciliationRecord lostWork(long epochMillis, long afterSequence, int blocks) {
+        return loss(LOST_WORK_FORMAT, epochMillis, afterSequence, blocks);
+    }
+
+    private static ReconciliationRecord loss(byte format, long epochMillis, long afterSequence, int blocks) {
+        ByteBuffer bytes = LittleEndian.bytes(AFTER_SEQUENCE_OFFSET + Long.BYTES);
+        ReconciliationRecord record = new ReconciliationRecord();
+        record.begin(bytes, RecordType.RECONCILIATION, bytes.capacity(), epochMillis);
+        bytes.put(FORMAT_OFFSET, format).putInt(HEADER_BYTES, blocks).putLong(AFTER_SEQUENCE_OFFSET, afterSequence);
+        return record;
+    }
+
+    public boolean isLostBlocks() {
+        return format() == LOST_BLOCKS_FORMAT;
+    }
+
+    public boolean isLostWork() {
+        return format() == LOST_WORK_FORMAT;
+    }
+
+    public int blocks() {
+        return buffer.getInt(offset + HEADER_BYTES);
+    }
+
+    public long afterSequence() {
+        return buffer.getLong(offset + AFTER_SEQUENCE_OFFSET);
     }
 
     public int height() {

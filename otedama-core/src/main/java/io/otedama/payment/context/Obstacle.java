@@ -41,6 +41,8 @@ public enum Obstacle {
     RESTORED_SENDS(UNKNOWN_SENDS.code, Remedies.RECONCILE),
     RESTORED_UNKNOWN_PAYEES(UNKNOWN_PAYEES.code, Remedies.RECONCILE),
     SHEET_OPEN(SAFETY_HOLD.code, Remedies.RECONCILE),
+    /** The restore reports this issue itself, so the health of the payments is not degraded. */
+    OLD_COPY(HealthCode.RESTORE_OPEN, Remedies.RECONCILE),
     LOST_BLOCKS(
             HealthCode.PAYMENTS_HELD_FOR_LOST_BLOCKS,
             "Run " + LEDGER_REVERSE.command() + " to take back the unpaid credits, or " + PAYOUT_IGNORE.command("BLOCK")

@@ -9,6 +9,7 @@ import io.otedama.Reconciliation.Edits;
 import io.otedama.Reconciliation.WalletBalance;
 import io.otedama.accounting.Accounting;
 import io.otedama.accounting.RegionBook;
+import io.otedama.accounting.SheetApproval;
 import io.otedama.error.PoolException;
 import io.otedama.funds.FundsAudit;
 import io.otedama.internal.FutureResults;
@@ -92,9 +93,14 @@ public final class Reconciler {
             throw new PoolException("nothing was booked: '" + id + "' is not the id of the open sheet. Either its"
                     + " amounts have changed since it was shown, or the edits differ. Look at the sheet again");
         }
+        SheetApproval approval = sheet.approval();
+        long now = coin.clock().epochMillis();
+        // These come first, so that no crash leaves an approved sheet with outdated schemes.
+        coin.ledger()
+                .ask(accounting -> accounting.reconciliations().schemeUpdates(approval, coin.isMerged(), now))
+                .forEach(this::write);
         long record = 0;
-        for (ReconciliationRecord part : ReconciliationRecord.partsOf(
-                coin.clock().epochMillis(), sheet.approval().toBytes())) {
+        for (ReconciliationRecord part : ReconciliationRecord.partsOf(now, approval.toBytes())) {
             record = write(part);
         }
         return new Approved(report, record);

@@ -24,6 +24,13 @@ class RestoreScenariosIT extends FixedScenarios {
     }
 
     @Test
+    void aSheetEndsTheBackupsRoundOnEachCoin() {
+        Result result = simulate(1, "scheme=prop,merged=true,miners=3,backups=true,backupHours=12", "62:restore");
+
+        assertThat(result.notes()).anyMatch(note -> note.contains("divides a later block"));
+    }
+
+    @Test
     void coinbasePayoutsSinceBackupAreNotRepeated() {
         Result result = simulate(
                 5,

@@ -200,6 +200,9 @@ public final class RecordFields {
     private static void reconciliation(Map<String, Object> fields, ReconciliationRecord record) {
         if (record.isBoundary()) {
             fields.put("height", record.height());
+        } else if (record.isLostBlocks() || record.isLostWork()) {
+            fields.put(record.isLostWork() ? "lostWorkInBlocks" : "lostBlocks", record.blocks());
+            fields.put("after", record.afterSequence());
         } else {
             fields.put("part", record.part() + 1);
             fields.put("parts", record.parts());
@@ -432,6 +435,12 @@ public final class RecordFields {
         fields.put("address", account.address());
         fields.put("pays", account.rule());
         fields.put("maturity", account.maturity());
+        if (!account.upstream().isEmpty()) {
+            fields.put("upstream", account.upstream());
+        }
+        if (!account.formerAddress().isEmpty()) {
+            fields.put("formerAddress", account.formerAddress());
+        }
     }
 
     private static void receipt(Map<String, Object> fields, WalletReceipt receipt) {

@@ -2,9 +2,12 @@ package io.otedama.simulation.oracle;
 
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /**
  * One coin's approved sheets. A miner's part replaces all that it had earned from the work that the restore lost, and must
@@ -108,6 +111,11 @@ final class ApprovedSheets {
                 .mapToLong(sheet -> Math.max(0, -sheet.poolPart()))
                 .sum();
         return reorganisedRewards() + Math.max(0, late - Math.max(0, takenBack)) + Math.min(onLostSheets, deficits);
+    }
+
+    /** Returns a new set of the blocks whose rewards the ledger's sheets have divided. */
+    Set<String> bookedBlocks() {
+        return rewards.keySet().stream().filter(this::isBooked).collect(Collectors.toCollection(HashSet::new));
     }
 
     private boolean isBooked(String block) {

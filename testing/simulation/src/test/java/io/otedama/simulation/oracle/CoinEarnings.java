@@ -27,6 +27,18 @@ final class CoinEarnings {
     private final List<Loss> losses = new ArrayList<>();
     private final List<FinderOutput> finderOutputs = new ArrayList<>();
 
+    private final Map<String, Long> gains = new HashMap<>();
+    private LostBlocks lost = LostBlocks.NONE;
+
+    /** What the scheme knew when the tip last changed. A job may be that old. */
+    private LostBlocks lostAtTip = LostBlocks.NONE;
+
+    /** Null until an old copy is restored. */
+    private OldCopy oldCopy;
+
+    /** @param known the blocks that it has, or whose rewards its sheets have divided */
+    private record OldCopy(List<Block> blocks, Set<String> known, LostBlocks lost) {}
+
     /** What a regional server's coinbase pays to its finder, whether or not the main pool ever hears of the block. */
     private record FinderOutput(String block, String miner, long amount) {}
 
@@ -64,6 +76,12 @@ final class CoinEarnings {
         /** What the application had settled when the block matured; null until then. */
         private Map<String, Long> settledAtMaturity;
 
+        private LostBlocks lost;
+        private LostBlocks lostInJob;
+
+        /** Whether a regional server found it before a restore, and has sent it since. */
+        private boolean isFromLostPeriod;
+
         Block(String id, Share finder, Share beforeJob) {
             this.id = id;
             this.finder = finder;
@@ -81,8 +99,11 @@ final class CoinEarnings {
         this.hasAddress = hasAddress;
     }
 
-    void found(String id, Share finder, Share beforeJob) {
+    void found(String id, Share finder, Share beforeJob, boolean isFromLostPeriod) {
         Block block = new Block(id, finder, beforeJob);
+        block.lost = lost;
+        block.lostInJob = lostAtTip;
+        block.isFromLostPeriod = isFromLostPeriod;
         blocks.add(block);
         blocksByFinder.put(finder, block);
     }
@@ -108,6 +129,72 @@ final class CoinEarnings {
         sheets.add(sheet);
     }
 
+    /** Reports a sheet's blocks to the scheme, and returns how many of them follow the old copy's own. */
+    int onLostBlocks(Sheet sheet, Share lastOfBackup) {
+        int newestKnown = oldCopy.known.stream()
+                .mapToInt(chain::confirmations)
+                .filter(depth -> depth > 0)
+                .min()
+                .orElse(Integer.MAX_VALUE);
+        int count = (int) sheet.blocks().stream()
+                .filter(id -> chain.confirmations(id) < newestKnown)
+                .count();
+        lost = lost.plusBlocks(lastOfBackup, count);
+        List<Block> later = blocksSinceRestore();
+        if (count > 0 && (later.isEmpty() || !later.get(0).isFromLostPeriod)) {
+            lost = lost.plusRoundEnd(lastOfBackup);
+            later.forEach(block -> setLost(block, block.lost.plusRoundEnd(lastOfBackup)));
+        }
+        return count;
+    }
+
+    private List<Block> blocksSinceRestore() {
+        return blocks.stream()
+                .filter(block -> !block.isForgotten && !oldCopy.blocks.contains(block))
+                .toList();
+    }
+
+    /** Divides a block again, even a mature one, if its round has changed. */
+    private void setLost(Block block, LostBlocks changed) {
+        if (changed.equals(block.lost)) {
+            return;
+        }
+        Map<String, Bounds> before = parts(block);
+        block.lost = changed;
+        Map<String, Bounds> after = parts(block);
+        if (!after.equals(before)) {
+            after.forEach((miner, part) -> gains.merge(
+                    miner,
+                    Math.max(
+                            0,
+                            part.most()
+                                    - before.getOrDefault(miner, Bounds.ZERO).least()),
+                    Long::sum));
+            block.finalParts = block.hasMatured ? after : null;
+        }
+    }
+
+    /** See {@link Oracle#takeGainsOfEndedRounds}. */
+    Map<String, Long> takeGains() {
+        Map<String, Long> taken = Map.copyOf(gains);
+        gains.clear();
+        return taken;
+    }
+
+    void onLostWork(Share lastOfBackup, int count) {
+        lost = lost.plusWork(lastOfBackup, count);
+    }
+
+    void onNewTip() {
+        lostAtTip = lost;
+    }
+
+    /** Returns the action that makes the present old copy the latest again, after a restore that has no sheet. */
+    Runnable keepOldCopy() {
+        OldCopy kept = oldCopy;
+        return () -> oldCopy = kept;
+    }
+
     /** See {@link Oracle#costOfWithdrawnRewards}. */
     long costOfWithdrawnRewards() {
         return sheets.costOfWithdrawnRewards(
@@ -126,7 +213,7 @@ final class CoinEarnings {
     /** Returns the parts of a reward that a block would have had if nobody had added a share before it. */
     Map<String, Bounds> estimate(long reward, Share finder) {
         Map<String, Bounds> parts = boundsOf(finder.poolBlockWork.stream()
-                .map(blockWork -> split(blockWork).divide(reward, finder, finder.previous))
+                .map(blockWork -> split(blockWork, oldCopy.lost).divide(reward, finder, finder.previous))
                 .toList());
         parts.replaceAll((miner, part) ->
                 new Bounds(finder.fees.withOwnFee(miner, part.least()), finder.fees.withOwnFee(miner, part.most())));
@@ -149,7 +236,17 @@ final class CoinEarnings {
         int kept = blocks.size();
         List<Block> immature =
                 blocks.stream().filter(block -> !block.hasMatured).toList();
+        Set<String> known = sheets.bookedBlocks();
+        blocks.stream().filter(block -> !block.isForgotten).forEach(block -> known.add(block.id));
+        OldCopy copy = new OldCopy(List.copyOf(blocks), known, lost);
+        List<LostBlocks> ofBlocks = blocks.stream().map(block -> block.lost).toList();
         return () -> {
+            oldCopy = copy;
+            lost = copy.lost;
+            lostAtTip = lost;
+            for (int i = 0; i < kept; i++) {
+                setLost(blocks.get(i), ofBlocks.get(i));
+            }
             blocks.subList(kept, blocks.size()).forEach(block -> block.isForgotten = true);
             blocks.forEach(block -> block.isRecovered = false);
             immature.forEach(block -> block.isOrphan = block.isLost);
@@ -327,13 +424,13 @@ final class CoinEarnings {
         return parts;
     }
 
-    private RewardSplit split(long blockWork) {
+    private RewardSplit split(long blockWork, LostBlocks reported) {
         return new RewardSplit(
-                blockWork, termsOnCoin, this::endsRound, blocksByFinder::containsKey, isMerged, hasAddress);
+                blockWork, termsOnCoin, this::endsRound, blocksByFinder::containsKey, reported, isMerged, hasAddress);
     }
 
     private List<Map<String, Long>> outcomes(Block block, long blockWork) {
-        RewardSplit split = split(blockWork);
+        RewardSplit split = split(blockWork, block.lost);
         long reward = chain.reward(block.id);
         List<Map<String, Long>> outcomes = new ArrayList<>();
         Map<String, Long> whenFound = split.divide(reward, block.finder, block.finder);
@@ -346,9 +443,11 @@ final class CoinEarnings {
                     miner -> hasOutput.computeIfAbsent(miner, name -> chain.coinbasePays(block.id, name));
             for (Share newest = block.finder; newest != null && !newest.equals(block.beforeJob); ) {
                 newest = newest.previous;
-                Map<String, Long> inJob = split.divide(reward, block.finder, newest);
-                outcomes.add(inJob);
-                outcomes.add(RewardSplit.withLaterRemainder(afterFee, inJob, isInCoinbase, whenFound));
+                for (LostBlocks reported : Set.copyOf(List.of(block.lost, block.lostInJob))) {
+                    Map<String, Long> inJob = split(blockWork, reported).divide(reward, block.finder, newest);
+                    outcomes.add(inJob);
+                    outcomes.add(RewardSplit.withLaterRemainder(afterFee, inJob, isInCoinbase, whenFound));
+                }
             }
         }
         return outcomes;

@@ -110,6 +110,7 @@ public final class Oracle implements ShareLog {
         newestAtTip = newest;
         allowPoolBlockWork(Set.of(primary.blockWork()));
         coins.forEach((chain, coin) -> {
+            coin.onNewTip();
             coin.observeLoss();
             if (isReachable.test(chain)) {
                 coin.observeMaturity();
@@ -166,7 +167,7 @@ public final class Oracle implements ShareLog {
 
     @Override
     public void found(ObservedChain chain, String block) {
-        coins.get(chain).found(block, newest, newestAtTip);
+        coins.get(chain).found(block, newest, newestAtTip, false);
     }
 
     /** Records money that the operator has decided to give to somebody, in the primary coin. */
@@ -211,10 +212,13 @@ public final class Oracle implements ShareLog {
     /** Like {@link #backup}, for a restore that loses only seconds and has no sheet. An open sheet keeps its estimate. */
     public Runnable currentBackup() {
         Share ofOpenSheet = newestRestored;
+        List<Runnable> oldCopies =
+                coins.values().stream().map(CoinEarnings::keepOldCopy).toList();
         Runnable rollback = backup();
         return () -> {
             rollback.run();
             newestRestored = ofOpenSheet;
+            oldCopies.forEach(Runnable::run);
         };
     }
 
@@ -294,11 +298,20 @@ public final class Oracle implements ShareLog {
     /** Notes that a sheet's parts have replaced all that miners had earned in one coin from what restores have lost. */
     public void onApproved(ObservedChain chain, Sheet sheet) {
         coins.get(chain).onApproved(sheet);
+        int lostBlocks = newestRestored == null ? 0 : coins.get(chain).onLostBlocks(sheet, newestRestored);
+        if (chain.equals(primary) && lostBlocks > 0) {
+            coins.values().forEach(coin -> coin.onLostWork(newestRestored, lostBlocks));
+        }
         if (chain.equals(primary)) {
             allShares.forEach(replacedShares::addAll);
             keptShares().forEach(replacedShares::remove);
             upstreams.forEach(upstream -> upstream.onApproved(sheet.receipts().keySet()));
         }
+    }
+
+    /** Returns what each miner has gained since the last call, because a sheet took a backup's round out of a later block. */
+    public Map<String, Long> takeGainsOfEndedRounds(ObservedChain chain) {
+        return coins.get(chain).takeGains();
     }
 
     private Stream<Share> keptShares() {

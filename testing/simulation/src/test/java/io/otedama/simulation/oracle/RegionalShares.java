@@ -57,7 +57,7 @@ public final class RegionalShares implements ShareLog {
             Share share = oracle.book(entry.miner, entry.work, entry.job, entry.bookings);
             oracle.onRegionalWork(entry.restores);
             entry.blocks.forEach((chain, block) -> {
-                oracle.earningsOn(chain).found(block, share, share);
+                oracle.earningsOn(chain).found(block, share, share, entry.restores < oracle.restoreCount());
                 if (isReachable.test(chain)) {
                     oracle.earningsOn(chain).observeMaturity();
                 }

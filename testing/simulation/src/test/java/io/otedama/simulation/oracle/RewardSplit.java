@@ -25,6 +25,7 @@ record RewardSplit(
         UnaryOperator<Terms> termsOnCoin,
         Predicate<Share> endsRound,
         Predicate<Share> foundBlock,
+        LostBlocks lost,
         boolean isMerged,
         Predicate<String> hasAddress) {
     private static final String RESERVE = "reserve";
@@ -145,8 +146,17 @@ record RewardSplit(
                     terms.hasWindow() ? terms.window() * (isByScore ? Share.BLOCK_SCORE : blockWork) : Long.MAX_VALUE;
             for (int i = shares.size() - 1; i >= from && room > 0; i--) {
                 Share share = shares.get(i);
-                if (terms.scheme() == Scheme.PROP && !share.equals(finder) && endsRound.test(share)) {
+                if (terms.scheme() == Scheme.PROP
+                        && !share.equals(finder)
+                        && (endsRound.test(share) || lost.roundEnds().contains(share))) {
                     break;
+                }
+                if (terms.hasWindow()) {
+                    long lostWork = Math.min(terms.window(), lost.work().getOrDefault(share, 0));
+                    room -= lostWork * (isByScore ? Share.BLOCK_SCORE : blockWork);
+                    if (room <= 0) {
+                        break;
+                    }
                 }
                 long counted = Math.min(room, isByScore ? share.score : share.work);
                 weights.merge(i < to ? share.miner : laterPayee(share), counted, Long::sum);
@@ -167,6 +177,9 @@ record RewardSplit(
             Share share = shares.get(i);
             if (!isMerged && !share.equals(finder) && foundBlock.test(share)) {
                 remaining *= DGM_LEAKAGE;
+            }
+            if (!isMerged) {
+                remaining *= Math.pow(DGM_LEAKAGE, lost.blocks().getOrDefault(share, 0));
             }
             double added =
                     Math.min(1, (double) share.score / Share.BLOCK_SCORE) * (1 - DGM_FEE) * (1 - DGM_LEAKAGE) / DGM_FEE;
