@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -87,9 +88,27 @@ public final class ServiceCommands extends CommandGroup {
             output().printResult("Give the continuous backup to the service:");
             output().printResult("    sudo chown -R otedama: '"
                     + directory.toString().replace("'", "'\\''") + "'");
-            if (!directory.startsWith(ServiceSettings.BACKUP_DIRECTORY)) {
+            // The sandbox would keep a directory within a disk on that disk, even after it was replaced.
+            Path writable = mountPointOf(directory).orElse(directory);
+            if (!writable.startsWith(ServiceSettings.BACKUP_DISK)) {
                 output().printResult("Run sudo systemctl edit otedama, and add this line under [Service]:");
-                output().printResult("    ReadWritePaths=\"-" + directory + "\"");
+                output().printResult("    ReadWritePaths=\"-" + writable + "\"");
+            }
+        }
+
+        /** Returns where the disk of a directory is mounted; empty for the root file system. */
+        private static Optional<Path> mountPointOf(Path directory) {
+            try {
+                Path path = directory.toRealPath();
+                for (Path parent = path.getParent(); parent != null; parent = path.getParent()) {
+                    if (!Files.getAttribute(path, "unix:dev").equals(Files.getAttribute(parent, "unix:dev"))) {
+                        return Optional.of(path);
+                    }
+                    path = parent;
+                }
+                return Optional.empty();
+            } catch (IOException e) {
+                return Optional.ofNullable(directory.getParent()).flatMap(Import::mountPointOf);
             }
         }
 

@@ -15,6 +15,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -56,8 +57,12 @@ final class ServiceSettings {
     /** The directories that {@code ProtectHome} and {@code PrivateTmp} hide from the service. */
     private static final List<String> HIDDEN_DIRECTORIES = List.of("/home", "/root", "/run/user", "/tmp", "/var/tmp");
 
-    /** The directory in the unit's {@code ReadWritePaths}. */
-    static final Path BACKUP_DIRECTORY = Path.of("/mnt/backup/otedama");
+    /** The mount point in the unit's {@code ReadWritePaths}. */
+    static final Path BACKUP_DISK = Path.of("/mnt/backup");
+
+    /** Every value of the placeholders that packages have installed. */
+    private static final Set<String> PLACEHOLDER_VALUES =
+            Set.of("http://127.0.0.1:8332", RPC_USER, "${OTEDAMA_RPC_PASSWORD}", "0.0.0.0:3333", "/var/lib/otedama");
 
     private static final Pattern PATH_START = Pattern.compile("(~|\\.\\.?)?/");
     private static final Pattern DATA_LINE = Pattern.compile("(?m)^data:.*$");
@@ -85,10 +90,18 @@ final class ServiceSettings {
         problems.throwIfAny();
     }
 
-    /** Returns whether a settings file configures a pool, unlike the placeholder that the package installs. */
+    /** Returns whether a settings file has any value of the operator's, unlike the placeholder that the package installs. */
     static boolean isConfigured(Path file) {
-        Map<String, Object> settings = YamlFile.document(Files.exists(file) ? file : null);
-        return List.of("address", "payout", "upstreams").stream().anyMatch(key -> settings.get(key) != null);
+        return !isPlaceholder(YamlFile.document(Files.exists(file) ? file : null));
+    }
+
+    private static boolean isPlaceholder(@Nullable Object value) {
+        if (value instanceof Map<?, ?> section) {
+            return isPlaceholder(section.values());
+        }
+        return value instanceof Collection<?> values
+                ? values.stream().allMatch(ServiceSettings::isPlaceholder)
+                : value == null || PLACEHOLDER_VALUES.contains(value.toString());
     }
 
     /**
@@ -204,8 +217,8 @@ final class ServiceSettings {
             problems.add(
                     key,
                     "is " + path + ", which the service cannot reach",
-                    "Name an empty directory on another disk in " + source + ", such as " + BACKUP_DIRECTORY
-                            + "; the service begins a new backup there");
+                    "Name an empty directory on another disk in " + source + ", such as "
+                            + BACKUP_DISK.resolve("otedama") + "; the service begins a new backup there");
         } else if (EnvironmentText.variablesIn(path).isEmpty()) {
             backupDirectory = Path.of(path).normalize();
         }

@@ -183,6 +183,16 @@ class ServiceImportTest {
         assertThat(run.out().contains("    ReadWritePaths=\"-" + target + "\"")).isEqualTo(needsSandboxRule);
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"region: {name: eu1}", "backup: {key: only-copy}", "nodes: [{password: mine}]"})
+    void settingsWithoutAnAddressAreNotReplacedEither(String settings) throws IOException {
+        Files.writeString(file, "data: " + data);
+        Files.writeString(serviceFile, settings);
+
+        assertThat(importPool().err()).contains("nothing is overwritten");
+        assertThat(serviceFile).hasContent(settings);
+    }
+
     @Test
     void aRunningPoolIsNotMoved() throws IOException {
         Files.writeString(file, "data: " + data);
