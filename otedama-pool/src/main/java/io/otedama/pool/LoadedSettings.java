@@ -4,6 +4,7 @@ import io.otedama.error.ConfigurationException;
 import io.otedama.internal.BoundedFile;
 import io.otedama.pool.settings.PoolOptions;
 import io.otedama.pool.settings.PoolSettings;
+import io.otedama.pool.settings.ServiceUser;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -11,6 +12,7 @@ import java.nio.file.attribute.BasicFileAttributes;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Settings, with the content that their file had when they were loaded. Immutable. */
@@ -30,6 +32,7 @@ final class LoadedSettings {
         content = read(); // First, so that an edit during the load counts as a change.
         List<Path> inputs = new ArrayList<>();
         settings = options.loadAndListFiles(inputs::add);
+        Optional.ofNullable(settings.data()).ifPresent(ServiceUser::rejectRoot);
         boolean canLoadAgain =
                 (named == null || file != null) && inputs.stream().allMatch(Files::isRegularFile);
         inputFiles = canLoadAgain ? List.copyOf(inputs) : List.of();

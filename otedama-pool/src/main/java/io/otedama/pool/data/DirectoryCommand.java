@@ -13,6 +13,7 @@ import io.otedama.pool.console.ReplayProgress;
 import io.otedama.pool.console.ShellCommand;
 import io.otedama.pool.settings.DataDirectory;
 import io.otedama.pool.settings.PoolLocation;
+import io.otedama.pool.settings.ServiceUser;
 import io.otedama.spi.LedgerStore;
 import io.otedama.spi.PoolClock;
 import io.otedama.storage.journal.FileJournal;
@@ -127,11 +128,12 @@ public abstract class DirectoryCommand extends PoolCommand {
         if (isInUse()) {
             throw new JournalException("journal " + DataDirectory.JOURNAL.in(data()) + " is in use: " + remedy);
         }
+        ServiceUser.rejectRoot(data());
     }
 
     /** Runs work on a stopped pool, whose changes go to its activity log. */
     protected final int recordingActivity(Supplier<Integer> work) {
-        return ActivityLog.in(data(), PoolClock.system()).attributing(Actor.thisCommand(), work);
+        return ActivityLog.in(location.dataToChange(), PoolClock.system()).attributing(Actor.thisCommand(), work);
     }
 
     /** Opens the ledger snapshots in the data directory; there may be none. */

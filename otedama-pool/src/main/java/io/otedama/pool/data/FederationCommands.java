@@ -13,6 +13,7 @@ import io.otedama.pool.run.FederationStatusFile;
 import io.otedama.pool.settings.DataDirectory;
 import io.otedama.pool.settings.FederationSettings;
 import io.otedama.pool.settings.PoolLocation;
+import io.otedama.pool.settings.ServiceUser;
 import io.otedama.storage.journal.JournalReader;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -43,6 +44,9 @@ public final class FederationCommands extends CommandGroup {
                         "--data", data + " is not a directory", "Use the same data directory as for run");
             }
             boolean isNew = Files.notExists(file);
+            if (isNew) {
+                ServiceUser.rejectRoot(data);
+            }
             output().printResult(FederationSettings.key(file));
             if (isNew) {
                 output().printMessage("created a new key in " + file + "; start the pool with the same --data");

@@ -8,6 +8,7 @@ import io.otedama.pool.console.ExitCode;
 import io.otedama.pool.console.PoolCommand;
 import io.otedama.pool.settings.DataDirectory;
 import io.otedama.pool.settings.PoolLocation;
+import io.otedama.pool.settings.ServiceUser;
 import io.otedama.region.SigningKey;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -42,6 +43,9 @@ public final class RegionCommands extends CommandGroup {
             DataDirectory.requireNoFileInTheWay(location.data());
             Path file = location.regionKeyFile();
             boolean isNew = Files.notExists(file);
+            if (isNew) {
+                ServiceUser.rejectRoot(location.data());
+            }
             output().printResult(SigningKey.loadOrCreate(file).publicKey().hex());
             if (isNew) {
                 output().printMessage("created a new key in " + file);

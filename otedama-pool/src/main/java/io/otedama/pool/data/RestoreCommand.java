@@ -63,7 +63,7 @@ public final class RestoreCommand extends PoolCommand implements ReadingCommand,
             if (onlyVerifies) {
                 return verify();
             }
-            restore(location.data());
+            restore(location.dataToChange());
             return ExitCode.OK;
         } catch (JournalException e) {
             return fail(ExitCode.UNREADABLE, e.getMessage());

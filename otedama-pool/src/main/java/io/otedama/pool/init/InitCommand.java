@@ -15,6 +15,7 @@ import io.otedama.pool.console.ShellCommand;
 import io.otedama.pool.init.Dialogue.Question;
 import io.otedama.pool.input.ListenAddress;
 import io.otedama.pool.input.Problems;
+import io.otedama.pool.input.TypedPath;
 import io.otedama.pool.settings.DefaultSettings;
 import io.otedama.pool.settings.PoolOptions;
 import io.otedama.traits.FamilyTraits;
@@ -178,7 +179,8 @@ public final class InitCommand extends PoolCommand implements ReadingCommand {
                             + onNewFile(Operation.RUN.command()) + ", or name a new file with --config");
         }
         rejectContradictions();
-        Path directory = file.toAbsolutePath().resolveSibling("");
+        Path directory =
+                TypedPath.requireAnchored("--config", file).toAbsolutePath().resolveSibling("");
         // Fail early, before a wallet is created for nothing.
         if (!Files.isDirectory(directory) || !Files.isWritable(directory)) {
             throw cannotCreate("no writable directory");

@@ -10,6 +10,7 @@ import java.util.regex.Pattern;
  * shell has done so.
  */
 public final class TypedPath {
+    private static final Pattern COUNTERS_FOLDER = Pattern.compile(".*/hsperfdata_[^/]+");
     private static final Pattern URL = Pattern.compile("(?i)file:.*");
 
     private TypedPath() {}
@@ -32,13 +33,28 @@ public final class TypedPath {
             throw problem("begins with the home directory of another user", "Write an absolute path");
         }
         try {
-            return startsAtHome ? Path.of(home(), text.substring(1)) : Path.of(text);
+            return startsAtHome ? Path.of(home(), text.substring(1)) : requireAnchored("path", Path.of(text));
         } catch (InvalidPathException e) {
             boolean hasNonAscii = text.chars().anyMatch(c -> c > '~');
             throw problem(
                     "is not a path: " + e.getReason(),
                     hasNonAscii ? EnvironmentText.LOCALE_REMEDY : "Name a file or directory");
         }
+    }
+
+    /**
+     * Rejects a relative path if Java has lost the caller's directory. A starting JVM enters the folder of its performance
+     * counters, and stays there if it may not read the directory that it came from. Later JVMs delete the files in that folder.
+     */
+    public static Path requireAnchored(String key, Path path) {
+        if (!path.isAbsolute()
+                && COUNTERS_FOLDER.matcher(System.getProperty("user.dir", "")).matches()) {
+            throw new ConfigurationException(
+                    key,
+                    "is a relative path, but this user may not read the working directory",
+                    "Write an absolute path, or change to another directory");
+        }
+        return path;
     }
 
     /** Returns {@code $HOME}, which a service may set, or else the JVM's {@code user.home}. */

@@ -67,7 +67,7 @@ public final class ReplicaCommands extends CommandGroup {
 
         @Override
         public Integer call() {
-            Path data = location.data();
+            Path data = location.dataToChange();
             ClusterKey key = Files.exists(DataDirectory.GROUP_KEY.in(data)) ? ClusterKey.of(data) : ClusterKey.create();
             key.store(data, true);
             output().printResult("otedama-pool replica join --data " + PrintedCommand.quote(data.toString()) + " "
@@ -159,7 +159,7 @@ public final class ReplicaCommands extends CommandGroup {
 
         @Override
         public Integer call() {
-            ClusterKey.parse(text()).store(location.data(), false);
+            ClusterKey.parse(text()).store(location.dataToChange(), false);
             output().printMessage("Cluster key stored. The next run with replica settings joins the cluster");
             return ExitCode.OK;
         }
@@ -225,7 +225,7 @@ public final class ReplicaCommands extends CommandGroup {
         public Integer call() {
             ReplicaEngine.require();
             Member witnessNode = ReplicaSettings.parseMember(self);
-            Path data = location.data();
+            Path data = location.dataToChange();
             ClusterKey key = ClusterKey.ofActiveNode(data);
 
             List<Member> members = new ArrayList<>(List.of(witnessNode.as(Kind.WITNESS)));

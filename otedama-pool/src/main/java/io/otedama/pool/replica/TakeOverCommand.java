@@ -45,7 +45,7 @@ final class TakeOverCommand extends PoolCommand {
 
     @Override
     public Integer call() {
-        Path data = location.data();
+        Path data = location.dataToChange();
         Path journal = DataDirectory.existingJournal(data);
         var unused = ClusterKey.ofActiveNode(data);
         boolean isRunning = FileJournal.isInUse(journal);

@@ -1,13 +1,17 @@
 package io.otedama.pool.settings;
 
 import io.otedama.error.ConfigurationException;
+import io.otedama.internal.Directories;
 import io.otedama.pool.input.EnvironmentSettings;
 import io.otedama.pool.input.Section;
+import io.otedama.pool.input.TypedPath;
 import io.otedama.pool.input.YamlFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -24,14 +28,36 @@ public record DefaultSettings(Path file, boolean isInstalled) {
 
     static final String HELP = "Default: ./pool.yaml, or else the installed service's";
 
+    private static final String INSTALLED = "otedama.config";
     private static final String DATA = "data";
 
     /** A package's wrapper names the service's file in the system property {@code otedama.config}. */
     static DefaultSettings find() {
-        String installed = System.getProperty("otedama.config");
+        String installed = System.getProperty(INSTALLED);
         return installed == null || Files.exists(LOCAL_FILE) || !Files.isReadable(Path.of(installed))
                 ? new DefaultSettings(LOCAL_FILE, false)
                 : new DefaultSettings(Path.of(installed), true);
+    }
+
+    /**
+     * Returns the settings of the signer's service.
+     *
+     * @throws ConfigurationException if the host has several signers
+     */
+    public static Optional<Path> ofInstalledSigner() {
+        String installed = System.getProperty(INSTALLED);
+        try {
+            List<Path> files = installed == null
+                    ? List.of()
+                    : Directories.list(Path.of(installed).resolveSibling(""), "signer-*.yaml");
+            if (files.size() > 1) {
+                throw new ConfigurationException(
+                        "--config", "is missing, and this host has several signers", "Name one of " + files);
+            }
+            return files.stream().findFirst();
+        } catch (IOException e) {
+            return Optional.empty(); // They are not this user's.
+        }
     }
 
     /**
@@ -61,7 +87,7 @@ public record DefaultSettings(Path file, boolean isInstalled) {
             return root.path(DATA);
         }
         if (root.has("payout")) {
-            return DataDirectory.DEFAULT_PATH;
+            return TypedPath.requireAnchored(DATA, DataDirectory.DEFAULT_PATH);
         }
         throw new ConfigurationException(
                 "--data",

@@ -89,6 +89,12 @@ public final class PoolLocation {
         return Objects.requireNonNull(directory);
     }
 
+    /** Like {@link #data}, for a command that creates files there. */
+    public Path dataToChange() {
+        ServiceUser.rejectRoot(data());
+        return data();
+    }
+
     /** Loads the chain definitions that the settings name, for a command that needs no data directory. */
     public void loadChains() {
         var unused = read(Map.of(), root -> {

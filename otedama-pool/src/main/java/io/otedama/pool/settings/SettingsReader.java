@@ -10,6 +10,7 @@ import io.otedama.payout.PayoutTerms;
 import io.otedama.pool.input.ListenAddress;
 import io.otedama.pool.input.Problems;
 import io.otedama.pool.input.Section;
+import io.otedama.pool.input.TypedPath;
 import io.otedama.session.VardiffConfig;
 import io.otedama.storage.journal.Durability;
 import io.otedama.stratum.transport.StratumLimits;
@@ -188,7 +189,10 @@ public final class SettingsReader {
 
     /** Returns the data directory; null if the journal is in memory. */
     static @Nullable Path data(Section root, @Nullable Path defaultWithPayout) {
-        return !root.has("data") && root.has("payout") ? defaultWithPayout : root.path("data");
+        if (root.has("data") || !root.has("payout")) {
+            return root.path("data");
+        }
+        return defaultWithPayout == null ? null : TypedPath.requireAnchored("data", defaultWithPayout);
     }
 
     private PoolConfig engine(PoolSize size) {

@@ -7,13 +7,18 @@ import io.otedama.chain.Network;
 import io.otedama.error.ConfigurationException;
 import io.otedama.pool.console.ExitCode;
 import io.otedama.pool.console.PoolCommand;
+import io.otedama.pool.settings.DefaultSettings;
 import io.otedama.pool.settings.SignerSettings;
 import io.otedama.pool.signer.WalletKey;
 import io.otedama.signer.Signer;
 import io.otedama.signer.SignerConfig;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
 
 /** The base of the commands that work on the signer that {@code --config} describes. */
 abstract class SignerCommand extends PoolCommand {
@@ -21,12 +26,15 @@ abstract class SignerCommand extends PoolCommand {
             names = {"-c", "--config"},
             paramLabel = "FILE",
             defaultValue = "signer.yaml",
-            description = "The signer's settings file. Default ${DEFAULT-VALUE}.")
+            description = "The signer's settings file. Default ${DEFAULT-VALUE}, or else the installed signer's.")
     private Path file = Path.of("");
+
+    @Spec
+    private @Nullable CommandSpec spec;
 
     @Override
     public final Integer call() {
-        SignerSettings settings = SignerSettings.read(file, System.getenv());
+        SignerSettings settings = SignerSettings.read(settingsFile(), System.getenv());
         Network chain = chain(settings);
         run(
                 settings,
@@ -38,6 +46,14 @@ abstract class SignerCommand extends PoolCommand {
                         settings.dailyLimitOn(chain),
                         settings.incomeOn(chain)));
         return ExitCode.OK;
+    }
+
+    private Path settingsFile() {
+        boolean isGiven =
+                Objects.requireNonNull(spec).commandLine().getParseResult().hasMatchedOption("--config");
+        return isGiven || Files.exists(file)
+                ? file
+                : DefaultSettings.ofInstalledSigner().orElse(file);
     }
 
     abstract void run(SignerSettings settings, SignerConfig config);

@@ -7,6 +7,7 @@ import io.otedama.node.ChainSearch;
 import io.otedama.node.rpc.CoinRpc;
 import io.otedama.node.rpc.JsonRpcClient;
 import io.otedama.node.rpc.RpcLimits;
+import io.otedama.pool.settings.ServiceUser;
 import io.otedama.pool.settings.SignerSettings;
 import io.otedama.signer.Signer;
 import io.otedama.signer.SignerConfig;
@@ -38,6 +39,7 @@ final class SignerInitCommand extends SignerCommand {
 
     @Override
     void run(SignerSettings settings, SignerConfig config) {
+        ServiceUser.rejectRoot(config.data());
         SignerStatus status = Signer.init(config);
         var unused = key(config.data());
         SignerStatusCommand.print(config, status, output());

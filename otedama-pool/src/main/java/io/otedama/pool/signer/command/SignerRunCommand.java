@@ -3,6 +3,7 @@ package io.otedama.pool.signer.command;
 import io.otedama.gateway.notify.SignerNotifier;
 import io.otedama.pool.input.ListenAddress;
 import io.otedama.pool.settings.DataDirectory;
+import io.otedama.pool.settings.ServiceUser;
 import io.otedama.pool.settings.SignerSettings;
 import io.otedama.signer.Signer;
 import io.otedama.signer.SignerConfig;
@@ -20,6 +21,7 @@ import picocli.CommandLine.Command;
 final class SignerRunCommand extends SignerCommand {
     @Override
     void run(SignerSettings settings, SignerConfig config) {
+        ServiceUser.rejectRoot(config.data());
         SSLContext tls = key(config.data()).tls();
         try (SignerNotifier notifier = new SignerNotifier(
                         config.network().name(), settings.notifyTargets(), DataDirectory.NEWS.in(config.data()));
