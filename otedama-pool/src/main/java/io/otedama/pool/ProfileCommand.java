@@ -9,14 +9,17 @@ import io.otedama.internal.WholeFile;
 import io.otedama.pool.console.ExitCode;
 import io.otedama.pool.console.PoolCommand;
 import io.otedama.pool.console.StopSignal;
+import io.otedama.pool.input.TypedPath;
+import io.otedama.pool.settings.PoolLocation;
 import java.io.IOException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import javax.management.JMException;
 import javax.management.JMX;
 import javax.management.MBeanServerConnection;
@@ -27,7 +30,11 @@ import javax.management.remote.JMXServiceURL;
 import jdk.management.jfr.FlightRecorderMXBean;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.ParseResult;
+import picocli.CommandLine.Spec;
 
 /**
  * The {@code profile} command: records a running pool with Java Flight Recorder and summarises its CPU time and
@@ -44,8 +51,14 @@ import picocli.CommandLine.Option;
             "",
             "First steps:  " + PoolMain.PROGRAM + " profile --seconds 30"
         })
-final class ProfileCommand extends PoolCommand {
+final class ProfileCommand extends PoolCommand implements PoolLocation.DataOnDemand {
     private static final int MAX_SECONDS = 3_600;
+
+    @Mixin
+    private final PoolLocation location = new PoolLocation();
+
+    @Spec
+    private @Nullable CommandSpec spec;
 
     @Option(
             names = "--seconds",
@@ -56,7 +69,8 @@ final class ProfileCommand extends PoolCommand {
     @Option(
             names = "--pid",
             paramLabel = "PID",
-            description = "Process ID of the pool. Default: this user's only running pool.")
+            description =
+                    "Process ID of the pool. Default: the pool of the settings, or else this user's only running pool.")
     private @Nullable Long pid;
 
     @Option(
@@ -68,15 +82,24 @@ final class ProfileCommand extends PoolCommand {
     @Override
     public Integer call() throws InterruptedException, IOException {
         new ConfigChecks("--").range("seconds", seconds, 1, MAX_SECONDS).throwIfAny();
-        if (ModuleLayer.boot().findModule("jdk.attach").isEmpty()) {
-            throw new PoolException("This Java runtime lacks the module jdk.attach. Run this command with a JDK");
+        Optional<Long> located = locatedPool();
+        if (located.isEmpty()) {
+            requireModule("jdk.attach");
         }
-        long targetPid = pid == null ? FlightRecorder.findSinglePool() : pid;
-        Path target = (file == null ? Path.of("otedama-" + targetPid + ".jfr") : file).toAbsolutePath();
+        requireModule("jdk.jfr");
+        long targetPid = located.orElseGet(() -> pid == null ? FlightRecorder.findSinglePool() : pid);
+        Path target = TypedPath.requireAnchored(
+                        "--file", file == null ? Path.of("otedama-" + targetPid + ".jfr") : file)
+                .toAbsolutePath();
         createOutputFile(target);
         output().note("recording process " + targetPid + " for " + seconds + " s");
         try {
-            FlightRecorder.record(targetPid, seconds, target, stopSignal());
+            if (located.isEmpty()
+                    || !new ProfileFiles(location.dataToChange())
+                            .record(Duration.ofSeconds(seconds), target, stopSignal())) {
+                requireModule("jdk.attach");
+                FlightRecorder.record(targetPid, seconds, target, stopSignal());
+            }
         } catch (PoolException e) {
             Files.deleteIfExists(target);
             throw e;
@@ -88,6 +111,32 @@ final class ProfileCommand extends PoolCommand {
         }
         output().note("recording: " + target);
         return ExitCode.OK;
+    }
+
+    /** Returns the process ID of the pool that the settings describe; empty if it must be reached by attaching to it. */
+    private Optional<Long> locatedPool() {
+        try {
+            return Optional.of(new ReloadFiles(location.data())
+                    .pools().stream()
+                            .filter(running -> pid == null || running.equals(pid))
+                            .findFirst()
+                            .orElseThrow(() -> new ConfigurationException(
+                                    "--data",
+                                    "no such pool is running in " + location.data(),
+                                    "Start it, or give only its process ID with --pid")));
+        } catch (ConfigurationException e) {
+            ParseResult parsed = Objects.requireNonNull(spec).commandLine().getParseResult();
+            if (parsed.hasMatchedOption("--config") || parsed.hasMatchedOption("--data")) {
+                throw e;
+            }
+            return Optional.empty();
+        }
+    }
+
+    private static void requireModule(String name) {
+        if (ModuleLayer.boot().findModule(name).isEmpty()) {
+            throw new PoolException("This Java runtime lacks the module " + name + ". Run this command with a JDK");
+        }
     }
 
     /** Creates the output file before recording starts, accessible only to its owner. */
@@ -107,22 +156,8 @@ final class ProfileCommand extends PoolCommand {
      * command itself is loaded for every {@code --help}.
      */
     private static final class FlightRecorder {
-        private static final String SETTINGS = "profile";
         private static final String BEAN = "jdk.management.jfr:type=FlightRecorder";
         private static final int GRACE_SECONDS = 30;
-
-        /** The pool's own events, which are disabled by default. */
-        private static final List<String> POOL_EVENTS =
-                List.of("PipelineStage", "JournalFlush", "JobBroadcast", "BlockSubmission");
-
-        /** Events that would reveal environment variables, command lines or miners' addresses. */
-        private static final List<String> SENSITIVE_EVENTS = List.of(
-                "InitialEnvironmentVariable",
-                "InitialSystemProperty",
-                "JVMInformation",
-                "SystemProcess",
-                "SocketRead",
-                "SocketWrite");
 
         private FlightRecorder() {}
 
@@ -163,9 +198,9 @@ final class ProfileCommand extends PoolCommand {
                         JMX.newMXBeanProxy(connection, new ObjectName(BEAN), FlightRecorderMXBean.class);
                 long recording = recorder.newRecording();
                 try {
-                    recorder.setPredefinedConfiguration(recording, SETTINGS);
+                    recorder.setPredefinedConfiguration(recording, ProfileEvents.CONFIGURATION);
                     recorder.setRecordingSettings(
-                            recording, adjustEventSettings(recorder.getRecordingSettings(recording)));
+                            recording, ProfileEvents.adjust(recorder.getRecordingSettings(recording)));
                     // With a duration, the recording stops by itself if this process is killed.
                     recorder.setRecordingOptions(recording, Map.of("duration", seconds + GRACE_SECONDS + " s"));
                     recorder.startRecording(recording);
@@ -178,13 +213,6 @@ final class ProfileCommand extends PoolCommand {
             } catch (IOException | JMException e) {
                 throw new PoolException("process " + pid + " cannot be recorded: " + e.getMessage(), e);
             }
-        }
-
-        private static Map<String, String> adjustEventSettings(Map<String, String> settings) {
-            Map<String, String> all = new HashMap<>(settings);
-            SENSITIVE_EVENTS.forEach(event -> all.put("jdk." + event + "#enabled", "false"));
-            POOL_EVENTS.forEach(event -> all.put("io.otedama." + event + "#enabled", "true"));
-            return all;
         }
 
         /**

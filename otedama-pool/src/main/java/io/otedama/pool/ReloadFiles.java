@@ -70,10 +70,20 @@ final class ReloadFiles implements AutoCloseable {
 
     /** Returns whether a pool is serving or standing by. */
     boolean hasPool() {
+        return !pools().isEmpty();
+    }
+
+    /** Returns the process IDs of the pools that are serving or standing by. */
+    List<Long> pools() {
         try {
-            return Directories.list(data, "reload-serving-*.lock").stream().anyMatch(ReloadFiles::isHeld);
+            return Directories.list(data, "reload-serving-*.lock").stream()
+                    .filter(ReloadFiles::isHeld)
+                    .flatMap(file ->
+                            SERVING.matcher(file.getFileName().toString()).results())
+                    .map(name -> Long.valueOf(name.group(1)))
+                    .toList();
         } catch (IOException e) {
-            return false; // The start reports a directory that cannot be read.
+            return List.of(); // The start reports a directory that cannot be read.
         }
     }
 

@@ -101,6 +101,10 @@ final class ReloadablePool {
                 Optional.ofNullable(files).ifPresent(ReloadFiles::commit);
                 onStarted.run();
                 repeat("otedama-settings", Duration.ofMillis(SettingsWatch.POLL_INTERVAL_MS), end, watch::poll);
+                if (data != null) {
+                    ProfileFiles profiles = new ProfileFiles(data);
+                    repeat("otedama-profile", ProfileFiles.POLL_INTERVAL, end, () -> profiles.serve(end));
+                }
             });
             repeat("otedama-handover", POLL_INTERVAL, end, () -> pollHandover(end));
             return life.run(() -> {});

@@ -1,7 +1,10 @@
 package io.otedama.pool;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
+import io.otedama.node.regtest.RegtestChain;
+import io.otedama.node.regtest.RegtestServer;
 import io.otedama.pool.console.ExitCode;
 import io.otedama.pool.testkit.CommandRun;
 import io.otedama.pool.testkit.CommandThread;
@@ -69,6 +72,33 @@ class ProfileIT {
                     .stopAndGetOutput();
             assertThat(interrupted).isNotEmptyFile();
         }
+    }
+
+    @Test
+    void aPoolThatCannotBeAttachedToIsRecordedThroughItsDataDirectory() throws Exception {
+        Path file = directory.resolve("pool.jfr");
+        Path data = directory.resolve("data");
+        try (RegtestServer node = RegtestServer.start(RegtestChain.builder().build(), "user", SECRET);
+                PoolProcess pool = PoolProcess.start(
+                        PoolMain.class,
+                        Map.of("JDK_JAVA_OPTIONS", "-XX:+DisableAttachMechanism", "OTEDAMA_NODES", node.url()),
+                        "run",
+                        "--payout=solo",
+                        "--data=" + data,
+                        "--listen=127.0.0.1:0",
+                        "--http=off")) {
+            pool.awaitPort();
+            await().until(new ReloadFiles(data)::hasPool);
+
+            profile(ExitCode.OK, "--seconds=1", "--data=" + data, "--file=" + file);
+
+            assertThat(RecordingFile.readAllEvents(file))
+                    .isNotEmpty()
+                    .noneMatch(event -> event.toString().contains(SECRET));
+            assertThat(data).isDirectoryNotContaining("glob:**/profile-*");
+            pool.kill();
+        }
+        assertThat(profile(ExitCode.CONFIGURATION, "--data=" + data)).allMatch(text -> text.contains("no such pool"));
     }
 
     private static void assertSafeToShare(List<RecordedEvent> events) {
