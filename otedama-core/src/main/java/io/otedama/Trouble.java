@@ -1,6 +1,7 @@
 package io.otedama;
 
 import io.otedama.health.HealthCode;
+import io.otedama.operation.PrintedCommand;
 import io.otedama.spi.ComponentHealth;
 import io.otedama.spi.ComponentHealth.Status;
 import java.util.ArrayList;
@@ -87,6 +88,6 @@ public record Trouble(
 
     /** Returns a copy for public display, without the detail, which may contain addresses, paths and operator notes. */
     public Trouble withoutDetail() {
-        return new Trouble(component, status, cause, remedy, "", sinceMillis, code);
+        return new Trouble(component, status, cause, PrintedCommand.withoutPaths(remedy), "", sinceMillis, code);
     }
 }

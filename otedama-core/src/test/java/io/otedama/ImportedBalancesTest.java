@@ -73,6 +73,7 @@ class ImportedBalancesTest {
         assertThat(apply(file).openingBalances()).isEqualTo(new OpeningTotals("BTC", 8, 0, 2, 0, 0));
         assertRejected("already has the opening balance 2 BTC", row("new", 1), row("ann", 3 * COIN));
         assertRejected("ledger correct", row("ann", 0));
+        assertRejected("--reference opening-", row("ann", 0));
         rig.pay();
         assertThat(List.of(rig.received(ALICE), rig.received(BOB))).containsExactly(2 * COIN, COIN);
         assertThat(rig.surplus()).isEqualTo(7 * COIN);
@@ -235,6 +236,7 @@ class ImportedBalancesTest {
         rig.register("ann", Payout.to(ALICE));
         rig.approve(rig.sheet(new Reconciliation.AccountEdit("ann", 2 * COIN, null)));
         assertRejected("may have been credited before", row("ann", 2 * COIN));
+        assertRejected("--reference opening-", row("ann", 2 * COIN));
 
         assertThat(apply(row("ben", COIN / 2)).openingBalances().credited()).isOne();
         assertThat(List.of(rig.payable("ann"), rig.payable(BOB))).containsExactly(0L, 45 * COIN);

@@ -177,7 +177,7 @@ public enum Operation {
         if (command.isEmpty()) {
             throw new IllegalStateException(this + " has no command");
         }
-        return PrintedCommand.of(commandWords(), List.of(command.split(" ")), List.of(arguments));
+        return PrintedCommand.of(this, List.of(command.split(" ")), List.of(arguments));
     }
 
     /** Names its command in a message that does not ask for it to be run: "the payout book command". */

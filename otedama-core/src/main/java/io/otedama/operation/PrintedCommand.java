@@ -14,30 +14,39 @@ import java.util.regex.Pattern;
  * value; replace those that the pool knows. Concatenating it with a message puts it in backticks. Immutable.
  */
 public final class PrintedCommand {
+    static final String CONFIG = "--config";
+    static final String DATA = "--data";
     private static final String COIN = "--coin";
     private static final String ANY_COIN = COIN + " COIN";
     private static final Pattern PLAIN = Pattern.compile("[\\w@%+:,./-][\\w@%+=:,./-]*");
     private static final Pattern SPECIAL_IN_DOUBLE_QUOTES = Pattern.compile("[$`\"!]|\\\\(\\\\|\\R|$)");
 
+    /** A quoted or absolute path of an {@link Invocation}. Those of the Debian package are the same on every host. */
+    private static final Pattern PRIVATE_PATH = Pattern.compile(
+            " (--config|--data) (?!/etc/otedama/)(?:\"[^\"]*+\"|'[^']*+'(?:\\\\''[^']*+')*+|/[^\\s`]*+)");
+
     private final String program;
-    private final List<String> words;
+    private final Operation operation;
+    private final boolean isLocal;
     private final List<String> arguments;
 
     /** Each option as it is printed, by its name. */
     private final Map<String, String> options;
 
-    private PrintedCommand(String program, List<String> words, List<String> arguments, Map<String, String> options) {
+    private PrintedCommand(
+            String program, Operation operation, boolean isLocal, List<String> arguments, Map<String, String> options) {
         this.program = program;
-        this.words = words;
+        this.operation = operation;
+        this.isLocal = isLocal;
         this.arguments = arguments;
         this.options = options;
     }
 
-    static PrintedCommand of(List<String> words, List<String> synopsis, List<Object> values) {
+    static PrintedCommand of(Operation operation, List<String> synopsis, List<Object> values) {
         List<String> placeholders = new ArrayList<>();
         Map<String, String> options = new LinkedHashMap<>();
         String option = null;
-        for (String word : synopsis.subList(words.size(), synopsis.size())) {
+        for (String word : synopsis.subList(operation.commandWords().size(), synopsis.size())) {
             if (word.startsWith("--")) {
                 option = word;
                 options.put(option, option);
@@ -50,7 +59,7 @@ public final class PrintedCommand {
         List<String> arguments = new ArrayList<>();
         values.forEach(value -> arguments.add(value.toString()));
         placeholders.stream().skip(values.size()).forEach(arguments::add);
-        return new PrintedCommand("otedama", words, arguments, options);
+        return new PrintedCommand("otedama", operation, true, arguments, options);
     }
 
     /** Adds a switch. */
@@ -103,19 +112,39 @@ public final class PrintedCommand {
 
     /** @param program what the operator types in place of {@code otedama}, already quoted */
     public PrintedCommand startedAs(String program) {
-        return new PrintedCommand(program, words, arguments, options);
+        return new PrintedCommand(program, operation, isLocal, arguments, options);
+    }
+
+    /** Leaves out the paths of this process, for a command that concerns another pool. */
+    public PrintedCommand elsewhere() {
+        return new PrintedCommand(program, operation, false, arguments, options);
+    }
+
+    /** Replaces the paths in the commands of a text with placeholders, for an anonymous reader. */
+    public static String withoutPaths(String text) {
+        return PRIVATE_PATH.matcher(text).replaceAll(path -> CONFIG.equals(path.group(1)) ? " $1 FILE" : " $1 DIR");
     }
 
     private PrintedCommand withOptions(Consumer<Map<String, String>> change) {
         Map<String, String> changed = new LinkedHashMap<>(options);
         change.accept(changed);
-        return new PrintedCommand(program, words, arguments, changed);
+        return new PrintedCommand(program, operation, isLocal, arguments, changed);
     }
 
     /** Returns the command without backticks, for the end of a line. */
     public String line() {
-        List<String> line = new ArrayList<>(List.of(program));
-        line.addAll(words);
+        return line(Invocation.ofProcess());
+    }
+
+    public String line(Invocation invocation) {
+        boolean needsLocation = isLocal && !options.containsKey(CONFIG) && !options.containsKey(DATA);
+        return (needsLocation ? invocation.locate(operation, this) : this).lineAfter(invocation.prefix());
+    }
+
+    private String lineAfter(List<String> prefix) {
+        List<String> line = new ArrayList<>(prefix);
+        line.add(program);
+        line.addAll(operation.commandWords());
         List<String> quoted = arguments.stream()
                 .map(argument -> quote(argument.startsWith("@") ? "@" + argument : argument))
                 .toList();

@@ -74,6 +74,7 @@ public record AssignmentAction(Assignment assignment) implements OperatorAction<
                             .command()
                             .with("--to", "pool:unassigned")
                             .with("--amount", paid.amount() - available)
+                            .with("--reference", "unassigned-" + accounting.lastSequence() + "-" + paid.txid())
                             .primaryCoin()
                     + " first");
         }
@@ -101,7 +102,14 @@ public record AssignmentAction(Assignment assignment) implements OperatorAction<
                                         .with("--from", "pool:unassigned")
                                         .with("--to", "pool:fee")
                                         .with("--amount", paid.amount())
+                                        .with("--reference", referenceOf(paid))
                                         .primaryCoin()));
+    }
+
+    /** One transaction may pay several earnings accounts, and a whole address would make the reference too long. */
+    private static String referenceOf(WalletReceipt paid) {
+        return "receipt-" + paid.txid() + "-"
+                + Integer.toHexString(paid.address().hashCode());
     }
 
     private WalletReceipt unassigned(Accounting accounting) {

@@ -17,11 +17,13 @@ import io.otedama.ledger.AccountTable;
 import io.otedama.ledger.Bucket;
 import io.otedama.spi.OpeningBalancesRecord;
 import io.otedama.spi.OpeningBalancesRecord.Credit;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.stream.Stream;
 
 /**
@@ -114,7 +116,10 @@ final class OpeningCredits {
                     "is " + coins.of(request.amount()) + ", but '" + name + "' already has the opening balance "
                             + coins.of(known.imported()),
                     "Leave the cell empty, and book the difference with "
-                            + LEDGER_CORRECT.command().coin(ledger.chain())));
+                            + LEDGER_CORRECT
+                                    .command()
+                                    .with("--reference", referenceOf(request))
+                                    .coin(ledger.chain())));
         } else if (known.mayBeLost()) {
             return Optional.of(request.problem(
                     "may have been credited before: this ledger was restored from an old copy, and '" + name
@@ -124,6 +129,7 @@ final class OpeningCredits {
                                     .command()
                                     .with("--to", name)
                                     .with("--amount", request.amount())
+                                    .with("--reference", referenceOf(request))
                                     .coin(ledger.chain())));
         } else if (request.amount() > DepositAction.MAX_FUNDING - total) {
             return Optional.of(request.problem("is more than the ledger can hold", "Write the amounts in coins"));
@@ -183,6 +189,12 @@ final class OpeningCredits {
         }
     }
 
+    /** The same each time that the row is rejected, so that its correction is booked once. A name may be too long for it. */
+    private static String referenceOf(Request request) {
+        String row = request.account().name() + "=" + request.amount();
+        return "opening-" + UUID.nameUUIDFromBytes(row.getBytes(StandardCharsets.UTF_8));
+    }
+
     private ConfigurationException uncovered(long available) {
         long unassigned = ledger.gate().ask(accounting -> accounting.earnings().unassigned());
         return rejection(
@@ -200,6 +212,10 @@ final class OpeningCredits {
                                                 .with("--from", "pool:unassigned")
                                                 .with("--to", "pool:fee")
                                                 .with("--amount", unassigned)
+                                                .with(
+                                                        "--reference",
+                                                        "opening-funds-"
+                                                                + ledger.gate().ask(Accounting::lastSequence))
                                                 .coin(ledger.chain())));
     }
 

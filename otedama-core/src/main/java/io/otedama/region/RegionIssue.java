@@ -38,17 +38,21 @@ enum RegionIssue {
     JOURNAL_REPLACED(
             HealthCode.REGION_JOURNAL_REPLACED,
             "If its previous data directory still exists, run the server on it until its"
-                    + " lag is gone. Otherwise compensate its miners for that period with " + LEDGER_CORRECT.command()
-                    + " if you wish. Then run " + REGIONS_ACCEPT_LOSS.command() + "."),
+                    + " lag is gone. Otherwise compensate its miners for that period with "
+                    + LEDGER_CORRECT.command().primaryCoin()
+                    + " if you wish, adding --coin for a merge-mined coin. Then run " + REGIONS_ACCEPT_LOSS.command()
+                    + "."),
     REPRICED(
             HealthCode.REGION_REPRICED,
-            "Check the blocks of that period with " + LEDGER_EXPLAIN.command() + ", and compensate miners with "
-                    + LEDGER_CORRECT.command() + " if you wish. Then run " + REGIONS_ACCEPT_LOSS.command() + "."),
+            "Check the blocks of that period with " + LEDGER_EXPLAIN.command().primaryCoin()
+                    + ", and compensate miners with " + LEDGER_CORRECT.command().primaryCoin()
+                    + " if you wish, adding --coin for a merge-mined coin. Then run " + REGIONS_ACCEPT_LOSS.command()
+                    + "."),
     RESTORE_UNREVIEWED(
             HealthCode.REGION_RESTORE_UNREVIEWED,
             "List and run every server that has worked since the backup, also a retired one, until"
                     + " none lags. Then book the lost payments, check the blocks since the backup with "
-                    + LEDGER_EXPLAIN.command() + ", and correct balances if you wish. Finally run "
+                    + LEDGER_EXPLAIN.command().primaryCoin() + ", and correct balances if you wish. Finally run "
                     + REGIONS_ACCEPT_LOSS.command() + " for each server in the detail."),
     COIN_REMOVED(
             HealthCode.REGION_BLOCK_COIN_REMOVED,
@@ -57,7 +61,7 @@ enum RegionIssue {
     REJECTED_MESSAGES(
             HealthCode.REGION_MESSAGES_REJECTED,
             "The detail gives the reason. Compare each name and key in regions.servers with what "
-                    + REGIONS_KEY.command()
+                    + REGIONS_KEY.command().elsewhere()
                     + " prints on that server. If the sender is not yours, restrict who may write to the topic."),
     BOOKING_FAILS(
             HealthCode.REGION_BOOKING_FAILING,
@@ -69,11 +73,13 @@ enum RegionIssue {
     DUPLICATE_MAIN(
             HealthCode.MAIN_POOL_DUPLICATE,
             "Stop the copy that should not run, such as an old host or a test"
-                    + " copy. On the other, book what that copy has paid with " + PAYOUT_PAID.command() + ", and run "
-                    + PAYOUT_RELEASE.command() + "."),
+                    + " copy. On the other, book what that copy has paid with "
+                    + PAYOUT_PAID.command().primaryCoin().elsewhere() + ", and run "
+                    + PAYOUT_RELEASE.command().primaryCoin().elsewhere()
+                    + ". Repeat both with --coin for each merge-mined coin."),
     REJECTED_REPLIES(
             HealthCode.MAIN_POOL_REPLIES_REJECTED,
-            "Set region.mainKey to what " + REGIONS_KEY.command()
+            "Set region.mainKey to what " + REGIONS_KEY.command().elsewhere()
                     + " prints on the main pool, and restart this server."),
     EXPORT_FAILS(
             HealthCode.REGION_EXPORT_FAILING, "Check the disk that holds the data directory, and restart this server."),

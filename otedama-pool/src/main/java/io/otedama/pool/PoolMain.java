@@ -284,6 +284,9 @@ public final class PoolMain extends CommandGroup {
         boolean quiet = command.equals("init") || (command.equals("demo") && output.isTerminal());
         Level level = logLevel != null ? logLevel : quiet ? Level.WARN : Level.INFO;
         LogSetup.adjust(level.name(), logFormat);
+        if (ownsJvm) {
+            ProcessInvocation.of(command, parsed).applyToProcess();
+        }
         if (ownsJvm && SERVER_COMMANDS.contains(command)) {
             HeapTuning.apply();
         }

@@ -114,7 +114,7 @@ class BackupInDirectoryIT extends BackupOnLitecoin {
             assertThat(outdated.launchThread().awaitExit())
                     .as(outdated.pool().err())
                     .isEqualTo(ExitCode.CONFIGURATION);
-            assertThat(outdated.pool().err()).contains("is out of date", "`otedama restore`");
+            assertThat(outdated.pool().err()).contains("is out of date", "`otedama restore");
         }
         assertThat(snapshot.attempt("payout", "run").exitCode()).isEqualTo(ExitCode.CONFIGURATION);
 

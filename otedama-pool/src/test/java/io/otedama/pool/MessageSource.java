@@ -83,7 +83,7 @@ final class MessageSource extends TreeScanner<Void, Void> {
             case "without" ->
                 evaluate(target).map(command -> command.without(values.get(0).orElseThrow()));
             case "primaryCoin" -> evaluate(target).map(PrintedCommand::primaryCoin);
-            case "coin", "startedAs" -> evaluate(target);
+            case "coin", "elsewhere", "startedAs" -> evaluate(target);
             default -> Optional.empty();
         };
     }

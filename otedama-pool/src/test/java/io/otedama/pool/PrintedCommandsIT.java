@@ -3,10 +3,12 @@ package io.otedama.pool;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import com.fasterxml.jackson.databind.ObjectMapper;
 import io.otedama.chain.Network;
 import io.otedama.internal.LittleEndian;
 import io.otedama.node.regtest.RegtestChain;
 import io.otedama.node.regtest.RegtestServer;
+import io.otedama.operation.Invocation;
 import io.otedama.operation.Operation;
 import io.otedama.operation.PrintedCommand;
 import io.otedama.pool.console.CommandOutput;
@@ -17,13 +19,18 @@ import io.otedama.pool.embed.Otedama;
 import io.otedama.pool.settings.DataDirectory;
 import io.otedama.pool.testkit.CommandRun;
 import io.otedama.pool.testkit.CommandThread;
+import io.otedama.pool.testkit.PoolProcess;
 import io.otedama.pow.ScryptProofOfWork;
 import io.otedama.spi.BootRecord;
 import io.otedama.spi.ComponentHealth;
 import io.otedama.spi.CorrectionRecord;
 import io.otedama.storage.journal.FileJournal;
 import io.otedama.storage.journal.JournalConfig;
+import io.otedama.testkit.Tags;
 import java.io.IOException;
+import java.io.InputStream;
+import java.net.URI;
+import java.net.URLConnection;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -41,6 +48,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -154,6 +162,35 @@ class PrintedCommandsIT {
             }
         }
         assertThat(rejected).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void everyCommandAcceptsThePathsOfItsProcess(boolean isSigner) throws Exception {
+        Invocation invocation = new Invocation(null, isSigner, "/srv/my pool.yaml", isSigner ? null : "/srv/data");
+        for (Operation operation : Operation.values()) {
+            if (!operation.commandWords().isEmpty()) {
+                String line = operation.command().line(invocation);
+                assertThat(parse(shellWords(withSamples(line))).subcommands())
+                        .as(line)
+                        .isEmpty();
+                assertThat(PrintedCommand.withoutPaths(line)).doesNotContain("/srv", "pool.yaml");
+            }
+        }
+        assertThat(Operation.SIGNER_STATUS.command().line(invocation).contains("--config"))
+                .isEqualTo(isSigner);
+        assertThat(Operation.CHECK.command().line(invocation).contains("--config"))
+                .isNotEqualTo(isSigner);
+        assertThat(Operation.CHECK.command().elsewhere().line(invocation)).isEqualTo("otedama check");
+    }
+
+    @Test
+    void signerCommandsFindTheOnlyInstalledSigner() throws IOException {
+        Files.writeString(home.resolve("signer-bitcoin.yaml"), "misspelt: 1");
+        assertThat(CommandRun.of("signer", "status").err()).contains("misspelt");
+
+        Files.createFile(home.resolve("signer-litecoin.yaml"));
+        assertThat(CommandRun.of("signer", "status").err()).contains("signer-bitcoin.yaml", "signer-litecoin.yaml");
     }
 
     private static Stream<String> helpExamples(CommandLine command) {
@@ -276,6 +313,47 @@ class PrintedCommandsIT {
         }
     }
 
+    @Test
+    @Tag(Tags.PROCESS)
+    void aRemedyNamesTheSettingsOfItsPoolExceptToThePublic() throws Exception {
+        try (RegtestServer node = RegtestServer.start(RegtestChain.builder().build())) {
+            writeSettings(node);
+            Path file = Files.move(home.resolve("pool.yaml"), home.resolve("ann's $pool.yaml"));
+            try (PoolProcess pool = PoolProcess.startIn(home, "run", "-c", "ann's $pool.yaml", "--http=127.0.0.1:0")) {
+                String port = pool.awaitLine(line -> line.startsWith("http: listening on "))
+                        .replaceFirst(".*:", "");
+                pool.awaitPort();
+                assertThat(CommandRun.of("payout", "hold", "-c", file.toString())
+                                .exitCode())
+                        .isZero();
+                await().until(() -> publicHealth(port).contains("PAYMENTS_PAUSED"));
+                assertThat(publicHealth(port)).contains("--config FILE`").doesNotContain("pool.yaml", home.toString());
+
+                String key = pool.err().replaceFirst("(?s).*(otk_\\S+).*", "$1");
+                String remedy = new ObjectMapper()
+                        .readTree(health(port, Map.of("Authorization", "Bearer " + key)))
+                        .findValuesAsText("remedy")
+                        .toString();
+                paste(remedy.replaceFirst("(?s).*`(otedama payout release.*?)`.*", "$1"));
+
+                await().until(() -> !publicHealth(port).contains("PAYMENTS_PAUSED"));
+            }
+        }
+    }
+
+    private static String publicHealth(String port) throws IOException {
+        return health(port, Map.of());
+    }
+
+    private static String health(String port, Map<String, String> headers) throws IOException {
+        URLConnection request =
+                URI.create("http://127.0.0.1:" + port + "/health/ready").toURL().openConnection();
+        headers.forEach(request::setRequestProperty);
+        try (InputStream body = request.getInputStream()) {
+            return new String(body.readAllBytes(), StandardCharsets.UTF_8);
+        }
+    }
+
     private static Map<String, String> remediesOfPauses(Otedama pool) {
         return pool.health().components().stream()
                 .filter(component -> component.code().equals("PAYMENTS_PAUSED"))
@@ -340,6 +418,7 @@ class PrintedCommandsIT {
         return PLACEHOLDER
                 .matcher(line.replace("--csv FILE", "--csv new.csv").replace("--edits FILE", "--edits edits.csv"))
                 .replaceAll(found -> samples.getOrDefault(found.group(), found.group()))
+                .replace("--reference VALUE", "--reference sample" + line.hashCode())
                 .replace(
                         "--data VALUE",
                         "--data " + PrintedCommand.quote(home.resolve("data").toString()))

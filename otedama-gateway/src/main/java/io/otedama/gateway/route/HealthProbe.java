@@ -5,6 +5,7 @@ import io.otedama.gateway.view.Cached;
 import io.otedama.gateway.view.IssueView;
 import io.otedama.gateway.view.MinerNotice;
 import io.otedama.gateway.view.PoolSource;
+import io.otedama.operation.PrintedCommand;
 import io.otedama.spi.ComponentHealth;
 import io.otedama.spi.ComponentHealth.Status;
 import io.otedama.spi.PoolClock;
@@ -124,6 +125,13 @@ public final class HealthProbe {
             redactedParts.add(redacted(part, genericName ? part.component() : name + " " + (redactedParts.size() + 1)));
         }
         return new ComponentHealth(
-                name, health.status(), "", safeFacts, redactedParts, health.cause(), health.remedy(), health.code());
+                name,
+                health.status(),
+                "",
+                safeFacts,
+                redactedParts,
+                health.cause(),
+                PrintedCommand.withoutPaths(health.remedy()),
+                health.code());
     }
 }

@@ -154,7 +154,8 @@ final class RegionCheck {
                             .forEach(server -> hints.add(
                                     "regions.servers",
                                     "lists this pool's own key for " + server.name(),
-                                    "Use the key that " + REGIONS_KEY.command() + " prints on that server"));
+                                    "Use the key that " + REGIONS_KEY.command().elsewhere()
+                                            + " prints on that server"));
                 });
     }
 

@@ -38,7 +38,8 @@ final class RegionKeys {
 
     /** Returns null after recording that the key is missing or invalid. The value may be a misplaced private key. */
     static @Nullable VerifyingKey publicKey(Section section, String name, String owner) {
-        String remedy = "Copy the 64 hexadecimal digits that " + REGIONS_KEY.command() + " prints on " + owner;
+        String remedy =
+                "Copy the 64 hexadecimal digits that " + REGIONS_KEY.command().elsewhere() + " prints on " + owner;
         section.require(name, remedy);
         String text = section.text(name);
         try {
