@@ -10,12 +10,16 @@ import io.otedama.error.AddressException;
 import io.otedama.internal.Streams;
 import io.otedama.node.rpc.ForbiddenException;
 import io.otedama.node.rpc.RpcException;
+import io.otedama.signer.policy.Event;
+import io.otedama.signer.policy.Move;
 import io.otedama.signer.policy.OverBudgetException;
 import io.otedama.signer.policy.RejectedRequestException;
 import io.otedama.signer.policy.Reward;
+import io.otedama.signer.policy.SignerPolicy;
 import io.otedama.spi.TxOutPoint;
 import java.util.List;
 import java.util.Map;
+import java.util.function.ToLongFunction;
 import org.apache.hc.core5.http.HttpStatus;
 
 /** Carries out the pool's requests, and responds as a daemon would. Thread-safe. */
@@ -73,6 +77,7 @@ final class RpcMethods {
     private JsonNode execute(String method, List<JsonNode> params) {
         return switch (method) {
             case "getsignerinfo" -> overview();
+            case "getallowances" -> guard.whenCurrent(policy -> allowances(policy, params.get(0)));
             case "dividereward" -> divide(params.get(0).asText(), params.get(1));
             case "signrawtransactionwithwallet", "signrawtransaction" ->
                 JSON.objectNode()
@@ -117,6 +122,31 @@ final class RpcMethods {
                 listed.put("blockhash", reward.block());
             }
         }
+    }
+
+    private static JsonNode allowances(SignerPolicy policy, JsonNode scripts) {
+        ObjectNode result = JSON.objectNode().put("dailylimit", policy.dailyLimit());
+        ObjectNode byScript = result.putObject("scripts");
+        ToLongFunction<String> unused = policy.unusedAllowances();
+        List<Event.Divided> divisions = policy.maturing();
+        for (JsonNode script : scripts) {
+            ObjectNode allowance =
+                    byScript.putObject(script.asText()).put("unused", unused.applyAsLong(script.asText()));
+            ObjectNode maturing = allowance.putObject("maturing");
+            divisions.stream()
+                    .filter(division -> division.amounts().containsKey(script.asText()))
+                    .forEach(division -> maturing.put(
+                            division.reward().id(), division.amounts().get(script.asText())));
+        }
+        for (Move move : policy.moves()) {
+            for (Move.Part source : move.from()) {
+                if (byScript.get(source.address()) instanceof ObjectNode allowance) {
+                    allowance.withArray("moves").add(move.reference());
+                }
+            }
+        }
+        list(divisions.stream().map(Event.Divided::reward).toList(), result.putArray("maturing"));
+        return result;
     }
 
     private JsonNode divide(String reward, JsonNode amounts) {

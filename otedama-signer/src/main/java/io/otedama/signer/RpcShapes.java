@@ -18,6 +18,8 @@ final class RpcShapes {
 
     static final int MAX_DIVISION_ADDRESSES = 250_000;
 
+    static final int MAX_QUERIED_SCRIPTS = 1_000;
+
     private static final Predicate<JsonNode> FLAG = JsonNode::isBoolean;
     private static final Predicate<JsonNode> INDEX = upTo(Integer.MAX_VALUE);
     private static final Predicate<JsonNode> UINT32 = upTo(0xffff_ffffL);
@@ -45,6 +47,7 @@ final class RpcShapes {
     static final Map<String, Predicate<JsonNode>> PARAMETERS = Map.ofEntries(
             // The signer's own methods, and those that it changes.
             entry("getsignerinfo", NONE),
+            entry("getallowances", tuple(list(MAX_QUERIED_SCRIPTS, text("[0-9a-f]{2,200}")))),
             entry("dividereward", tuple(HASH.or(text(Reward.OPENING)), DIVISION)),
             entry("signrawtransactionwithwallet", tuple(HEX)),
             entry("signrawtransaction", tuple(HEX)),

@@ -7,6 +7,7 @@ import io.otedama.internal.SafeClose;
 import io.otedama.internal.Threads;
 import io.otedama.internal.WholeFile;
 import io.otedama.signer.policy.Event;
+import io.otedama.signer.policy.Move;
 import io.otedama.signer.policy.RejectedRequestException;
 import io.otedama.signer.policy.SignerPolicy;
 import io.otedama.spi.PoolClock;
@@ -16,9 +17,11 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 
@@ -69,14 +72,12 @@ public final class Signer implements AutoCloseable {
 
     /** Returns the name of the chain for which the data was initialised. */
     public static String chainOf(Path data) {
-        return new SignerLog(data, PoolClock.system())
-                .locked(SignerPolicy::origin)
-                .chain();
+        return SignerLog.origin(data).chain();
     }
 
     /** Reads the file of a running or stopped signer, without contacting the wallet. */
     public static SignerStatus status(SignerConfig config) {
-        return openLog(config, PoolClock.system()).locked(policy -> SignerStatus.of(policy, config.network()));
+        return SignerStatus.of(openLog(config, PoolClock.system()).policy(), config.network());
     }
 
     /**
@@ -87,15 +88,29 @@ public final class Signer implements AutoCloseable {
      */
     public static boolean allow(
             SignerConfig config, String reference, List<Map.Entry<Address, Long>> amounts, @Nullable Address from) {
+        Event.Allowed change = new Event.Allowed(
+                reference, PolicyKeys.byScript(amounts), from == null ? null : PolicyKeys.script(from));
+        return decide(config, reference, policy -> policy.allow(change));
+    }
+
+    /**
+     * Moves allowances, mature or not, at a running or stopped signer.
+     *
+     * @return false if the same move was made before under its reference
+     */
+    public static boolean move(SignerConfig config, Move move) {
+        return decide(config, move.reference(), policy -> policy.move(move));
+    }
+
+    private static boolean decide(
+            SignerConfig config, String reference, Function<SignerPolicy, Optional<Event>> decision) {
         RejectedRequestException.require(
                 !reference.isBlank() && reference.length() <= MAX_REFERENCE_LENGTH,
                 "the reference must have 1 to " + MAX_REFERENCE_LENGTH + " characters");
-        Event.Allowed change = new Event.Allowed(
-                reference, PolicyKeys.byScript(amounts), from == null ? null : PolicyKeys.script(from));
         PoolClock clock = PoolClock.system();
         try (WalletDaemon daemon = new WalletDaemon(config)) {
             SignerAlerts alerts = new SignerAlerts(config.network(), clock, notice -> {});
-            return new WalletGuard(config, daemon, openLog(config, clock), clock, alerts).allow(change);
+            return new WalletGuard(config, daemon, openLog(config, clock), clock, alerts).command(decision);
         }
     }
 
@@ -135,7 +150,7 @@ public final class Signer implements AutoCloseable {
 
     private static SignerLog openLog(SignerConfig config, PoolClock clock) {
         SignerLog log = new SignerLog(config.data(), clock);
-        String chain = log.locked(SignerPolicy::origin).chain();
+        String chain = log.replay().origin().chain();
         if (!chain.equals(config.network().name())) {
             throw new PoolException(config.data() + " holds the signer of " + chain + ", not of "
                     + config.network().name() + ". Give each coin's signer its own data directory");

@@ -99,7 +99,7 @@ final class SignerAlerts {
             send(
                     Kind.REFUSED,
                     message + ": " + list(payees) + ". Use " + SIGNER_ALLOW.command()
-                            + " only if you know why the pool owes that.");
+                            + " only if you know why the pool owes that, and never for a changed payout address, whose command is in the pool's health.");
         }
     }
 

@@ -32,7 +32,8 @@ import org.jspecify.annotations.Nullable;
  * The signer's append-only file, and the policy state that results from it.
  *
  * <p>The running signer and the operator's commands share the file, so the signer needs no administrative port. Each
- * works inside {@link #locked}, which first applies what the others have appended.
+ * decides inside {@link #locked}, which first applies what the others have appended. The file can take a minute to read, so
+ * each begins with {@link #replay}, which takes no lock.
  */
 final class SignerLog {
     private static final Log LOG = Log.of(SignerLog.class);
@@ -50,6 +51,8 @@ final class SignerLog {
     private Instant lastWritten = Instant.EPOCH;
     private long endBytes;
     private long lines;
+    private long lastLineBytes;
+    private boolean wasReadUnlocked;
 
     SignerLog(Path data, PoolClock clock) {
         this.file = data.resolve(NAME);
@@ -67,10 +70,42 @@ final class SignerLog {
         WholeFile.fsyncDirectory(file.toAbsolutePath().resolveSibling(""));
     }
 
+    /** Reads only the first event. */
+    static Event.Created origin(Path data) {
+        return new SignerLog(data, PoolClock.system()).replay(2).origin();
+    }
+
+    /** Returns the state after all complete lines, without keeping anyone waiting. Only before other threads use this log. */
+    SignerPolicy replay() {
+        return replay(Long.MAX_VALUE);
+    }
+
+    private SignerPolicy replay(long maxLines) {
+        wasReadUnlocked = true;
+        try {
+            Object monitor = monitor();
+            FileChannel in = FileChannel.open(file, StandardOpenOption.READ);
+            try {
+                applyLines(in, maxLines);
+                return policy();
+            } finally {
+                synchronized (monitor) { // Closing any channel releases this process's POSIX locks on the file.
+                    in.close();
+                }
+            }
+        } catch (IOException | PoolException e) {
+            return locked(current -> current); // A line that a writer was just replacing only looks damaged.
+        }
+    }
+
+    private Object monitor() throws IOException {
+        return MONITORS.computeIfAbsent(file.toRealPath(), unused -> new Object());
+    }
+
     /** Runs an action on the current state, while no other thread or process can use the file. */
     <T> T locked(Function<SignerPolicy, T> action) {
         try {
-            synchronized (MONITORS.computeIfAbsent(file.toRealPath(), unused -> new Object())) {
+            synchronized (monitor()) {
                 // It is opened each time, so that nothing is written to a file that has been deleted or replaced.
                 try (FileChannel opened = FileChannel.open(file, StandardOpenOption.READ, StandardOpenOption.WRITE)) {
                     opened.lock();
@@ -93,6 +128,10 @@ final class SignerLog {
     }
 
     private void readNewLines(FileChannel in) throws IOException {
+        if (wasReadUnlocked) {
+            confirmLastLine(in);
+            wasReadUnlocked = false;
+        }
         if (policy == null) {
             checksum = LogLine.HEADER;
             endBytes = 0;
@@ -105,6 +144,25 @@ final class SignerLog {
             return;
         }
         in.force(true); // The writer may have been killed before its own fsync.
+        applyLines(in, Long.MAX_VALUE);
+        if (in.size() > endBytes && policy != null) {
+            // If a response had depended on it, the wallet's DecisionMark would be ahead of the file.
+            LOG.warn("Discarding the incomplete last line of {}, which an interrupted write has left", file);
+            in.truncate(endBytes);
+        }
+    }
+
+    /** A reader without the lock can see a line before its fsync, and its writer removes it if that fails. */
+    private void confirmLastLine(FileChannel in) throws IOException {
+        in.force(true);
+        ByteBuffer stored = ByteBuffer.allocate(checksum.length());
+        in.read(stored, endBytes - lastLineBytes);
+        if (!new String(stored.array(), UTF_8).equals(checksum)) {
+            policy = null;
+        }
+    }
+
+    private void applyLines(FileChannel in, long maxLines) throws IOException {
         ByteArrayOutputStream line = new ByteArrayOutputStream();
         ByteBuffer buffer = ByteBuffer.allocate(1 << 16);
         for (in.position(endBytes); in.read(buffer) >= 0; buffer.clear()) {
@@ -113,16 +171,14 @@ final class SignerLog {
                 if (buffer.get(i) == '\n') {
                     line.write(buffer.array(), start, i - start);
                     applyLine(line.toByteArray());
+                    if (lines == maxLines) {
+                        return;
+                    }
                     line.reset();
                     start = i + 1;
                 }
             }
             line.write(buffer.array(), start, buffer.position() - start);
-        }
-        if (line.size() > 0 && policy != null) {
-            // If a response had depended on it, the wallet's DecisionMark would be ahead of the file.
-            LOG.warn("Discarding the incomplete last line of {}, which an interrupted write has left", file);
-            in.truncate(endBytes);
         }
     }
 
@@ -145,7 +201,8 @@ final class SignerLog {
             throw unusable("is damaged in line 1, or was written by a newer version");
         }
         lines++;
-        endBytes += bytes.length + 1;
+        lastLineBytes = bytes.length + 1L;
+        endBytes += lastLineBytes;
     }
 
     /** Makes an event durable, and then applies it as a restart would. Only inside {@link #locked}. */
@@ -166,7 +223,7 @@ final class SignerLog {
         }
     }
 
-    /** Only inside {@link #locked}. */
+    /** Only inside {@link #locked}, unless no other thread uses this log. */
     SignerPolicy policy() {
         if (policy == null) {
             throw unusable("is damaged: it lacks its first event");

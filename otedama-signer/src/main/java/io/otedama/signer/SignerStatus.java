@@ -15,6 +15,7 @@ import java.util.stream.Collectors;
  * @param exposure the part of the budget that open signatures need
  * @param allowances by address, including what open signatures pay
  * @param maturing the total of the divisions that do not count yet
+ * @param orphans the number of divided rewards that have left the chain, and are not in that total
  * @param undivided the final rewards that the pool has not divided, by id
  * @param excess what open signatures pay each address beyond its allowance
  */
@@ -24,6 +25,7 @@ public record SignerStatus(
         long exposure,
         Map<String, Long> allowances,
         long maturing,
+        int orphans,
         Map<String, Long> undivided,
         List<TxOutPoint> openAnchors,
         Map<String, Long> excess) {
@@ -36,6 +38,7 @@ public record SignerStatus(
                 policy.maturing().stream()
                         .map(division -> Amounts.total(division.amounts()))
                         .reduce(0L, Amounts::addCapped),
+                policy.orphans().size(),
                 policy.undivided(List.of()).stream().collect(Collectors.toMap(Reward::id, Reward::amount)),
                 policy.openAnchors().stream().map(PolicyKeys::outPoint).toList(),
                 PolicyKeys.byAddress(policy.excess(), network));

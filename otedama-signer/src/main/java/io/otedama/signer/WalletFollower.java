@@ -69,11 +69,24 @@ final class WalletFollower {
                     .ifPresent(transaction.isFinal() ? reward -> log.append(new Event.Received(reward)) : recent::add);
         }
         recentRewards = recent;
+        for (Reward orphan : log.policy().orphans()) {
+            if (isInChain(orphan)) {
+                log.append(new Event.Returned(orphan.id()));
+            }
+        }
         for (Event.Divided division : log.policy().maturing()) {
             if (isMature(division.reward())) {
                 log.append(new Event.Matured(division.reward().id()));
+            } else if (!isInChain(division.reward())) {
+                log.append(new Event.Orphaned(division.reward().id()));
             }
         }
+    }
+
+    private boolean isInChain(Reward reward) {
+        return log.policy().hasApplied(reward.id())
+                ? !reward.coinbase() || daemon.confirmations(reward.block()) > 0
+                : recentRewards.stream().anyMatch(recent -> recent.id().equals(reward.id()));
     }
 
     /** Returns the confirmed rewards that were not final at the last {@link #catchUp}. */
@@ -126,7 +139,9 @@ final class WalletFollower {
         // The fee that the wallet reports depends on MWEB data, which no signature covers.
         Spend spend = new Spend(inputs, payees, log.policy().largestSignedFee(inputs));
         if (paysChange && !log.policy().recognises(spend)) {
-            throw log.unusable("is outdated: it lacks the signature of payment " + txid);
+            throw log.unusable("lacks the signature of payment " + txid + ", which pays the signer's change address."
+                    + " Either you sent it from the wallet and named that address, which only the signer may use, and must start anew;"
+                    + " or the file is outdated");
         }
         return spend;
     }

@@ -139,10 +139,11 @@ final class WalletGuard {
      * Carries out the operator's command, and returns false if it is a repetition. It leaves the chain and the budget to
      * the running signer, which may be another process.
      */
-    boolean allow(Event.Allowed change) {
+    boolean command(Function<SignerPolicy, Optional<Event>> decision) {
+        requireOwnWallet(); // A daemon that does not respond fails here, before the running signer has to wait.
         return log.locked(policy -> {
-            verifyWallet();
-            Optional<Event> event = policy.allow(change);
+            mark.verifyAndAdvance(log);
+            Optional<Event> event = decision.apply(policy);
             event.ifPresent(this::store);
             return event.isPresent();
         });
@@ -153,9 +154,11 @@ final class WalletGuard {
         mark.verifyAndAdvance(log);
     }
 
-    private <T> T whenCurrent(Function<SignerPolicy, T> action) {
+    /** Runs an action under the lock, once the state has caught up with the chain. */
+    <T> T whenCurrent(Function<SignerPolicy, T> action) {
         return log.locked(policy -> {
-            verifyWallet();
+            requireOwnWallet();
+            mark.verifyAndAdvance(log);
             String tip = daemon.tip();
             if (!tip.equals(followedTip)) {
                 refill(policy); // Time that passed while the budget was full must not make up for the next charge.
@@ -166,12 +169,11 @@ final class WalletGuard {
         });
     }
 
-    private void verifyWallet() {
+    private void requireOwnWallet() {
         if (!daemon.owns(changeAddress.toString())) {
             throw new PoolException("the wallet does not have the signer's change address " + changeAddress
                     + ", so nothing is signed. Load the wallet with which the signer was initialised");
         }
-        mark.verifyAndAdvance(log);
     }
 
     /** Uses the monotonic clock, so neither a restart nor a change of the date adds to the budget. */

@@ -123,11 +123,15 @@ final class GuardedWallet implements AutoCloseable {
 
     /** Returns a payment from a coinbase, with change. */
     String payment(TxOutPoint coinbase, Address payee, long amount) {
+        return payment(coinbase, payee, amount, FEE);
+    }
+
+    String payment(TxOutPoint coinbase, Address payee, long amount, long fee) {
         return Transactions.unsigned(
                 List.of(coinbase),
                 List.of(
                         new Output(PolicyKeys.script(payee), amount),
-                        new Output(PolicyKeys.script(guard.changeAddress()), reward() - amount - FEE)));
+                        new Output(PolicyKeys.script(guard.changeAddress()), reward() - amount - fee)));
     }
 
     String sign(TxOutPoint coinbase, Address payee, long amount) {

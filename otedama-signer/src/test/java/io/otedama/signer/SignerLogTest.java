@@ -5,12 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.otedama.chain.Address;
+import io.otedama.chain.Hex;
 import io.otedama.signer.SignerNotice.Kind;
 import io.otedama.signer.policy.Reward;
 import io.otedama.signer.policy.SignerPolicy;
 import io.otedama.testkit.Tags;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -130,6 +132,51 @@ class SignerLogTest {
     }
 
     @Test
+    void operatorsUseOfTheChangeAddressIsNamedAsACause() {
+        byte[] withdrawal = Hex.decode(wallet.init().payment(wallet.utxos.get(1), eve, 1_000));
+        wallet.daemon.call("sendrawtransaction", wallet.daemon.sign("signrawtransactionwithwallet", withdrawal));
+
+        assertSignsNothing("you sent it from the wallet and named that address");
+    }
+
+    /** A second lock within one process would throw. */
+    @Test
+    void statusTakesNoLockAndLeavesALineThatIsBeingWritten() throws IOException {
+        wallet.init().divide(Reward.OPENING, eve, 5);
+        Files.writeString(wallet.file(), "0badc0de", StandardOpenOption.APPEND);
+        try (FileChannel writer = FileChannel.open(wallet.file(), StandardOpenOption.WRITE)) {
+            writer.lock();
+
+            assertThat(Signer.status(wallet.config).allowances()).containsOnly(entry(eve.toString(), 5L));
+        }
+        assertThat(wallet.file()).content().endsWith("0badc0de");
+    }
+
+    @Test
+    void chainIsReadFromTheFirstEventAlone() throws IOException {
+        Files.writeString(wallet.init().file(), "damage\n", StandardOpenOption.APPEND);
+
+        assertThat(Signer.chainOf(data)).isEqualTo("bitcoin-regtest");
+        assertThatThrownBy(() -> Signer.status(wallet.config)).hasMessageContaining("damaged in line 4");
+    }
+
+    @Test
+    void lockReadsOnlyTheTailUnlessAReplayedLineWasTakenBack() throws IOException {
+        wallet.init();
+        SignerLog command = new SignerLog(data, wallet.clock);
+        SignerPolicy replayed = command.replay();
+        byte[] before = Files.readAllBytes(wallet.file());
+        wallet.divide(Reward.OPENING, eve, 5);
+        assertThat(command.<SignerPolicy>locked(policy -> policy)).isSameAs(replayed);
+        assertThat(replayed.decisions()).isOne();
+
+        SignerLog early = new SignerLog(data, wallet.clock);
+        assertThat(early.replay().decisions()).isOne();
+        Files.write(wallet.file(), before);
+        assertThat(early.locked(SignerPolicy::decisions)).isZero();
+    }
+
+    @Test
     void signatureIsWithheldUntilTheWalletHasMarkedIt() {
         wallet.init().server.failCalls("setlabel", 2, -4, "disk full");
 
@@ -175,7 +222,7 @@ class SignerLogTest {
         assertThat(wallet.file()).content().endsWith("}\n");
     }
 
-    /** The file has every event, and must open in all later releases. */
+    /** The file has every event of its release, and must open in all later releases. */
     @Test
     void opensFormat1() throws IOException {
         try (InputStream stored = getClass().getResourceAsStream("format-1.txt")) {

@@ -110,7 +110,20 @@ class WalletGuardTest {
         wallet.mine(2 * MATURITY);
 
         assertThat(wallet.listedRewards()).doesNotContain(undivided);
+        assertThat(wallet.status().maturing()).isZero();
         assertThat(wallet.status().allowances()).isEmpty();
+    }
+
+    @Test
+    void rewardThatReturnsToTheChainCounts() {
+        wallet.divide(receive(wallet.income), alice, COIN);
+        editNextHistory(ArrayNode::removeAll);
+        assertThat(wallet.status().maturing()).isZero();
+
+        wallet.mine(1);
+        assertThat(wallet.status().maturing()).isEqualTo(COIN);
+        wallet.mine(4);
+        assertThat(wallet.status().allowances()).containsOnly(entry(alice.toString(), COIN));
     }
 
     @Test
@@ -306,7 +319,8 @@ class WalletGuardTest {
 
     @Test
     void budgetRefillsOnlyWhileTheSignerRunsAndHasRoom() {
-        wallet.pay(utxo, alice, LIMIT - FEE);
+        wallet.pay(utxo, alice, LIMIT * 9 / 10 - FEE);
+        wallet.call("signrawtransactionwithwallet", wallet.payment(utxo, alice, 1_000, LIMIT / 10 + FEE));
         wallet.clock.advance(Duration.ofDays(30));
         wallet.mine(6);
         assertThat(wallet.status().budget()).isZero();
@@ -321,10 +335,11 @@ class WalletGuardTest {
 
         wallet.clock.advance(Duration.ofMillis(20)); // too short for one base unit, but not lost
         assertThatThrownBy(() -> wallet.sign(next, alice, 1)).hasMessageContaining(OVER_BUDGET);
-        wallet.clock.advance(Duration.ofHours(1).minusMillis(20));
+        wallet.clock.advance(Duration.ofHours(12).minusMillis(20));
 
-        assertThat(wallet.sign(next, alice, LIMIT / 24 - FEE)).isNotEmpty();
-        assertThatThrownBy(() -> wallet.sign(next, alice, LIMIT / 24 - FEE + 1)).hasMessageContaining(OVER_BUDGET);
+        assertThatThrownBy(() -> wallet.sign(next, alice, LIMIT * 4 / 10 - FEE + 1))
+                .hasMessageContaining(OVER_BUDGET);
+        assertThat(wallet.sign(next, alice, LIMIT * 4 / 10 - FEE)).isNotEmpty();
     }
 
     @Test

@@ -27,6 +27,12 @@ public sealed interface Event {
     /** A reward's division counts from now on. */
     record Matured(String reward) implements Event {}
 
+    /** A divided reward has left the chain before it matured. */
+    record Orphaned(String reward) implements Event {}
+
+    /** An orphaned reward is in the chain again. */
+    record Returned(String reward) implements Event {}
+
     /** A send of the wallet has become final, whoever signed it. */
     record Settled(String txid, Spend spend) implements Event {}
 
@@ -46,4 +52,11 @@ public sealed interface Event {
             String reference,
             Map<String, Long> amounts,
             @Nullable String from) implements Event {}
+
+    /**
+     * The operator has moved allowances.
+     *
+     * @param changes by the id of a maturing reward, or the empty text for mature amounts, and then by address
+     */
+    record Moved(Move request, Map<String, Map<String, Long>> changes) implements Event {}
 }

@@ -15,7 +15,8 @@ public final class OverBudgetException extends RejectedRequestException {
                 "the signer's budget of " + budget + " base units does not cover "
                         + (isForFees
                                 ? "the fee together with the open signatures"
-                                : "what " + payees.size() + " address(es) would receive beyond their allowances"));
+                                : "what " + payees.size()
+                                        + " address(es) would receive beyond their allowances, and its reserve for fees"));
         this.payees = payees;
         this.isForFees = isForFees;
     }

@@ -33,7 +33,9 @@ import java.util.stream.Stream;
  * collect each day's refill and spend all of it at once. After {@code t} days, fees and payments beyond allowances
  * thus total at most {@code dailyLimit × (1 + t)}.
  *
- * <p>{@link #divide}, {@link #sign} and {@link #allow} only decide. They return the event to store, or nothing for a
+ * <p>Payments beyond allowances must leave a part of the budget for fees, or one of them could stop all other payments.
+ *
+ * <p>{@link #divide}, {@link #sign}, {@link #allow} and {@link #move} only decide. They return the event to store, or nothing for a
  * repeated request, or throw a {@link RejectedRequestException}. Only {@link #apply} changes the state. Not thread-safe.
  */
 public final class SignerPolicy {
@@ -45,6 +47,11 @@ public final class SignerPolicy {
     /** Bounds the heap. It is enough for 64 payments of the largest size in five versions each. */
     static final int MAX_OPEN_ENTRIES = 1_000_000;
 
+    /** One part in this many of the daily limit is reserved for fees. */
+    private static final int FEE_RESERVE_DIVISOR = 10;
+
+    private static final String REFERENCE_USED = "the reference was used for a different change; choose another one";
+
     private final Event.Created origin;
     private final Map<String, Long> allowances = new HashMap<>();
     private final Set<Spend> open = new LinkedHashSet<>();
@@ -55,6 +62,10 @@ public final class SignerPolicy {
     private final List<Reward> dividedBeforeOpening = new ArrayList<>();
     private final Map<String, String> divisionDigests = new HashMap<>();
     private final Map<String, Event.Allowed> allowedByReference = new HashMap<>();
+    private final Map<String, Move> movesByReference = new LinkedHashMap<>();
+
+    /** Their divisions stay in {@link #maturing}, because a reward can return to the chain. */
+    private final Set<String> orphans = new HashSet<>();
 
     private String followedBlock;
     private long dailyLimit;
@@ -101,7 +112,7 @@ public final class SignerPolicy {
     /**
      * Decides on a signature.
      *
-     * @throws OverBudgetException if the exposure would exceed the budget
+     * @throws OverBudgetException if the exposure would exceed the budget, or an excess would use the reserve for fees
      */
     public Optional<Event> sign(Spend spend) {
         Set<String> anchors = openAnchors();
@@ -119,15 +130,12 @@ public final class SignerPolicy {
                 "the open signatures would have more than " + MAX_OPEN_ENTRIES
                         + " inputs and payees; wait for their confirmations, or spend the open inputs that "
                         + SIGNER_STATUS.command() + " lists on the signer's host");
-        Outflow outflow = Outflow.of(all);
-        if (outflow.exposure(allowances) > budget) {
-            throw refusal(spend, outflow);
-        }
+        requireBudget(spend, Outflow.of(all));
         return open.contains(spend) ? Optional.empty() : Optional.of(new Event.Signed(spend));
     }
 
-    /** Names the payees that add most to the exposure, until the rest of the transaction fits. */
-    private OverBudgetException refusal(Spend spend, Outflow outflow) {
+    /** Refuses the payees that add most to the exposure, until the rest of the transaction fits. */
+    private void requireBudget(Spend spend, Outflow outflow) {
         Map<String, Long> before = excess();
         Map<String, Long> after = outflow.excess(allowances);
         ToLongFunction<String> added = payee -> after.getOrDefault(payee, 0L) - before.getOrDefault(payee, 0L);
@@ -136,32 +144,56 @@ public final class SignerPolicy {
                 .iterator();
         Map<String, Long> omitted = new LinkedHashMap<>();
         long exposure = outflow.exposure(allowances);
-        while (exposure > budget && largestFirst.hasNext()) {
+        long addedExcess = spend.payees().keySet().stream().mapToLong(added).sum();
+        while (exposure > availableFor(addedExcess, spend) && largestFirst.hasNext()) {
             String payee = largestFirst.next();
             omitted.put(payee, after.getOrDefault(payee, 0L));
             exposure -= added.applyAsLong(payee);
+            addedExcess -= added.applyAsLong(payee);
         }
-        return new OverBudgetException(omitted, exposure > budget, budget);
+        boolean isForFees = exposure > budget;
+        if (isForFees || !omitted.isEmpty()) {
+            throw new OverBudgetException(omitted, isForFees, budget);
+        }
+    }
+
+    /** An excess up to the fee counts like a fee, so that the rounding of a split does not stop its payees. */
+    private long availableFor(long addedExcess, Spend spend) {
+        return addedExcess > spend.fee() ? budget - dailyLimit / FEE_RESERVE_DIVISOR : budget;
     }
 
     /** Decides on the operator's change of allowances. */
     public Optional<Event> allow(Event.Allowed change) {
         Event.Allowed earlier = allowedByReference.get(change.reference());
         if (earlier != null) {
-            require(earlier.equals(change), "the reference was used for a different change; choose another one");
+            require(earlier.equals(change), REFERENCE_USED);
             return Optional.empty();
         }
         long total = Amounts.total(change.amounts());
         String from = change.from();
         if (from != null) {
-            long unused = allowances.getOrDefault(from, 0L)
-                    - Outflow.of(open).payees().getOrDefault(from, 0L);
+            long unused = unusedAllowances().applyAsLong(from);
             require(
                     total <= unused,
                     "the old address has an unused allowance of " + Math.max(0, unused) + " base units, less than "
                             + total + "; move at most that amount");
         }
         return Optional.of(change);
+    }
+
+    /** Decides on the operator's move of allowances, which never raises their total. */
+    public Optional<Event> move(Move move) {
+        Move earlier = movesByReference.get(move.reference());
+        if (earlier != null) {
+            require(earlier.equals(move), REFERENCE_USED);
+            return Optional.empty();
+        }
+        move.from().stream()
+                .flatMap(part -> part.maturing().keySet().stream())
+                .forEach(reward -> require(
+                        orphans.stream().noneMatch(id -> id.startsWith(reward)),
+                        "reward " + reward + " was orphaned" + Move.OUTDATED));
+        return Optional.of(new Event.Moved(move, move.changes(unusedAllowances(), maturing())));
     }
 
     /** Applies a stored event. */
@@ -176,6 +208,10 @@ public final class SignerPolicy {
             receive(received.reward());
         } else if (event instanceof Event.Matured matured) {
             mature(matured.reward());
+        } else if (event instanceof Event.Orphaned orphaned) {
+            orphans.add(orphaned.reward());
+        } else if (event instanceof Event.Returned returned) {
+            orphans.remove(returned.reward());
         } else if (event instanceof Event.Settled settled) {
             appliedTxids.add(settled.txid());
             settle(settled.spend());
@@ -206,8 +242,24 @@ public final class SignerPolicy {
             allowedByReference.put(allowed.reference(), allowed);
             Optional.ofNullable(allowed.from()).ifPresent(old -> lowerAllowance(old, Amounts.total(allowed.amounts())));
             allowed.amounts().forEach(this::raiseAllowance);
+        } else if (event instanceof Event.Moved moved) {
+            movesByReference.put(moved.request().reference(), moved.request());
+            moved.changes().forEach(this::change);
         } else {
             throw new IllegalArgumentException(event + " can only be the first event");
+        }
+    }
+
+    private void change(String reward, Map<String, Long> changes) {
+        Map<String, Long> amounts = allowances;
+        if (!reward.equals(Move.MATURE)) {
+            Event.Divided division = Objects.requireNonNull(maturing.get(reward), reward);
+            amounts = new HashMap<>(division.amounts());
+            maturing.put(reward, new Event.Divided(division.reward(), amounts));
+        }
+        for (Map.Entry<String, Long> change : changes.entrySet()) {
+            amounts.merge(change.getKey(), change.getValue(), Amounts::addCapped);
+            amounts.remove(change.getKey(), 0L);
         }
     }
 
@@ -257,9 +309,29 @@ public final class SignerPolicy {
         return List.copyOf(dividedBeforeOpening);
     }
 
-    /** Returns the divisions that do not count yet. */
+    /** Returns the divisions that do not count yet, and whose rewards are in the chain. */
     public List<Event.Divided> maturing() {
-        return List.copyOf(maturing.values());
+        return maturing.values().stream()
+                .filter(division -> !orphans.contains(division.reward().id()))
+                .toList();
+    }
+
+    /** Returns the divided rewards that have left the chain. */
+    public List<Reward> orphans() {
+        return maturing.values().stream()
+                .map(Event.Divided::reward)
+                .filter(reward -> orphans.contains(reward.id()))
+                .toList();
+    }
+
+    /** Returns each address's allowance less what the open signatures pay it, which is negative for an excess. */
+    public ToLongFunction<String> unusedAllowances() {
+        Map<String, Long> signed = Outflow.of(open).payees();
+        return address -> allowances.getOrDefault(address, 0L) - signed.getOrDefault(address, 0L);
+    }
+
+    public List<Move> moves() {
+        return List.copyOf(movesByReference.values());
     }
 
     public Set<String> openAnchors() {

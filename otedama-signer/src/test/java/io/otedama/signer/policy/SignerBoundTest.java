@@ -45,6 +45,7 @@ class SignerBoundTest {
         final Deque<Spend> shallow = new ArrayDeque<>();
         final List<Reward> rewards = new ArrayList<>();
         final Map<String, Map<String, Long>> firstDivisions = new HashMap<>();
+        final Map<String, Map<String, Long>> parts = new HashMap<>();
         final Map<String, Long> owed = new HashMap<>();
         int ids;
 
@@ -58,7 +59,7 @@ class SignerBoundTest {
         }
 
         void step() {
-            switch (random.nextInt(14)) {
+            switch (random.nextInt(15)) {
                 case 0 -> rewards.add(new Reward("reward" + ids++, REWARD, "", true, false));
                 case 1 -> divide();
                 case 2 ->
@@ -69,6 +70,7 @@ class SignerBoundTest {
                 case 4 -> mineKeptSignatures();
                 case 5 -> reorganise();
                 case 6 -> finalise();
+                case 7 -> move();
                 default -> sign();
             }
         }
@@ -90,7 +92,34 @@ class SignerBoundTest {
 
         void mature(String reward) {
             policy.apply(new Event.Matured(reward));
-            firstDivisions.get(reward).forEach((address, amount) -> owed.merge(address, amount, Long::sum));
+            partsOf(reward).forEach((address, amount) -> owed.merge(address, amount, Long::sum));
+        }
+
+        /** The oracle follows the operator's decision, which must create nothing and make nothing mature. */
+        void move() {
+            long amount = random.nextLong(REWARD);
+            Move move = new Move(
+                    "move" + ids++,
+                    List.of(new Move.Part("address" + random.nextInt(5), amount, Map.of())),
+                    List.of(new Move.Part("address" + random.nextInt(5), amount * random.nextInt(4) / 2, Map.of())));
+            Event.Moved moved;
+            try {
+                moved = (Event.Moved) policy.move(move).orElseThrow();
+            } catch (RejectedRequestException e) {
+                return;
+            }
+            policy.apply(moved);
+            moved.changes().forEach((reward, changes) -> {
+                assertThat(changes.values().stream().mapToLong(Long::longValue).sum())
+                        .isNotPositive();
+                Map<String, Long> amounts = reward.equals(Move.MATURE) ? owed : partsOf(reward);
+                changes.forEach((address, change) ->
+                        assertThat(amounts.merge(address, change, Long::sum)).isNotNegative());
+            });
+        }
+
+        Map<String, Long> partsOf(String reward) {
+            return parts.computeIfAbsent(reward, unused -> new HashMap<>(firstDivisions.get(reward)));
         }
 
         void passHours(int hours) {

@@ -87,11 +87,12 @@ class SignerPolicyTest {
     void feesAndExcessShareTheBudgetToTheUnit() {
         divide(Reward.OPENING, Map.of("alice", 1_000L, "bob", 50L));
 
-        assertThat(refusal(spend("a", 10, Map.of("alice", 1_091L))).payees()).containsOnly(entry("alice", 91L));
-        sign(spend("a", 10, Map.of("alice", 1_090L, "bob", 50L)));
+        assertThat(refusal(spend("a", 10, Map.of("alice", 1_081L))).payees()).containsOnly(entry("alice", 81L));
+        sign(spend("a", 10, Map.of("alice", 1_080L, "bob", 50L)));
+        sign(spend("a", 20, Map.of("alice", 1_080L, "bob", 50L)));
 
         assertThat(policy.exposure()).isEqualTo(LIMIT);
-        assertThat(policy.excess()).containsOnly(entry("alice", 90L));
+        assertThat(policy.excess()).containsOnly(entry("alice", 80L));
     }
 
     @Test
@@ -114,7 +115,7 @@ class SignerPolicyTest {
 
     @Test
     void keptSignatureHoldsTheBudgetHoweverMuchTimePasses() {
-        sign(spend("a", 1, Map.of("eve", 99L)));
+        sign(spend("a", 50, Map.of("eve", 50L)));
         policy.apply(new Event.Refilled(Long.MAX_VALUE));
 
         OverBudgetException refusal = refusal(spend("b", 1, Map.of("eve", 1L, "mallory", 1L)));
@@ -129,7 +130,7 @@ class SignerPolicyTest {
         sign(spend("a", 0, Map.of("early", 60L)));
 
         OverBudgetException refusal =
-                refusal(spend("a", 10, Map.of("early", 65L, "large", 500L, "medium", 40L, "small", 25L)));
+                refusal(spend("a", 10, Map.of("early", 65L, "large", 500L, "medium", 40L, "small", 15L)));
 
         assertThat(refusal.payees()).containsExactly(entry("large", 500L), entry("medium", 40L));
         assertThat(refusal.isForFees()).isFalse();
@@ -219,6 +220,88 @@ class SignerPolicyTest {
         policy.apply(policy.allow(new Event.Allowed("move", Map.of("new", 700L), "old"))
                 .orElseThrow());
         assertThat(policy.allowances()).containsOnly(entry("old", 300L), entry("new", 700L));
+    }
+
+    @Test
+    void paymentsBeyondAllowancesLeaveTheFeesOfCoveredPayees() {
+        divide(Reward.OPENING, Map.of("alice", 1_000L));
+        assertThat(refusal(spend("a", 1, Map.of("eve", 99L))).payees()).containsOnlyKeys("eve");
+        sign(spend("a", 1, Map.of("eve", 89L)));
+
+        OverBudgetException refusal = refusal(spend("b", 3, Map.of("alice", 1_000L, "mallory", 4L)));
+        assertThat(refusal.payees()).containsOnlyKeys("mallory");
+        assertThat(refusal.isForFees()).isFalse();
+        assertThat(policy.sign(spend("b", 3, Map.of("alice", 1_003L))))
+                .as("rounding")
+                .isPresent();
+        sign(spend("b", 10, Map.of("alice", 1_000L)));
+        assertThat(refusal(spend("c", 1, Map.of())).isForFees()).isTrue();
+    }
+
+    @Test
+    void moveTakesWhatIsUnusedAndMaturingOnce() {
+        divide(Reward.OPENING, Map.of("old", 500L));
+        divide("block", Map.of("old", 400L, "bob", 600L));
+        sign(spend("a", 1, Map.of("old", 300L)));
+
+        assertThatThrownBy(() -> move(part("old", 601), part("new", 1))).hasMessageContaining("lack 1 of");
+        assertThatThrownBy(() -> move(part("old", 500), part("new", 501))).hasMessageContaining("lack 1 of");
+        assertThatThrownBy(() -> policy.move(new Move("twice", List.of(part("old", 600), part("old", 600)), List.of())))
+                .hasMessageContaining("twice");
+        Event.Moved moved = move(part("old", 600), part("new", 590));
+
+        assertThat(policy.move(moved.request())).isEmpty();
+        assertThatThrownBy(() -> move(part("bob", 1), part("new", 1))).hasMessageContaining("different change");
+        assertThat(policy.moves()).containsExactly(moved.request());
+        assertThat(policy.allowances()).containsOnly(entry("old", 300L), entry("new", 200L));
+        assertThat(policy.divide("block", Map.of("old", 400L, "bob", 600L), List.of()))
+                .isEmpty();
+        policy.apply(new Event.Matured("block"));
+        assertThat(policy.allowances()).containsOnly(entry("old", 300L), entry("new", 590L), entry("bob", 600L));
+    }
+
+    @Test
+    void namedPartComesFromItsRewardWhileThatIsMaturing() {
+        divide(Reward.OPENING, Map.of("shared", 500L));
+        divide("block", Map.of("shared", 400L));
+        Move.Part source = new Move.Part("shared", 100, Map.of("blo", 100L));
+
+        assertThatThrownBy(() -> move(new Move.Part("shared", 99, source.maturing()), part("new", 1)))
+                .hasMessageContaining("exceed");
+        assertThat(move(source, part("new", 100)).changes())
+                .containsOnly(entry("block", Map.of("shared", -100L, "new", 100L)));
+
+        policy.apply(new Event.Matured("block"));
+        policy.apply(policy.move(new Move("later", List.of(source), List.of())).orElseThrow());
+        assertThat(policy.allowances()).containsOnly(entry("shared", 700L), entry("new", 100L));
+    }
+
+    @Test
+    void orphanIsNeitherMaturingNorMovedUntilItReturns() {
+        divide(Reward.OPENING, Map.of("old", 500L));
+        divide("block", Map.of("old", 400L));
+        policy.apply(new Event.Orphaned("block"));
+
+        assertThat(policy.maturing()).isEmpty();
+        assertThat(policy.orphans()).containsExactly(BLOCK);
+        assertThatThrownBy(() -> move(part("old", 900), part("new", 900))).hasMessageContaining("lack 400");
+        assertThatThrownBy(() -> move(new Move.Part("old", 400, Map.of("blo", 400L)), part("new", 400)))
+                .hasMessageContaining("orphaned");
+        move(new Move.Part("old", 400, Map.of("matured", 400L)), part("new", 400));
+
+        policy.apply(new Event.Returned("block"));
+        assertThat(policy.maturing()).hasSize(1);
+        assertThat(policy.orphans()).isEmpty();
+    }
+
+    private static Move.Part part(String address, long amount) {
+        return new Move.Part(address, amount, Map.of());
+    }
+
+    private Event.Moved move(Move.Part from, Move.Part to) {
+        Event moved = policy.move(new Move("move", List.of(from), List.of(to))).orElseThrow();
+        policy.apply(moved);
+        return (Event.Moved) moved;
     }
 
     @Test
