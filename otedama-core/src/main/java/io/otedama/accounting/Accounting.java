@@ -320,6 +320,9 @@ public final class Accounting implements AutoCloseable {
         if (state.rules.supportsHosting()) {
             state.customers.noteRecord(account.name(), record.sequence());
         }
+        if (state.rules.version() >= LedgerRules.ROUTINE) {
+            state.customers.formerAddresses().beforeReplacing(state.customers.find(account.name()));
+        }
         state.restoreOffsets.beforeAccount(account);
         Integer previousFee = OwnFees.of(state.customers.find(account.name()));
         Integer fee = OwnFees.of(account);

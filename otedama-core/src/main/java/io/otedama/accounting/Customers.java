@@ -15,6 +15,7 @@ import java.util.concurrent.ConcurrentNavigableMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -39,6 +40,7 @@ public final class Customers implements AccountDirectory {
     private final AtomicInteger closedCount = new AtomicInteger();
     private final Map<String, RegisteredAccount> withAddressChanges = new ConcurrentHashMap<>();
 
+    private final FormerAddresses formerAddresses = new FormerAddresses();
     private final AtomicLong revision = new AtomicLong();
 
     Customers(AccountTable accounts) {
@@ -148,6 +150,18 @@ public final class Customers implements AccountDirectory {
                 .filter(account ->
                         account.addressChanges().values().stream().anyMatch(change -> change.isPending(nowMillis)))
                 .count();
+    }
+
+    public FormerAddresses formerAddresses() {
+        return formerAddresses;
+    }
+
+    /** Returns the accounts that may have {@link #formerAddresses}, without a pass over all accounts. */
+    public List<RegisteredAccount> withFormerAddresses() {
+        return Stream.concat(withAddressChanges.keySet().stream(), formerAddresses.accounts().stream())
+                .distinct()
+                .flatMap(name -> Stream.ofNullable(find(name)))
+                .toList();
     }
 
     void write(StateWriter out) {

@@ -133,7 +133,8 @@ final class LedgerState {
                         new Section(HOSTING, importedBalances::write, importedBalances::read),
                         new Section(ROUTINE, outsideSends::write, outsideSends::read),
                         new Section(ROUTINE, registry.workerGaps()::write, registry.workerGaps()::read),
-                        new Section(ROUTINE, registry.accountGaps()::write, registry.accountGaps()::read))
+                        new Section(ROUTINE, registry.accountGaps()::write, registry.accountGaps()::read),
+                        new Section(ROUTINE, customers.formerAddresses()::write, customers.formerAddresses()::read))
                 .filter(section -> section.since <= format);
     }
 
