@@ -253,6 +253,33 @@ class SelfServiceTest {
         assertThatThrownBy(this::newSecret).hasMessageContaining("accounts.selfService");
     }
 
+    @ParameterizedTest
+    @ValueSource(ints = {0, 30})
+    void turningSelfServiceOffCancelsPendingRequestsHoweverLongThePoolWasStopped(int days) {
+        change(payingTo(THIEFS));
+        rig.engine.pool.close();
+        rig.engine.clock.advance(Duration.ofDays(days));
+        rig.start();
+
+        assertPaidAt(OLD);
+        assertThat(rig.accounts().ownedBy(secret)).isPresent();
+        restart();
+        assertPaidAt(OLD);
+    }
+
+    @Test
+    void turningSelfServiceOffKeepsAnAddressInEffectAndTheOperatorsChange() {
+        change(payingTo(NEW));
+        rig.engine.clock.advance(POLICY.addressDelay());
+        rig.start();
+        assertPaidAt(NEW);
+
+        rig.put(payingTo(OLD));
+        Account before = alice();
+        rig.start();
+        assertThat(alice()).isEqualTo(before);
+    }
+
     @Test
     void onlyAChangeOfSettingsOutdatesAnEarlierVersion() {
         Account exported = alice();

@@ -283,6 +283,7 @@ final class PoolAccounting {
         long boot = Math.max(accounting.bootNumber() + 1, now);
         BackupSession backup = BackupSession.start(
                 settings.journal.backup(), accounting, bootRecord(boot, now).tracksFunds(), errors);
+        long lastOfPreviousRun = accounting.lastSequence();
         pipeline.start(); // from here on, only the pipeline's threads may access the ledgers
         changes.onDurable(pipeline.write(bootRecord(boot, now)));
         backup.recordTarget(pipeline, settings.clock);
@@ -291,6 +292,9 @@ final class PoolAccounting {
         if (settings.mainPool == null) { // A regional server has no balances that a restore could lose.
             checkBackupGap();
             coins.forEach(coin -> coin.restoreWatch().start(settings.journal, now));
+        }
+        if (!settings.config.accounts().selfService()) {
+            coins.get(0).operatorLedger().cancelOwnerRequests(lastOfPreviousRun);
         }
         pipeline.ask(PoolAccounting::owners).forEach((name, account) -> workers.belong(name, Owner.of(account)));
         if (snapshots != null) {

@@ -139,6 +139,19 @@ final class AccountChanges {
      * must prevent a revocation.
      */
     AccountOutcome withOwnerLink(RegisteredAccount stored, String linkHash, long pendingAtMillis) {
+        return cancelRequests(stored, linkHash, pendingAtMillis, nowMillis);
+    }
+
+    /**
+     * Like {@link #withOwnerLink} with the same link, at a start. A delay that has ended since the pool stopped has had no effect,
+     * so the previous addresses need none.
+     */
+    AccountOutcome withoutRequests(RegisteredAccount stored, long stoppedMillis) {
+        return cancelRequests(stored, stored.owner().linkHash(), stoppedMillis, isRestored ? nowMillis : stoppedMillis);
+    }
+
+    private AccountOutcome cancelRequests(
+            RegisteredAccount stored, String linkHash, long pendingAtMillis, long changeMillis) {
         Account next = stored.settings();
         for (String ticker : stored.owner().requests().keySet()) {
             next = stored.owner().cancel(next, ticker, pendingAtMillis);
@@ -147,7 +160,7 @@ final class AccountChanges {
         RegisteredAccount account = new RegisteredAccount(
                 next.withVersion(stored.version() + 1),
                 false,
-                AddressDelays.after(stored, next, nowMillis, scope.addressDelay(), isRestored),
+                AddressDelays.after(stored, next, changeMillis, scope.addressDelay(), isRestored),
                 stored.watcherHash(),
                 stored.isSignUpHold(),
                 Ownership.ofLink(linkHash),

@@ -71,6 +71,14 @@ public final class OperatorLedger {
                         .thenApply(done -> planned);
     }
 
+    /**
+     * Cancels the owners' address requests that were pending at this record, the last before the start. It does not wait for
+     * the backup. Use the primary coin's ledger, before payouts start.
+     */
+    public synchronized void cancelOwnerRequests(long lastSequence) {
+        OwnerRequests.cancelPending(ledger, lastSequence);
+    }
+
     /** Returns a reader of the accounts' changes. Use the primary coin's ledger. */
     public AccountHistory accountHistory() {
         return new AccountHistory(ledger);
