@@ -2,6 +2,7 @@ package io.otedama.security;
 
 import io.otedama.annotation.Internal;
 import io.otedama.error.PoolException;
+import io.otedama.internal.KeyCopies;
 import io.otedama.internal.Log;
 import io.otedama.internal.WholeFile;
 import java.io.IOException;
@@ -76,8 +77,10 @@ public final class SecretFile {
      *
      * @throws java.nio.file.FileAlreadyExistsException if the file exists
      * @throws IOException if it cannot be created
+     * @throws PoolException if it is a lost key, of which the data directory has a copy
      */
     public static void create(Path file, byte[] content) throws IOException {
+        KeyCopies.requireNotLost(file);
         Path directory = Objects.requireNonNull(
                 file.toAbsolutePath().getParent(), "a secret file's path must have a parent directory");
         Path tempFile = Files.createTempFile(

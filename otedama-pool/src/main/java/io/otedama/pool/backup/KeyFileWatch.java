@@ -1,6 +1,7 @@
 package io.otedama.pool.backup;
 
 import io.otedama.health.HealthCode;
+import io.otedama.internal.KeyCopies;
 import io.otedama.internal.Log;
 import io.otedama.internal.WholeFile;
 import io.otedama.pool.settings.DataDirectory;
@@ -22,8 +23,8 @@ import org.jspecify.annotations.Nullable;
  * Reads the key files for the backup, and substitutes the last good content for one that is missing, empty or unreadable.
  * {@link DataDirectory#KEY_COPIES} keeps that content across restarts. Thread-safe.
  *
- * <p>A start generates a missing key, so deleting one while the pool is stopped rotates it. A key that others have pinned, and
- * that disappears under a running pool, is lost instead: the backup keeps it even after a start has generated another. New
+ * <p>A key that others have pinned is generated again only once its {@linkplain KeyCopies copy} is deleted too. If it
+ * disappears under a running pool, the backup keeps it even after another has taken its place. New
  * credentials always count, because the old ones would undo later revocations.
  */
 final class KeyFileWatch {
@@ -98,8 +99,8 @@ final class KeyFileWatch {
 
         Key(String name) {
             this.name = name;
-            this.copy = copies.resolve(name + ".copy");
-            this.lostCopy = copies.resolve(name + ".lost");
+            this.copy = KeyCopies.latest(data.resolve(name));
+            this.lostCopy = KeyCopies.lost(data.resolve(name));
             this.lastGood = contentOf(copy);
             this.lost = contentOf(lostCopy);
         }

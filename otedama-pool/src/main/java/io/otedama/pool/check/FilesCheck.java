@@ -4,6 +4,7 @@ import io.otedama.error.JournalException;
 import io.otedama.error.PoolException;
 import io.otedama.gateway.auth.Authenticator;
 import io.otedama.gateway.http.Logo;
+import io.otedama.internal.KeyCopies;
 import io.otedama.operation.Operation;
 import io.otedama.pool.input.Problems;
 import io.otedama.pool.settings.DataDirectory;
@@ -21,6 +22,7 @@ import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
+import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -84,6 +86,13 @@ final class FilesCheck {
         if (federation != null && Files.exists(federation.keyFile())) {
             problems.attempt(key -> "federation", () -> FederationSettings.key(federation.keyFile()));
         }
+        Stream.of(
+                        sv2 == null ? null : sv2.keyFile(),
+                        federation == null ? null : federation.keyFile(),
+                        settings.regions() == null ? null : settings.regions().keyFile())
+                .filter(Objects::nonNull)
+                .forEach(key -> problems.tryStep(
+                        "data", () -> KeyCopies.requireNotLost(key), "The pool cannot start until then"));
         Path firmware = settings.ports().firmware();
         if (firmware != null) {
             FirmwareTable.problems(firmware)

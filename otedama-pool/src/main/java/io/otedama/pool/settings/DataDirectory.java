@@ -5,6 +5,7 @@ import io.otedama.chain.Network;
 import io.otedama.error.ConfigurationException;
 import io.otedama.error.JournalException;
 import io.otedama.internal.Directories;
+import io.otedama.internal.KeyCopies;
 import io.otedama.storage.journal.FileJournal;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -57,7 +58,7 @@ public enum DataDirectory {
     /** The key with which a regional server or a main pool signs its messages. */
     REGION_KEY("region.key"),
     /** The last good content of each key file, which the continuous backup uploads if the file is lost. */
-    KEY_COPIES("key-copies"),
+    KEY_COPIES(KeyCopies.DIRECTORY),
     /** A regional server's copy of the main pool's settings and account names. */
     MAIN_POOL_COPY("main-pool.dat"),
     /** Everything that belongs to a cluster node. */

@@ -2,11 +2,18 @@ package io.otedama.pool.backup;
 
 import static io.otedama.pool.backup.JournalWriter.KEY;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.otedama.internal.Directories;
+import io.otedama.pool.settings.FederationSettings;
+import io.otedama.region.SigningKey;
+import io.otedama.stratum.v2.noise.AuthorityKeyFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.util.Map;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -127,6 +134,41 @@ class LostKeyFilesTest {
         start();
         assertThat(codeAfterUpload()).isEmpty();
         assertThat(restored().resolve(AUTHORITY)).hasContent("generated");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {".copy", ".lost"})
+    void vanishedKeyIsGeneratedAgainOnlyWithoutItsCopy(String suffix) throws IOException {
+        Map<String, Consumer<Path>> generators = Map.of(
+                AUTHORITY,
+                file -> new AuthorityKeyFile(file).loadOrCreate(new SecureRandom()),
+                "region.key",
+                SigningKey::loadOrCreate,
+                "federation.key",
+                FederationSettings::key);
+        boolean isRunning = suffix.equals(".lost");
+        if (!isRunning) {
+            stop();
+        }
+        for (String name : generators.keySet()) {
+            Files.delete(data.resolve(name));
+        }
+        if (isRunning) {
+            assertThat(codeAfterUpload()).isEqualTo(LOST);
+            stop();
+        }
+
+        for (String name : generators.keySet()) {
+            Path copy = data.resolve("key-copies/" + name + suffix);
+            assertThatThrownBy(() -> generators.get(name).accept(data.resolve(name)))
+                    .hasMessageContaining("delete " + copy);
+            Files.delete(copy);
+            generators.get(name).accept(data.resolve(name));
+        }
+
+        start();
+        assertThat(codeAfterUpload()).isEmpty();
+        assertThat(restored().resolve(AUTHORITY)).hasSameBinaryContentAs(data.resolve(AUTHORITY));
     }
 
     @Test
