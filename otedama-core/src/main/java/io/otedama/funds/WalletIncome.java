@@ -1,14 +1,19 @@
 package io.otedama.funds;
 
 import io.otedama.accounting.Accounting;
+import io.otedama.error.PoolException;
 import io.otedama.ledger.BlockBook;
 import io.otedama.payment.WalletFunds;
+import io.otedama.payment.context.PaymentContext;
+import io.otedama.payment.context.PaymentTransactions;
 import io.otedama.spi.BlockRecord;
 import io.otedama.spi.CoinbaseSplitSource;
+import io.otedama.spi.TransactionState;
 import io.otedama.spi.Wallet;
 import io.otedama.spi.WalletReceipt;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -51,12 +56,41 @@ record WalletIncome(
         int tip = coin.tipHeight().getAsInt();
         Scope scope = coin.ledger().ask(Scope::of);
         int depth = tip == 0 ? Integer.MAX_VALUE : RewardScan.depth(tip, scope.checkedHeight);
+        Optional<List<WalletReceipt>> rewards = wallet.rewards(depth).map(all -> ownRewards(all, scope, coin, wallet));
         return new WalletIncome(
-                wallet.rewards(depth).map(all -> ownRewards(all, scope, coin, wallet)),
+                rewards,
                 scope.earningsAddresses.isEmpty() ? List.of() : wallet.receipts(scope.earningsAddresses, depth),
                 coin.walletMaturity(),
-                coin.spendableHeight(),
+                tip == 0 && rewards.isEmpty() ? spendableHeightByWallet(coin, wallet) : coin.spendableHeight(),
                 !coin.policy().externalAddress());
+    }
+
+    /** The journal's last tip will not do: rewards that have matured since then would count as a surplus. */
+    private static int spendableHeightByWallet(AuditedCoin coin, Wallet wallet) {
+        OptionalInt height = PaymentContext.heightOf(wallet);
+        OptionalInt tip = height.isPresent() ? height : tipByLastPayment(coin, wallet);
+        if (tip.isPresent()) {
+            return tip.getAsInt() + 1 - coin.walletMaturity();
+        }
+        if (coin.ledger()
+                        .ask(accounting ->
+                                Liabilities.of(accounting, Integer.MAX_VALUE).early())
+                > 0) {
+            throw new PoolException(
+                    "this wallet cannot tell which of the pool's rewards have matured. Repeat this while the pool is running");
+        }
+        return Integer.MAX_VALUE;
+    }
+
+    private static OptionalInt tipByLastPayment(AuditedCoin coin, Wallet wallet) {
+        return coin.ledger().ask(accounting -> accounting.payments().lastConfirmed()).entrySet().stream()
+                .filter(paid -> !paid.getValue().get(0).isByHand())
+                .reduce((older, newer) -> newer)
+                .stream()
+                .map(paid -> wallet.state(paid.getKey(), PaymentTransactions.inputs(paid.getValue(), paid.getKey())))
+                .filter(state -> state.status() == TransactionState.Status.CONFIRMED && state.height() > 0)
+                .mapToInt(state -> state.height() + state.confirmations() - 1)
+                .findFirst();
     }
 
     private static List<WalletReceipt> ownRewards(

@@ -1,6 +1,7 @@
 package io.otedama.accounting;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.otedama.chain.Hash256;
 import io.otedama.chain.Network;
@@ -24,6 +25,7 @@ import java.nio.ByteBuffer;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -86,6 +88,22 @@ class SurplusTest {
 
         wallet.fund(1_000);
         assertThat(whileRunning(SPENDABLE)).isEqualTo(new Surplus(7, 107 + 100, false));
+    }
+
+    @Test
+    void aStoppedPoolAsksSuchAWalletForItsHeight() {
+        wallet.listsRewards = false;
+        rig.height += SPENDABLE;
+        mine(NEXT, Status.IN_CHAIN);
+        IntStream.rangeClosed(1, rig.height).forEach(height -> wallet.blocks.put(height, NEXT));
+        assertThat(surplus()).isEqualTo(AT_START);
+
+        IntStream.range(rig.height, rig.height + SPENDABLE).forEach(height -> wallet.blocks.put(height, NEXT));
+        wallet.fund(1_000);
+        assertThat(surplus()).isEqualTo(AT_START);
+
+        wallet.blocks.clear();
+        assertThatThrownBy(this::surplus).hasMessageContaining("while the pool is running");
     }
 
     @Test

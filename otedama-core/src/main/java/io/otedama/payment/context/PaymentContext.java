@@ -18,6 +18,7 @@ import io.otedama.spi.WalletTransaction;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -134,27 +135,32 @@ public final class PaymentContext {
                 : nodes.find(block, height).state() == State.STALE;
     }
 
-    /** Returns whether the wallet's chain has reached this height. */
-    boolean hasBlockAt(int height) {
-        return wallet.isOrphaned(NO_BLOCK, height);
-    }
-
     /** Returns the height of the wallet's chain, by bisection; {@code known} if it is not higher or the wallet cannot tell. */
     public int walletHeightFrom(int known) {
+        return searchHeight(wallet, known).orElse(known + 1);
+    }
+
+    /** Returns the height of a wallet's chain; empty if it cannot tell. */
+    public static OptionalInt heightOf(Wallet wallet) {
+        return searchHeight(wallet, 0).stream().filter(height -> height > 0).findFirst();
+    }
+
+    /** Returns empty if the wallet reports every unknown block as orphaned, whatever its height. */
+    private static OptionalInt searchHeight(Wallet wallet, int known) {
         int reached = known;
         int step = 1;
-        for (; step < MAX_HEIGHT_STEP && hasBlockAt(reached + step); step *= 2) {
+        for (; step < MAX_HEIGHT_STEP && wallet.isOrphaned(NO_BLOCK, reached + step); step *= 2) {
             reached += step;
         }
         if (step == MAX_HEIGHT_STEP) {
-            return known + 1; // The wallet reports every unknown block as orphaned, whatever its height.
+            return OptionalInt.empty();
         }
         for (step /= 2; step > 0; step /= 2) {
-            if (hasBlockAt(reached + step)) {
+            if (wallet.isOrphaned(NO_BLOCK, reached + step)) {
                 reached += step;
             }
         }
-        return reached;
+        return OptionalInt.of(reached);
     }
 
     public static String explainOtherBranch(@Nullable Hash256 block) {
