@@ -8,6 +8,8 @@ import io.otedama.payment.PayoutPlan.Payee;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -16,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 
 /**
@@ -27,6 +30,7 @@ import java.util.stream.Collectors;
  *   <li>A batch that is too large for one transaction is halved too, and a single balance is paid in parts.
  *   <li>If funds are insufficient, they go to the longest-waiting payees that they cover, smallest amounts first. If
  *       they cover nobody, a payee that an earlier run left unpaid gets a part.
+ *   <li>If only the transaction fee is lacking, it is withheld from the largest amount, and stays owed.
  *   <li>A batch above a fee limit is deferred whole, because its parts would cost more in total.
  *   <li>The payees that a signer refuses are deferred, and the rest of their batch is paid next.
  * </ul>
@@ -36,6 +40,9 @@ import java.util.stream.Collectors;
 final class BatchSearch {
     /** After this many consecutive rejections, the search assumes that no single payee is the cause. */
     static final int MAX_REJECTIONS = 256;
+
+    /** How often the withheld fee is doubled because the estimate was too low. */
+    private static final int MAX_FEE_DOUBLINGS = 14;
 
     private final PaymentPlanner planner;
     private final PayoutQueue queue;
@@ -50,6 +57,7 @@ final class BatchSearch {
     private final Map<Integer, Long> owed = new HashMap<>();
 
     private int consecutiveRejections;
+    private int feeDoublings;
     private boolean isUnderfunded;
     private boolean isWalletEmptied;
 
@@ -76,6 +84,11 @@ final class BatchSearch {
     /** Returns the base units that have not been paid yet. */
     long unpaidTotal() {
         return owed.values().stream().reduce(0L, Math::addExact);
+    }
+
+    /** See {@link PaymentPlanner#nearlyCovers}. */
+    boolean isNearlyCoveredBy(long funds) {
+        return planner.nearlyCovers(funds, unpaidTotal());
     }
 
     boolean hasNext() {
@@ -167,9 +180,13 @@ final class BatchSearch {
      * Shrinks the run after the wallet could not fund this batch.
      *
      * @param funds the wallet's spendable balance in base units
+     * @param fee estimates what the wallet needs for a batch beyond its amounts, in base units
      * @return false if the funds cover no payee
      */
-    boolean shrinkToFunds(Batch batch, long funds) {
+    boolean shrinkToFunds(Batch batch, long funds, ToLongFunction<Batch> fee) {
+        if (isWalletEmptied) {
+            return withholdFee(batch, funds, fee);
+        }
         List<Payee> payees = batch.payees();
         // The funds covered the amounts but not the fee, so drop a few payees.
         if (isUnderfunded && payees.size() > 1) {
@@ -178,9 +195,6 @@ final class BatchSearch {
             waiting.addFirst(new Batch(payees.subList(0, keptCount)));
             return true;
         }
-        if (isWalletEmptied) {
-            return false;
-        }
         // A single amount that fits only without its fee must not be chosen again.
         long limit = isUnderfunded ? Math.min(funds, batch.total() / 2) : funds;
         isUnderfunded = true;
@@ -188,7 +202,33 @@ final class BatchSearch {
         waiting.forEach(other -> uncovered.addAll(other.payees()));
         waiting.clear();
         waiting.addAll(queue.inOrder(planner.batches(takeCovered(limit))));
-        return hasNext() || queueAffordablePart(funds);
+        return hasNext() || queueAffordablePart(funds, fee);
+    }
+
+    /** Like {@link #shrinkToFunds}, but only for the last batch of a run that lacks little more than its fee. */
+    boolean shrinkByFee(Batch batch, long funds, ToLongFunction<Batch> fee) {
+        return waiting.isEmpty()
+                && uncovered.isEmpty()
+                && planner.nearlyCovers(funds, batch.total())
+                && withholdFee(batch, funds, fee);
+    }
+
+    private boolean withholdFee(Batch batch, long funds, ToLongFunction<Batch> fee) {
+        if (feeDoublings > MAX_FEE_DOUBLINGS) {
+            return false;
+        }
+        long missing = Math.max(0, batch.total() + (fee.applyAsLong(batch) << feeDoublings++) - funds);
+        List<Payee> payees = new ArrayList<>(batch.payees());
+        Payee largest = Collections.max(
+                payees, Comparator.comparingLong(payee -> payee.output().amount()));
+        long rest = largest.output().amount() - missing;
+        if (rest < Math.max(missing, planner.minOutput())) {
+            return false;
+        }
+        payees.set(payees.indexOf(largest), largest.withAmount(rest));
+        waiting.addFirst(new Batch(payees));
+        isWalletEmptied |= missing > 0;
+        return true;
     }
 
     /** Removes from {@link #uncovered} the payees that these funds cover, and returns them. */
@@ -215,10 +255,10 @@ final class BatchSearch {
      * Queues a partial payment, but only for an overdue payee, so that the operator has had a whole payout interval to
      * fund the wallet.
      */
-    private boolean queueAffordablePart(long funds) {
+    private boolean queueAffordablePart(long funds, ToLongFunction<Batch> fee) {
         Optional<Payee> part = uncovered.stream()
                 .filter(queue::isOverdue)
-                .flatMap(payee -> planner.affordablePart(payee, funds).stream())
+                .flatMap(payee -> planner.affordablePart(payee, funds, fee).stream())
                 .findFirst();
         part.ifPresent(payee -> waiting.add(new Batch(List.of(payee))));
         isWalletEmptied = part.isPresent();

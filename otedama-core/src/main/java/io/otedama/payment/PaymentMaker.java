@@ -26,6 +26,7 @@ import io.otedama.spi.PaymentStatusRecord.Status;
 import io.otedama.spi.PreparedTransaction;
 import io.otedama.spi.RecordView;
 import io.otedama.spi.TransactionPlan;
+import io.otedama.spi.TransactionPlan.FeePayer;
 import io.otedama.spi.TxOutPoint;
 import io.otedama.spi.Wallet;
 import java.time.Duration;
@@ -45,7 +46,7 @@ final class PaymentMaker {
      */
     static final Duration SEARCH_PAUSE = Duration.ofMinutes(10);
 
-    /** How long to wait for the change of an earlier payment before paying only part of a run. */
+    /** How long to wait for the change of an earlier transaction before paying only part of a run. */
     static final Duration CHANGE_WAIT = Duration.ofHours(1);
 
     private final PaymentContext context;
@@ -63,6 +64,9 @@ final class PaymentMaker {
 
     /** Whether this process has completed a run, and the wallet has not lacked funds since. */
     private boolean wasFunded;
+
+    /** Since when a run has waited for the change of the operator's transaction; null if none is waiting. */
+    private @Nullable Long outsideChangeSinceNs;
 
     /** The accounts of the last run in which every payee was rejected. */
     private Set<Integer> allRejected = Set.of();
@@ -118,12 +122,16 @@ final class PaymentMaker {
         }
         allRejected = Set.of();
         if (search.uncovered() > 0) {
+            if (outsideChangeSinceNs != null) {
+                throw waitForOutsideChange(Obstacle.CHANGE_OVERDUE);
+            }
             throw new ObstacleException(
                     Obstacle.WALLET_EMPTY,
                     "insufficient funds: the wallet covers only part of the payout, so " + search.uncovered()
                             + " account(s) must wait; fund the wallet");
         }
         wasFunded = true;
+        outsideChangeSinceNs = null;
     }
 
     private void payNext(BatchSearch search, Batch batch) {
@@ -187,15 +195,49 @@ final class PaymentMaker {
                 boolean isStillShort = !wasFunded && WalletFunds.of(context) < search.unpaidTotal();
                 throw isStillShort ? e : waitForChange(Obstacle.CHANGE_PENDING);
             }
-            wasFunded = false;
-            long spendable = wallet.spendable();
-            if (!search.shrinkToFunds(batch, spendable)) {
-                boolean lacksOnlyChange =
-                        !open.isEmpty() && spendable < batch.total() && batch.total() < wallet.funds();
-                throw lacksOnlyChange ? waitForChange(Obstacle.WALLET_BUSY) : e;
-            }
+            shrinkOrWait(search, batch, open, e);
         }
         return null;
+    }
+
+    /** Handles a lack of funds that the change of a recent payment does not explain. */
+    private void shrinkOrWait(BatchSearch search, Batch batch, List<Payment> open, WalletException lack) {
+        long spendable = wallet.spendable();
+        long funds = wallet.funds();
+        long nowNs = context.clock().nanoTime();
+        if (funds > spendable
+                && search.isNearlyCoveredBy(funds)
+                && open.stream().noneMatch(context::isInMempool)) {
+            outsideChangeSinceNs = outsideChangeSinceNs == null ? nowNs : outsideChangeSinceNs;
+            if (nowNs - outsideChangeSinceNs < CHANGE_WAIT.toNanos()) {
+                throw waitForOutsideChange(Obstacle.CHANGE_PENDING);
+            }
+        } else {
+            outsideChangeSinceNs = null;
+        }
+        wasFunded = false;
+        if ((funds == spendable && search.shrinkByFee(batch, spendable, this::walletFee))
+                || search.shrinkToFunds(batch, spendable, this::walletFee)) {
+            return;
+        }
+        if (outsideChangeSinceNs != null) {
+            throw waitForOutsideChange(Obstacle.CHANGE_OVERDUE);
+        }
+        boolean lacksOnlyChange = !open.isEmpty() && spendable < batch.total() && batch.total() < funds;
+        throw lacksOnlyChange ? waitForChange(Obstacle.WALLET_BUSY) : lack;
+    }
+
+    /** Without an estimate, the search for the fee starts at the dust limit. */
+    private long walletFee(Batch batch) {
+        return policy.feePayer() == FeePayer.OUTPUTS
+                ? 0
+                : wallet.estimateFee(List.of(plan(batch))).orElse(Math.max(1, policy.dust()));
+    }
+
+    private static PaymentsWaitException waitForOutsideChange(Obstacle obstacle) {
+        return new PaymentsWaitException(
+                obstacle,
+                "the wallet's funds are tied up in one of its own transactions, such as a consolidation; payouts resume when it confirms");
     }
 
     private static PaymentsWaitException waitForChange(Obstacle obstacle) {

@@ -27,6 +27,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -45,10 +46,8 @@ public final class PaymentPlanner {
     /** How long a payee is skipped after the node rejected a payment to it. */
     public static final Duration REFUSED_REST = Duration.ofDays(1);
 
-    /**
-     * A payment that empties the wallet leaves a sixteenth of the funds for the fee, or the fee limit if that is less.
-     */
-    private static final int FEE_MARGIN_DIVISOR = 16;
+    /** A wallet nearly covers a payment if it lacks at most a hundredth of it. */
+    private static final int SMALL_GAP_DIVISOR = 100;
 
     private static final int WITNESS_SCALE = 4;
     private static final int AMOUNT_AND_LENGTH_BYTES = 9;
@@ -208,12 +207,19 @@ public final class PaymentPlanner {
      *
      * @return empty if that part is below the payee's threshold
      */
-    Optional<Payee> affordablePart(Payee payee, long funds) {
-        long amount = funds - Math.min(policy.maxFee(), funds / FEE_MARGIN_DIVISOR);
+    Optional<Payee> affordablePart(Payee payee, long funds, ToLongFunction<Batch> fee) {
+        long covered = Math.min(funds, payee.output().amount());
         long minAmount = Math.max(threshold(payee.output().script()), minOutput());
+        long amount =
+                covered < minAmount ? 0 : covered - fee.applyAsLong(new Batch(List.of(payee.withAmount(covered))));
         return amount >= minAmount && amount < payee.output().amount()
                 ? Optional.of(payee.withAmount(amount))
                 : Optional.empty();
+    }
+
+    /** Returns whether the funds lack no more of an amount than earlier transaction fees can have taken. */
+    boolean nearlyCovers(long funds, long amount) {
+        return amount - funds <= Math.min(PaymentPolicy.defaults(network).maxBumpFee(), amount / SMALL_GAP_DIVISOR);
     }
 
     /** Describes the next run, with the effective thresholds that {@link #plan} applies. */

@@ -85,10 +85,25 @@ class PayoutFairnessTest {
 
     /** A pool without a fee is always short by its transaction fees. */
     @Test
+    void aMissingFeeIsWithheldFromTheLargestAmountAndStaysOwed() throws Exception {
+        open(FeePayer.WALLET, 100);
+        rig.wallet.sweep();
+        rig.wallet.fund(10_000_000);
+        rig.credit(1, 1_000_000);
+        rig.credit(2, 9_000_000);
+
+        assertThat(rig.dueRound().state()).isEqualTo(State.IDLE);
+
+        long fee = rig.pendingTransaction().fee();
+        assertThat(received(2)).containsExactly(1_000_000L, 9_000_000 - fee);
+        assertThat(rig.balance(2, Bucket.PAYABLE)).isEqualTo(fee);
+    }
+
+    @Test
     void aShortfallDoesNotAlwaysFallOnTheLargestBalance() throws Exception {
         open(FeePayer.WALLET, 100);
         rig.credit(1, 1_000_000);
-        rig.credit(2, 9_000_000);
+        rig.credit(2, 9_500_000);
         rig.dueRound();
         assertThat(received(2)).containsExactly(1_000_000L, 0L);
 
@@ -98,18 +113,19 @@ class PayoutFairnessTest {
         rig.credit(2, 9_000_000);
         rig.dueRound();
 
-        assertThat(received(2)).containsExactly(1_000_000L, 18_000_000L);
+        assertThat(received(2)).containsExactly(1_000_000L, 18_500_000L);
     }
 
     @Test
     void longestWaitingMinerDoesNotBlockOthersWhenOnlyFeeIsUncovered() throws Exception {
         open(FeePayer.WALLET, 100);
-        rig.credit(1, 10_000_000);
+        rig.credit(1, 10_500_000);
         rig.dueRound();
-        rig.credit(2, 50_000);
+        rig.wallet.fund(500_000);
+        rig.credit(2, 500_000);
         rig.dueRound();
 
-        assertThat(rig.received(2)).isEqualTo(50_000);
+        assertThat(rig.received(2)).isEqualTo(500_000);
     }
 
     @ParameterizedTest
@@ -121,7 +137,10 @@ class PayoutFairnessTest {
         assertThat(rig.received(1)).isZero();
 
         assertThat(rig.dueRound().reason()).contains("insufficient funds");
-        assertThat(rig.balance(1, Bucket.PAYING)).isEqualTo(10_000_000 - MAX_FEE);
+        long fee = rig.pendingTransaction().fee();
+        assertThat(10_000_000 - rig.received(1))
+                .as("this wallet underestimates its fee")
+                .isBetween(fee, 2 * fee);
 
         rig.wallet.mine(3);
         rig.wallet.fund(3_000_000);

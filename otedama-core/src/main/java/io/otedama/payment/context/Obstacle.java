@@ -33,6 +33,10 @@ public enum Obstacle {
             HealthCode.PAYMENTS_UNBOOKED,
             "Run " + PAYOUT_BOOK.command("all") + " to count them as payments, or " + PAYOUT_IGNORE.command()
                     + " for each that was not a payout. In an old copy, follow docs/runbooks/restore.md instead."),
+    UNSEEN_OUTFLOW(
+            UNKNOWN_SENDS.code,
+            "If it was your withdrawal, book it with the command in the detail. If you did not send it, secure the wallet."
+                    + " In an old copy, follow docs/runbooks/restore.md instead."),
     UNKNOWN_PAYEES(
             HealthCode.PAYMENT_PAYEES_UNKNOWN,
             "Wait until it is confirmed, or remove it as the detail"
@@ -97,6 +101,7 @@ public enum Obstacle {
      * Routine for a wallet with few UTXOs. It ends within {@code PaymentMaker.CHANGE_WAIT}, so health is not degraded.
      */
     CHANGE_PENDING(WALLET_BUSY.code, WALLET_BUSY.remedy),
+    CHANGE_OVERDUE(WALLET_BUSY.code, "Wait for your transaction to confirm, or bump its fee in the wallet."),
     /** Routine after the start of a main pool. If it lasts, the health of the regions says why. */
     LISTENING(WALLET_BUSY.code, WALLET_BUSY.remedy),
     WALLET_LOCKED(
