@@ -673,27 +673,6 @@ class FundsOutcomeTest {
         assertThatThrownBy(() -> correct("pool:fee", 1)).hasMessageContaining("only 0 BTC");
     }
 
-    @Test
-    void outflowThatUnbookedCoinsCoverIsNamedForADay() {
-        wallet.reportsOrigins = true;
-        wallet.now = rig.clock::epochMillis;
-        wallet.fund(10 * COIN);
-        start("pplns");
-        rig.credit(ALICE, COIN);
-        check();
-
-        Hash256 txid = wallet.pay(List.of(), List.of(new PaymentOutput(new byte[] {0x52, 0x53}, COIN)));
-        wallet.sweep();
-        wallet.fund(9 * COIN);
-        check();
-        rig.assertPasses();
-        assertThat(rig.check("funds").detail()).contains(txid.toString(), "1.00000000 BTC");
-
-        rig.advance(Duration.ofDays(1));
-        check();
-        assertThat(rig.check("funds").detail()).doesNotContain(txid.toString());
-    }
-
     /** Starts a pool whose wallet, like one that was restored from its seed, recognises none of the pool's payments. */
     private void startWithWalletFromSeed() {
         InvocationHandler fromSeed = (proxy, method, arguments) ->

@@ -37,7 +37,7 @@ public final class FundsAudit implements SurplusSource {
     private final NewLedgerCheck newLedger;
     private final RewardScan rewards;
     private final RewardArrivals arrivals;
-    private final OutsideSends outsideSends;
+    private final SendWatch sends;
     private volatile @Nullable ComponentHealth addressHealth;
     private volatile Map<Hash256, Long> unbookedRewards = Map.of();
 
@@ -50,7 +50,7 @@ public final class FundsAudit implements SurplusSource {
         this.newLedger = new NewLedgerCheck(coin);
         this.rewards = new RewardScan(coin, newLedger);
         this.arrivals = new RewardArrivals(coin);
-        this.outsideSends = new OutsideSends(coin);
+        this.sends = new SendWatch(coin);
     }
 
     /** Queues an audit for the payment thread. The future fails if the wallet is unreachable or still syncing. */
@@ -123,33 +123,51 @@ public final class FundsAudit implements SurplusSource {
         checkAddress(access.wallet());
         access.requireSynced();
 
-        // The ledger is read first: a block that matures in between then adds to the wallet, and is never a shortfall.
+        Totals totals = readTotals(access);
+        Scan sendScan = Scan.COMPLETE;
+        try {
+            if (sends.update(access, totals.funds, totals.owed)) {
+                totals = readTotals(access);
+            }
+        } catch (PoolException e) {
+            sendScan = new Scan(String.valueOf(e.getMessage()), true); // It must not hide a shortfall.
+        }
+        return compare(access, totals.owed, totals.funds, sendScan);
+    }
+
+    private record Totals(Liabilities owed, long funds) {}
+
+    /** The ledger is read first: a block that matures in between then adds to the wallet, and is never a shortfall. */
+    private Totals readTotals(WalletAccess access) {
         int spendableHeight = coin.spendableHeight();
-        Liabilities liabilities = coin.ledger().ask(accounting -> Liabilities.of(accounting, spendableHeight));
-        long funds = access.funds();
+        return new Totals(coin.ledger().ask(accounting -> Liabilities.of(accounting, spendableHeight)), access.funds());
+    }
+
+    private FundsReading compare(WalletAccess access, Liabilities liabilities, long funds, Scan sendScan) {
         boolean isLacking = Math.max(liabilities.uncoveredBy(funds), liabilities.missingFrom(funds))
                 > coin.policy().coldStorage();
         boolean hasOtherCause = isLacking && hasOtherCause(access.wallet());
         Map<String, Long> unspendable = isLacking ? access.wallet().unspendable() : Map.of();
-        Scan scan = scanHistory(access, funds, funds - liabilities.total());
+        Scan scan = scanHistory(access, funds - liabilities.total());
         Map<Hash256, Long> unbooked = rewards.unbooked();
         unbookedRewards = unbooked;
         Map<Hash256, Long> missing = missingRewards;
-        String outsideSend = outsideSends.latest();
+        Optional<Hash256> suspectedPayment = access.anyUnbookedTransaction();
+        long nowMillis = coin.clock().epochMillis();
         return coin.ledger()
                 .ask(accounting -> new FundsReading(
                         funds,
                         liabilities,
                         !accounting.restoreStatus().isUnreconciled(),
                         hasOtherCause,
-                        outsideSend,
+                        Outflows.of(accounting, nowMillis, suspectedPayment),
                         unspendable,
                         missing,
                         unbooked,
                         accounting.recoveredRewards().list().stream()
                                 .filter(Reward::isUnassigned)
                                 .collect(Collectors.toUnmodifiableMap(Reward::block, Reward::amount)),
-                        scan));
+                        sendScan.hasFailed() ? sendScan : scan));
     }
 
     /** An application's own wallet need not count the change of a pending payment. */
@@ -162,7 +180,7 @@ public final class FundsAudit implements SurplusSource {
     }
 
     /** Returns a failure instead of throwing it, because it must not hide a shortfall. */
-    private Scan scanHistory(WalletAccess access, long funds, long surplus) {
+    private Scan scanHistory(WalletAccess access, long surplus) {
         try {
             missingRewards = coin.policy().externalAddress() ? Map.of() : arrivals.missing(access.wallet());
             if (!coin.ledger().ask(Accounting::tracksFunds)) {
@@ -170,7 +188,6 @@ public final class FundsAudit implements SurplusSource {
             }
             newLedger.checkPayments(access.wallet());
             rewards.run(access, surplus);
-            outsideSends.update(access, funds, surplus);
             return Scan.COMPLETE;
         } catch (PoolException e) {
             return new Scan(String.valueOf(e.getMessage()), hasHistory(access.wallet()));

@@ -9,7 +9,7 @@ import java.util.Map;
  * @param funds what the wallet can spend, including its own unconfirmed change
  * @param isReconciled false while a restored ledger may still owe what the wallet has paid
  * @param hasOtherCause whether lost income or an open payment may be why the wallet holds too little
- * @param outsideSend describes a recent transaction of the wallet that the pool did not make; empty if there is none
+ * @param outflows what has left the wallet and waits for the operator
  * @param unspendable see {@link io.otedama.spi.Wallet#unspendable}; read only if the wallet holds too little
  * @param missing the rewards of immature blocks that the ledger has and the wallet lacks, by block
  * @param unbooked the rewards of this pool that the ledger lacks and that cannot be booked yet, by block
@@ -20,7 +20,7 @@ public record FundsReading(
         Liabilities liabilities,
         boolean isReconciled,
         boolean hasOtherCause,
-        String outsideSend,
+        Outflows outflows,
         Map<String, Long> unspendable,
         Map<Hash256, Long> missing,
         Map<Hash256, Long> unbooked,

@@ -6,6 +6,7 @@
  *              -&gt; RewardArrivals   rewards of the ledger that the wallet lacks
  *              -&gt; Surplus          what an operator's deposit or correction may use
  *              -&gt; RewardScan       rewards of this pool that the ledger lacks -&gt; pool:unassigned
+ *              -&gt; SendWatch        transactions that the pool did not make -&gt; Outflows
  *              -&gt; NewLedgerCheck   payments or rewards from before this ledger began
  * </pre>
  *

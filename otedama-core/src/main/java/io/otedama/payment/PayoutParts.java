@@ -12,7 +12,8 @@ import java.util.function.BiConsumer;
 record PayoutParts(BroadcastCheck broadcastCheck, PaymentSettlement settlement, OperatorDecisions decisions) {
     /** @param rehearse see {@link OperatorDecisions.PayoutSteps} */
     static PayoutParts of(PaymentContext context, PaymentPolicy policy, BiConsumer<WalletSend, Charges> rehearse) {
-        WalletComparison comparison = new WalletComparison(context, policy.feePayer(), policy.maxFee());
+        WalletComparison comparison =
+                new WalletComparison(context, policy.feePayer(), policy.maxFee(), policy.coldStorage());
         BroadcastCheck broadcastCheck = new BroadcastCheck(context, comparison);
         PaymentSettlement settlement = new PaymentSettlement(context, policy, broadcastCheck);
         OperatorDecisions.PayoutSteps steps = new OperatorDecisions.PayoutSteps(

@@ -3,14 +3,11 @@ package io.otedama.payment;
 import io.otedama.annotation.Internal;
 import io.otedama.chain.Hash256;
 import io.otedama.payment.context.PaymentContext;
-import io.otedama.payment.context.PaymentJournal.KnownTransactions;
 import io.otedama.payment.repair.SendsNotInJournal;
 import io.otedama.spi.Wallet;
 import io.otedama.spi.WalletSend;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 
 /**
  * The wallet between two rounds of the payout service, when no payment is being made. Valid only during {@link
@@ -75,17 +72,18 @@ public final class WalletAccess {
         sends.forget(txid);
     }
 
-    /** Returns the transactions of the open payments, and those paid, booked or ignored since a time. Scans the journal. */
-    public Set<Hash256> recordedSince(long epochMillis) {
-        KnownTransactions known = context.ledger().history().transactionsSince(epochMillis);
-        Set<Hash256> recorded = new HashSet<>(known.accounted());
-        recorded.addAll(known.manual().keySet());
-        context.ledger().open().forEach(payment -> payment.transactions().forEach(sent -> recorded.add(sent.txid())));
-        return recorded;
+    /** Journals the verdict on each new transaction that is not a payment. Reads the wallet's history. */
+    public void classifySends() {
+        sends.classifyAll();
     }
 
-    /** Returns at least the wallet's sends since it was last compared with the journal. Reads the wallet's history. */
-    public List<WalletSend> recentSends() {
-        return sends.recent();
+    /** Returns a transaction that waits to be booked or ignored, as of the last reading of the history. */
+    public Optional<Hash256> anyUnbookedTransaction() {
+        return sends.anyUnrecorded();
+    }
+
+    /** Returns whether the ledger has an account of a miner. */
+    public boolean hasMiners() {
+        return context.ledger().hasMiners();
     }
 }

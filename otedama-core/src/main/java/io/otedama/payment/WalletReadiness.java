@@ -64,11 +64,11 @@ final class WalletReadiness {
      * @throws io.otedama.payment.context.ObstacleException.PaymentsHeldException if the operator must decide something first
      */
     void requireAgreement(boolean isRunDue) {
-        if (isRunDue && !isAwaitingApproval) {
+        if ((isRunDue && !isAwaitingApproval) || walletComparison.sends().isDecisionOverdue()) {
             comparison = Comparison.REQUIRED;
         }
         if (comparison == Comparison.REQUIRED) {
-            walletComparison.check();
+            walletComparison.checkBeforeRun();
             comparison = Comparison.PASSED;
         }
     }

@@ -198,6 +198,18 @@ public interface Wallet {
         return OptionalLong.empty();
     }
 
+    /** Returns the base units that a transaction has paid to others in outputs that its {@link WalletSend} cannot list. */
+    @Internal
+    default long sentWithoutAddress(Hash256 txid) {
+        return 0;
+    }
+
+    /** Returns the transactions that {@code sentSince} omits because all their outputs are change, while one of those is unspent. */
+    @Internal
+    default List<WalletSend> unlistedTransfers() {
+        return List.of();
+    }
+
     /** Returns this wallet's other transactions that spend an input of this one, such as its versions before a fee bump. */
     @Internal
     default List<Hash256> conflicts(Hash256 txid) {

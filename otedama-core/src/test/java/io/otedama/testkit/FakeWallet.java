@@ -1,7 +1,9 @@
 package io.otedama.testkit;
 
+import io.otedama.chain.Address;
 import io.otedama.chain.Hash256;
 import io.otedama.chain.Hex;
+import io.otedama.chain.Network;
 import io.otedama.chain.Sha256d;
 import io.otedama.error.ConfigurationException;
 import io.otedama.error.PaymentRefusedException;
@@ -51,6 +53,12 @@ public final class FakeWallet implements Wallet {
     private static final int FINAL_CONFIRMATIONS = 3;
 
     private static final byte[] CHANGE = {0x51};
+
+    /** A receiving address of the wallet. As in a daemon, the history lists what is sent to it. */
+    public static final String RECEIVING_ADDRESS = FakeAddresses.of(77_777);
+
+    private static final byte[] RECEIVING =
+            Address.parse(RECEIVING_ADDRESS, Network.BITCOIN_REGTEST).script();
 
     private final Map<TxOutPoint, Long> utxos = new LinkedHashMap<>();
     private final Map<TxOutPoint, Hash256> spentBy = new HashMap<>();
@@ -215,7 +223,7 @@ public final class FakeWallet implements Wallet {
 
     @Override
     public boolean recognisesAddress(String address) {
-        return ownAddresses.contains(address);
+        return ownAddresses.contains(address) || address.equals(RECEIVING_ADDRESS);
     }
 
     /** Mines a block that leaves the mempool as it is. */
@@ -226,9 +234,7 @@ public final class FakeWallet implements Wallet {
     /** Mines blocks, the first of which confirms all mempool transactions. */
     public synchronized void mine(int blocks) {
         mempool.forEach(txid -> heights.put(txid, height + 1));
-        mempool.stream()
-                .map(transactionsById::get)
-                .forEach(t -> t.change(CHANGE).forEach(utxos::put));
+        mempool.stream().map(transactionsById::get).forEach(t -> ownOutputs(t).forEach(utxos::put));
         mempool.clear();
         height += blocks;
     }
@@ -240,7 +246,7 @@ public final class FakeWallet implements Wallet {
     public synchronized void reorgOut(Hash256 txid, boolean withInputs) {
         heights.remove(txid);
         evict(txid);
-        transactionsById.get(txid).change(CHANGE).keySet().forEach(utxos::remove);
+        ownOutputs(transactionsById.get(txid)).keySet().forEach(utxos::remove);
         if (withInputs) {
             transactionsById.get(txid).inputs().forEach(utxos::remove);
             lostAt.put(txid, height);
@@ -295,6 +301,23 @@ public final class FakeWallet implements Wallet {
         return other.txid();
     }
 
+    /** Spends all available UTXOs on these outputs, the fee and the change, as the wallet's owner would. */
+    public synchronized Hash256 spendAll(long fee, PaymentOutput... outputs) {
+        List<PaymentOutput> all = new ArrayList<>(List.of(outputs));
+        all.add(new PaymentOutput(
+                CHANGE,
+                spendable()
+                        - fee
+                        - all.stream().mapToLong(PaymentOutput::amount).sum()));
+        return pay(availableUtxos(), all);
+    }
+
+    private static Map<TxOutPoint, Long> ownOutputs(FakeTransaction transaction) {
+        Map<TxOutPoint, Long> own = transaction.change(CHANGE);
+        own.putAll(transaction.change(RECEIVING));
+        return own;
+    }
+
     /** Like {@link #pay}, but from a new UTXO of the output's amount, with the fee subtracted from the output. */
     public synchronized Hash256 payLessFee(PaymentOutput output, long fee) {
         fund(output.amount());
@@ -335,7 +358,7 @@ public final class FakeWallet implements Wallet {
     public synchronized long funds() {
         return spendable()
                 + mempool.stream()
-                        .flatMap(txid -> transactionsById.get(txid).change(CHANGE).values().stream())
+                        .flatMap(txid -> ownOutputs(transactionsById.get(txid)).values().stream())
                         .mapToLong(Long::longValue)
                         .sum();
     }

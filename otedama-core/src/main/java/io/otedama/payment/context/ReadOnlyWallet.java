@@ -41,10 +41,12 @@ final class ReadOnlyWallet implements InvocationHandler {
             "rewards",
             "sentBy",
             "sentSince",
+            "sentWithoutAddress",
             "settledBlock",
             "spendable",
             "state",
             "totalOutput",
+            "unlistedTransfers",
             "unspendable",
             "whyCannotSign",
             "whyStuck");

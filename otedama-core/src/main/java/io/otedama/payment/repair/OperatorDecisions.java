@@ -296,7 +296,8 @@ public final class OperatorDecisions {
 
     /**
      * Declares that transactions were not payouts, that a manual payment was recorded correctly, that a lost block is
-     * paid anyway, or that the wallet may lack a payment. Lost blocks and missing payments must be named explicitly.
+     * paid anyway, or that the wallet may lack a payment. It also ends the report of an outflow. Outflows, lost blocks
+     * and missing payments must be named explicitly.
      *
      * @param txids the ids; empty for all unrecorded transactions and wrongly recorded payments
      * @return how many were ignored
@@ -306,6 +307,7 @@ public final class OperatorDecisions {
     public int ignore(List<Hash256> txids, String reason) {
         List<BlockBook.Entry> lost = blocksNotInChain.find();
         Set<Hash256> handled = new HashSet<>(receiptsNotInChain.accept(txids, reason));
+        handled.addAll(sends.dismissOutflows(txids, reason));
         for (BlockBook.Entry block : lost) {
             if (txids.contains(block.hash())) {
                 blocksNotInChain.accept(block, reason);

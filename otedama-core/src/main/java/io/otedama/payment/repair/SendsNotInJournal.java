@@ -2,12 +2,14 @@ package io.otedama.payment.repair;
 
 import static io.otedama.operation.Operation.LEDGER_RECONCILE;
 import static io.otedama.operation.Operation.LEDGER_REWARDS;
+import static io.otedama.operation.Operation.LEDGER_WITHDRAW;
 import static io.otedama.operation.Operation.PAYOUT_BOOK;
 import static io.otedama.operation.Operation.PAYOUT_IGNORE;
 import static io.otedama.operation.Operation.PAYOUT_PAID;
 import static io.otedama.operation.Operation.PAYOUT_PLAN;
 
 import io.otedama.accounting.MinerScripts;
+import io.otedama.accounting.OutsideSend;
 import io.otedama.accounting.RestoreGap;
 import io.otedama.chain.Hash256;
 import io.otedama.payment.context.PaymentContext;
@@ -21,8 +23,11 @@ import io.otedama.spi.ChainView;
 import io.otedama.spi.TransactionState;
 import io.otedama.spi.Wallet;
 import io.otedama.spi.WalletSend;
+import io.otedama.spi.WalletSendRecord;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -42,7 +47,7 @@ import org.jspecify.annotations.Nullable;
  * <p>It reads the wallet's history back to a known payment and compares by txid, or by amount for manual payments. Each
  * transaction that it finds puts payouts on hold until {@link OperatorDecisions} records or ignores it.
  *
- * <p>A transaction that pays no miner is normally taken for a {@linkplain WithdrawalNotes withdrawal}. A restored backup
+ * <p>A transaction that pays no miner is normally {@linkplain SendClassifier a transfer or an outflow}. A restored backup
  * may also lack the payee's account, so until it is reconciled, every transaction that pays anybody counts. So does a
  * {@linkplain UnmarkedRestoreDetector lost payment} in a copy that is not marked as restored. Confined to the payment thread.
  */
@@ -52,8 +57,13 @@ public final class SendsNotInJournal {
                     + " make journal/RESTORED in it an empty file, start the pool and run ";
     private static final long HOUR_MS = TimeUnit.HOURS.toMillis(1);
 
+    /** How long the operator has to book a transaction before health reports it. */
+    public static final Duration BOOKING_TIME = Duration.ofMinutes(3);
+
     private final PaymentContext context;
     private final PaymentLedger ledger;
+    private final SendClassifier classifier;
+    private final OutsideSendTracker tracker;
     private final WithdrawalNotes withdrawals;
     private final UnmarkedRestoreDetector unmarkedRestore;
     private final CancelledPaymentGuard cancelledPayments;
@@ -77,15 +87,18 @@ public final class SendsNotInJournal {
     private final Map<Hash256, Sighting> firstSeen = new HashMap<>();
 
     private Set<Hash256> listed = Set.of();
+    private long unrecordedSinceNs;
     private boolean isJournalRead;
     private boolean isRestored;
     private @Nullable Predicate<WalletSend> isOlderThanDebts;
 
-    SendsNotInJournal(PaymentContext context, CancelledPaymentGuard cancelledPayments, long maxFee) {
+    SendsNotInJournal(PaymentContext context, CancelledPaymentGuard cancelledPayments, long maxFee, long coldStorage) {
         this.cancelledPayments = cancelledPayments;
         this.context = context;
         this.ledger = context.ledger();
-        this.withdrawals = new WithdrawalNotes(ledger);
+        this.classifier = new SendClassifier(context, maxFee, coldStorage);
+        this.tracker = new OutsideSendTracker(context.wallet(), classifier);
+        this.withdrawals = new WithdrawalNotes(ledger, classifier);
         this.unmarkedRestore = new UnmarkedRestoreDetector(new PayoutRestoreAdapter(context), maxFee);
     }
 
@@ -112,6 +125,7 @@ public final class SendsNotInJournal {
         isRestored = ledger.isUnreconciled();
         Map<Hash256, TransactionState> returned = cancelledPayments.returned();
         List<WalletSend> sends = readHistory(returned.keySet());
+        classifier.removeOwnOutputs(sends, journaled::contains);
         unmarkedRestore.onListed(sends);
         listed = sends.stream().map(WalletSend::txid).collect(Collectors.toSet());
         journaled.retainAll(listed);
@@ -123,9 +137,17 @@ public final class SendsNotInJournal {
             MinerScripts miners = ledger.minerScripts();
             recordWithdrawals(
                     sends,
-                    unmarkedRestore.excludeLost(sends.stream()
-                            .filter(send -> isWithdrawal(send, miners))
-                            .toList()));
+                    sends.stream()
+                            .filter(send ->
+                                    send.outputs().isEmpty() && !send.payeesUnknown() && !isTransferOfRestore(send))
+                            .toList());
+            if (!isRestored) {
+                recordWithdrawals(
+                        sends,
+                        unmarkedRestore.excludeLost(sends.stream()
+                                .filter(send -> paysNoMiner(send, miners))
+                                .toList()));
+            }
         }
         removeJournaled(
                 sends, sends.stream().mapToLong(WalletSend::epochMillis).min().orElse(0) - HOUR_MS);
@@ -136,6 +158,7 @@ public final class SendsNotInJournal {
         } else {
             sends.removeIf(this::isOlderThanDebts);
             recordWithdrawals(sends, withdrawals.olderThanTheirPayees(unmarkedRestore.excludeLost(sends)));
+            recordBookedWithdrawals(sends);
         }
         sends.replaceAll(send -> isPartlyRecorded(send) ? unrecordedRemainder(send, ledger.minerScripts()) : send);
         noteFirstSeen(sends);
@@ -218,9 +241,78 @@ public final class SendsNotInJournal {
         sends.removeIf(send -> journaled.contains(send.txid()));
     }
 
-    /** Lists the sends without judging them. It reads as far as {@link #find}, because {@link Wallet#abandoned} depends on that. */
-    public List<WalletSend> recent() {
-        return context.wallet().sentSince(checkpoints::contains);
+    /** Whether a restore's sheet must list this transfer, whose fee the backup may or may not have. */
+    private boolean isTransferOfRestore(WalletSend send) {
+        return isRestored
+                && classifier.hadOwnOutputs(send)
+                && !ledger.explainedIds().contains(WithdrawalNotes.noteId(send.txid()))
+                && send.epochMillis()
+                        < ledger.query(accounting -> accounting
+                                .reconciliations()
+                                .gap()
+                                .map(RestoreGap::boundaryMillis)
+                                .orElse(Long.MAX_VALUE));
+    }
+
+    /** Removes the suspected payments that the operator has booked as withdrawals. Each uses up its booking before the next is judged. */
+    private void recordBookedWithdrawals(List<WalletSend> sends) {
+        if (sends.isEmpty()) {
+            return;
+        }
+        MinerScripts miners = ledger.minerScripts();
+        classifier.declareMoreColdStorage();
+        classifier.matchBookings();
+        for (WalletSend send : List.copyOf(sends)) {
+            WalletSend rest = isPartlyRecorded(send) ? unrecordedRemainder(send, miners) : send;
+            if (classifier.isBookedByName(rest) || (paysNoMiner(send, miners) && classifier.isExpected(send))) {
+                recordWithdrawals(sends, List.of(send));
+            }
+        }
+    }
+
+    /** Classifies the wallet's new transactions, and brings the known ones and their bookings up to date. */
+    public void classifyAll() {
+        boolean hasDebtLimit = isOlderThanDebts != null;
+        var unused = find();
+        if (!hasDebtLimit) {
+            isOlderThanDebts = null; // It may be too early to tell when this ledger's debts begin.
+        }
+        classifyUnlisted();
+        tracker.update(listed);
+        classifier.declareColdStorage();
+        classifier.matchBookings();
+    }
+
+    /** Classifies the {@link Wallet#unlistedTransfers}, before a payment spends the evidence. Call it after {@link #find}. */
+    void classifyUnlisted() {
+        withdrawals.record(context.wallet().unlistedTransfers());
+        classifier.onWholeWalletSeen();
+    }
+
+    /** Ends the reports of those of the transactions that are unexplained outflows, and returns them. */
+    List<Hash256> dismissOutflows(List<Hash256> txids, String reason) {
+        List<Hash256> outflows = classifier.sends().stream()
+                .filter(OutsideSend::isUnexplained)
+                .map(OutsideSend::txid)
+                .filter(txids::contains)
+                .toList();
+        for (Hash256 txid : outflows) {
+            ledger.recordIgnored(WithdrawalNotes.noteId(txid), reason);
+            classifier.record(WalletSendRecord.Kind.DISMISSED, txid);
+        }
+        return outflows;
+    }
+
+    /** Returns one of the transactions from the last {@link #find} that are still unrecorded. */
+    public Optional<Hash256> anyUnrecorded() {
+        return firstSeen.keySet().stream()
+                .filter(txid -> !journaled.contains(txid))
+                .min(Comparator.naturalOrder());
+    }
+
+    /** Whether transactions have been unrecorded for longer than the {@link #BOOKING_TIME}. */
+    public boolean isDecisionOverdue() {
+        return anyUnrecorded().isPresent() && context.clock().nanoTime() - unrecordedSinceNs >= BOOKING_TIME.toNanos();
     }
 
     /** Returns every transaction that the wallet listed in the last {@link #find}. */
@@ -230,6 +322,9 @@ public final class SendsNotInJournal {
 
     private void noteFirstSeen(List<WalletSend> sends) {
         firstSeen.keySet().retainAll(sends.stream().map(WalletSend::txid).toList());
+        if (firstSeen.isEmpty()) {
+            unrecordedSinceNs = context.clock().nanoTime();
+        }
         if (firstSeen.size() < sends.size()) {
             Sighting sighting = new Sighting(ledger.lastSequence(), newestHeight());
             sends.forEach(send -> firstSeen.putIfAbsent(send.txid(), sighting));
@@ -274,6 +369,9 @@ public final class SendsNotInJournal {
                 if (hasNote(send, known)) {
                     journaled.add(send.txid());
                 } else if (isPartlyRecorded(send) && isCoveredByManualPayments(send, miners)) {
+                    if (!unrecordedRemainder(send, miners).outputs().isEmpty()) {
+                        classifier.classify(send);
+                    }
                     journaled.add(send.txid());
                     noteIfAccountsMayChange(send, miners);
                 }
@@ -399,6 +497,11 @@ public final class SendsNotInJournal {
                 + Instant.ofEpochMilli(unrecorded.get(0).epochMillis());
     }
 
+    /** Whether an unrecorded send is suspect only because no running pool has seen it. */
+    boolean mayBeWithdrawal(WalletSend send) {
+        return !isRestored && paysNoMiner(send, ledger.minerScripts()) && !isPartlyRecorded(send);
+    }
+
     /** Returns the hold message for any other sends. */
     String explain(List<WalletSend> unrecorded) {
         WalletSend first = unrecorded.get(0);
@@ -415,11 +518,18 @@ public final class SendsNotInJournal {
                     + PAYOUT_BOOK.command("all").coin(ledger.network()) + " to count the others as payments"
                     + accountAdvice;
         }
-        if (paysNoMiner(first, ledger.minerScripts()) && !isPartlyRecorded(first)) {
+        if (mayBeWithdrawal(first)) {
             return "payouts are on hold: the wallet has sent " + unrecorded.size()
                     + " transaction(s) that the journal lacks, starting with "
                     + first.txid() + " at " + Instant.ofEpochMilli(first.epochMillis())
-                    + ", which pays no known miner. If that was your own withdrawal, run "
+                    + ", which pays no known miner. If that was your own withdrawal, book it with "
+                    + LEDGER_WITHDRAW
+                            .command()
+                            .with("--amount", classifier.measure(first).total())
+                            .with("--reason", "own-withdrawal")
+                            .with("--reference", first.txid())
+                            .coin(ledger.network())
+                    + ". If it needs no booking, run "
                     + PAYOUT_IGNORE
                             .command(first.txid())
                             .with("--reason", "own-withdrawal")

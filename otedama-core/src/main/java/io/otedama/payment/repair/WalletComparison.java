@@ -11,6 +11,7 @@ import io.otedama.payment.context.Obstacle;
 import io.otedama.payment.context.ObstacleException.PaymentsHeldException;
 import io.otedama.payment.context.PaymentContext;
 import io.otedama.spi.TransactionPlan.FeePayer;
+import io.otedama.spi.Wallet;
 import io.otedama.spi.WalletReceipt;
 import io.otedama.spi.WalletSend;
 import java.util.List;
@@ -38,12 +39,12 @@ public final class WalletComparison {
     private final CancelledPaymentGuard cancelledPayments;
     private final ConfirmedPaymentCheck confirmedPayments;
 
-    /** @param maxFee the highest fee that the payout policy allows, in base units */
-    public WalletComparison(PaymentContext context, FeePayer feePayer, long maxFee) {
+    /** The amounts are those of the payout policy, in base units. */
+    public WalletComparison(PaymentContext context, FeePayer feePayer, long maxFee, long coldStorage) {
         this.context = context;
         this.feePayer = feePayer;
         this.cancelledPayments = new CancelledPaymentGuard(context);
-        this.sends = new SendsNotInJournal(context, cancelledPayments, maxFee);
+        this.sends = new SendsNotInJournal(context, cancelledPayments, maxFee, coldStorage);
         this.paymentsNotInWallet = new PaymentsNotInWallet(context);
         this.blocksNotInChain = new BlocksNotInChain(context);
         this.receiptsNotInChain = new ReceiptsNotInChain(context);
@@ -88,6 +89,14 @@ public final class WalletComparison {
         check(true);
     }
 
+    /** Like {@link #check()}, at startup and before a run selects its UTXOs. */
+    public void checkBeforeRun() {
+        check();
+        if (context.ledger().hasMiners()) {
+            sends.classifyUnlisted();
+        }
+    }
+
     /**
      * Like {@link #check()}, for a payment that is in the journal already. Lost blocks do not hold it, because they cannot
      * be reversed until it is final.
@@ -129,9 +138,7 @@ public final class WalletComparison {
                                         .command()
                                         .coin(context.ledger().network()));
             }
-            throw new PaymentsHeldException(
-                    first.payeesUnknown() ? Obstacle.UNKNOWN_PAYEES : Obstacle.UNKNOWN_SENDS,
-                    sends.explain(unknown) + feeAdvice(first));
+            throw new PaymentsHeldException(obstacleOf(first), sends.explain(unknown) + feeAdvice(first));
         }
         Optional<String> sheet = context.ledger()
                 .query(accounting -> accounting.reconciliations().whyBalancesWait());
@@ -141,6 +148,15 @@ public final class WalletComparison {
                     "payouts are " + PrintedCommand.forCoin(context.ledger().network(), sheet.get()));
         }
         context.ledger().markReconciled();
+    }
+
+    private Obstacle obstacleOf(WalletSend unrecorded) {
+        if (unrecorded.payeesUnknown()) {
+            return Obstacle.UNKNOWN_PAYEES;
+        }
+        return sends.mayBeWithdrawal(unrecorded) && context.wallet().origin(unrecorded.txid()) != Wallet.Origin.POOL
+                ? Obstacle.UNSEEN_OUTFLOW
+                : Obstacle.UNKNOWN_SENDS;
     }
 
     /**

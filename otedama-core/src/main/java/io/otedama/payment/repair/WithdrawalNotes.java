@@ -3,7 +3,6 @@ package io.otedama.payment.repair;
 import io.otedama.accounting.MinerScripts;
 import io.otedama.chain.Hash256;
 import io.otedama.chain.Sha256d;
-import io.otedama.internal.Log;
 import io.otedama.payment.context.PaymentLedger;
 import io.otedama.spi.WalletSend;
 import java.nio.ByteBuffer;
@@ -22,14 +21,15 @@ import java.util.function.Predicate;
  * wallet has paid. Confined to the payment thread.
  */
 final class WithdrawalNotes {
-    private static final Log LOG = Log.of(WithdrawalNotes.class);
 
     private final PaymentLedger ledger;
+    private final SendClassifier classifier;
 
     /** The block height at which each transaction was last compared with the age of its payees' accounts. */
     private final Map<Hash256, Integer> comparedAt = new HashMap<>();
 
-    WithdrawalNotes(PaymentLedger ledger) {
+    WithdrawalNotes(PaymentLedger ledger, SendClassifier classifier) {
+        this.classifier = classifier;
         this.ledger = ledger;
     }
 
@@ -42,7 +42,7 @@ final class WithdrawalNotes {
     }
 
     /**
-     * Journals these transactions as withdrawals, unless the ledger already has them or they predate every debt of the
+     * Classifies and notes these transactions, unless the ledger already has them or they predate every debt of the
      * pool.
      */
     void record(List<WalletSend> sends) {
@@ -53,11 +53,12 @@ final class WithdrawalNotes {
         Predicate<WalletSend> isOlderThanDebts = ledger.history().isOlderThanDebts();
         for (WalletSend send : sends) {
             if (!noted.contains(noteId(send.txid())) && !isOlderThanDebts.test(send)) {
+                // This comes first, because a transaction with a note is never classified again.
+                if (!noted.contains(send.txid())) {
+                    classifier.classify(send);
+                }
                 ledger.recordIgnored(
                         noteId(send.txid()), "transaction " + send.txid() + " paid no miner when it was made");
-                LOG.warn(
-                        "The wallet has sent transaction {}, which is not a payout. If you did not send it, secure the wallet",
-                        send.txid());
             }
         }
     }

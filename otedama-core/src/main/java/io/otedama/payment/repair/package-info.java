@@ -8,6 +8,8 @@
  *     PaymentsNotInWallet      the journal has a payment, and the wallet does not know
  *     BlocksNotInChain         a credited block has left the chain                  CoinbaseReissue
  *     ReceiptsNotInChain       a credited upstream payment has left the chain
+ *   SendClassifier           any other transaction: a transfer or an outflow        TransferFees, BookingMatcher
+ *   OutsideSendTracker       such a transaction was replaced, or has returned
  *   ConfirmedPaymentCheck    a final payment has left the chain, or a manual one paid less than was booked
  *   OperatorDecisions        payout book, ignore and cancel                         PaymentCanceller
  *   ApprovedBookings         journals the payments of an approved reconciliation sheet

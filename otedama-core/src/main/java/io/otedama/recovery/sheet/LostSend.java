@@ -87,8 +87,6 @@ record LostSend(
         for (PaymentOutput output : send.outputs()) {
             Address.ofScript(output.script(), coin.chain())
                     .map(Address::canonical)
-                    // The pool has no reason to list its own address, and a payout may have thousands to ask about.
-                    .filter(address -> origin == Wallet.Origin.POOL || !wallet.recognisesAddress(address))
                     .filter(address -> output.amount() > 0)
                     .ifPresent(address -> outputs.merge(address, output.amount(), Math::addExact));
         }

@@ -2,6 +2,7 @@ package io.otedama.watch.outcome;
 
 import io.otedama.chain.Hash256;
 import io.otedama.funds.FundsReading;
+import io.otedama.funds.Outflows;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -77,7 +78,7 @@ final class FundsCheck {
             if (!reading.scan().hasFailed()) {
                 unverifiedChecks = 0;
             }
-            return summarize(reading) + (reading.outsideSend().isEmpty() ? "" : "; " + reading.outsideSend());
+            return summarize(reading) + OutflowReport.summary(coin, reading.outflows());
         } catch (TimeoutException e) {
             pending = request;
             return "not verified, because the wallet is busy";
@@ -109,6 +110,14 @@ final class FundsCheck {
         }
         // An outflow that leaves the miners covered is the least urgent.
         found.sort(Comparator.comparing(finding -> finding.problem() == Problem.OUTFLOW_UNBOOKED));
+        Outflows outflows = reading.outflows();
+        if (reading.isReconciled() && !outflows.unexplained().isEmpty()) {
+            // The transactions take the place of the gap, so that only one command books them.
+            boolean hasGap = found.removeIf(finding -> finding.problem() == Problem.OUTFLOW_UNBOOKED);
+            if (hasGap || outflows.isOverdue()) {
+                found.add(OutflowReport.finding(coin, outflows));
+            }
+        }
         return found;
     }
 

@@ -28,7 +28,7 @@ final class FundsGap {
                 find(reading, reading.funds() - reading.liabilities().early());
         boolean isHidden = isSameProblem(reported, withoutEarly) && !isSameProblem(reported, found);
         if (!isHidden && (found == null || isSameProblem(candidate, found) || isSameProblem(reported, found))) {
-            reported = found == null ? null : withBooking(found, reading.liabilities());
+            reported = found == null ? null : withBooking(found, reading);
         }
         candidate = found;
         return Optional.ofNullable(reported);
@@ -78,9 +78,12 @@ final class FundsGap {
      * Adds the command that books an outflow. Its reference changes only when a withdrawal is booked, so at most one of the
      * commands that were printed until then takes effect.
      */
-    private Finding withBooking(Finding gap, Liabilities owed) {
-        // Only the operator knows how much of an outflow was settled coins.
-        if (gap.problem() != Problem.OUTFLOW_UNBOOKED || owed.settled() != 0) {
+    private Finding withBooking(Finding gap, FundsReading reading) {
+        Liabilities owed = reading.liabilities();
+        // Only the operator knows how much of an outflow was settled coins. A suspected payment has its own commands.
+        if (gap.problem() != Problem.OUTFLOW_UNBOOKED
+                || owed.settled() != 0
+                || reading.outflows().suspectedPayment().isPresent()) {
             return gap;
         }
         PrintedCommand booking = LEDGER_WITHDRAW

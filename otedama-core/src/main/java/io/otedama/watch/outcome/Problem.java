@@ -134,8 +134,8 @@ enum Problem {
             Kind.UNPAYABLE,
             HealthCode.FUNDS_SHORTFALL,
             "If blocks reports an issue, pool:unassigned has money, or the wallet has"
-                    + " made payments that are not booked, resolve that first. Otherwise find out"
-                    + " where the coins went, and send the missing amount to the wallet. If you"
+                    + " made payments that are not booked, resolve that first. Unless the pool's own accounts are overdrawn,"
+                    + " as by transaction fees, find out where the coins went. Then send the missing amount to the wallet. If you"
                     + " keep coins outside it, declare them in payments.coldStorage."),
     UNSPENDABLE(
             Kind.UNPAYABLE,
@@ -149,6 +149,11 @@ enum Problem {
                     + " resolve or book that first. Unless you sent the coins or a"
                     + " reorganisation removed them, secure the wallet. Then book the amount with "
                     + LEDGER_WITHDRAW.command() + ", and add --from pool:settled for settled coins."),
+    OUTFLOW_UNEXPLAINED(
+            Kind.UNPAYABLE,
+            HealthCode.FUNDS_OUTFLOW_UNBOOKED,
+            "If you did not send it, secure the wallet. If it went to cold storage, add it to payments.coldStorage and"
+                    + " restart the pool. Otherwise run the command in the detail, with --from pool:settled for settled coins."),
     REWARDS_MISSING(
             Kind.UNPAYABLE,
             HealthCode.FUNDS_REWARDS_MISSING,

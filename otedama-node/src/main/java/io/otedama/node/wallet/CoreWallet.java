@@ -252,6 +252,18 @@ public final class CoreWallet implements Wallet, AutoCloseable {
         return execute(() -> history.sentBy(txid));
     }
 
+    @Internal
+    @Override
+    public long sentWithoutAddress(Hash256 txid) {
+        return execute(() -> history.sentWithoutAddress(txid));
+    }
+
+    @Internal
+    @Override
+    public List<WalletSend> unlistedTransfers() {
+        return execute(history::unlistedTransfers);
+    }
+
     @Override
     public boolean isMissing(Hash256 txid, List<TxOutPoint> inputs) {
         return execute(() -> history.isMissing(txid, inputs));

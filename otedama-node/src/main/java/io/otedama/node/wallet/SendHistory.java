@@ -49,6 +49,9 @@ final class SendHistory {
     /** Caches the abandoned transactions, which every payment needs. */
     private final Map<Hash256, Optional<WalletTransaction>> transactions = new HashMap<>();
 
+    /** The transactions of the wallet's UTXOs that are known to be in its history. */
+    private final Set<Hash256> listedParents = new HashSet<>();
+
     SendHistory(WalletRpc rpc, Network network) {
         this.rpc = rpc;
         this.network = network;
@@ -235,6 +238,40 @@ final class SendHistory {
                 .filter(SendHistory::isSend)
                 .flatMap(entry -> output(entry).stream())
                 .toList();
+    }
+
+    /** Returns what a transaction has paid to bare scripts, and to the MWEB addresses of others. */
+    long sentWithoutAddress(Hash256 txid) {
+        return rpc.find(txid).stream()
+                .flatMap(walletTx -> Streams.of(walletTx.path("details")))
+                .filter(entry -> isSend(entry) && output(entry).isEmpty())
+                .filter(entry -> entry.path("address").asText().isEmpty()
+                        || !rpc.isMine(entry.path("address").asText()).orElse(false))
+                .mapToLong(entry -> amount(entry).orElse(0L))
+                .sum();
+    }
+
+    /** The history has no entries for change, so a transaction that pays nothing else is found through its UTXOs. */
+    List<WalletSend> unlistedTransfers() {
+        List<Hash256> parents = Streams.of(rpc.allUnspent())
+                .filter(coin -> !coin.has("label") && !coin.has("account")) // Only a receiving address has these.
+                .flatMap(coin -> WalletRpc.tryDecode(() -> txid(coin)).stream())
+                .distinct()
+                .toList();
+        listedParents.retainAll(Set.copyOf(parents));
+        List<WalletSend> transfers = new ArrayList<>();
+        for (Hash256 txid : parents) {
+            if (!listedParents.contains(txid)) {
+                rpc.find(txid)
+                        .filter(walletTx -> walletTx.has("fee")
+                                && Streams.of(walletTx.path("details")).noneMatch(SendHistory::isSend))
+                        .ifPresentOrElse(
+                                walletTx -> transfers.add(
+                                        new WalletSend(txid, millis(walletTx), List.of(), height(walletTx))),
+                                () -> listedParents.add(txid));
+            }
+        }
+        return transfers;
     }
 
     /** Returns the abandoned sends that the last {@code sentSince} found. */

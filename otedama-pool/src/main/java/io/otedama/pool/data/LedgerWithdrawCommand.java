@@ -1,7 +1,10 @@
 package io.otedama.pool.data;
 
+import static io.otedama.operation.Operation.LEDGER_SUMMARY;
+
 import io.otedama.Withdrawal;
 import io.otedama.chain.Network;
+import io.otedama.funds.Withdrawable;
 import io.otedama.operator.OperatorAction;
 import io.otedama.operator.WithdrawalAction;
 import io.otedama.pool.input.WrittenAmount;
@@ -56,6 +59,14 @@ public final class LedgerWithdrawCommand extends BookingCommand<Withdrawal.Repor
                     + report.after() + " record=" + Objects.toString(report.record(), "none"));
             if (report.repeated()) {
                 output().printMessage("nothing was booked: record " + report.record() + " has the same reference");
+            } else if (report.before() - report.after() < report.amount()) {
+                output().printMessage(
+                                "the pool had already charged the fee of that transfer, so it is not charged again");
+            } else if (report.account().equals(Withdrawal.FEE_ACCOUNT)
+                    && report.after() < Withdrawable.minMargin(chain)) {
+                output().note(
+                                "this leaves little in pool:fee for transaction fees, so a payout from the wallet may fall short by its fee. "
+                                        + LEDGER_SUMMARY.command().coin(chain) + " shows how much can be withdrawn");
             }
         }
     }

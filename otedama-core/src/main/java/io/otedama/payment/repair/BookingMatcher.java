@@ -1,0 +1,109 @@
+package io.otedama.payment.repair;
+
+import io.otedama.accounting.OpenBooking;
+import io.otedama.accounting.OutsideSend;
+import io.otedama.chain.Hash256;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Set;
+import java.util.function.BiPredicate;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+
+/**
+ * Decides which wallet transaction each of the operator's bookings stands for. A booking may come before or after its
+ * transaction, and need not name it. The rules go from the strongest evidence to the weakest, and expire, so that a booking
+ * without a transaction cannot hide a theft for long.
+ */
+public final class BookingMatcher {
+    /** How far apart a booking and a transaction may be if their amounts agree. */
+    private static final Duration SAME_AMOUNT = Duration.ofDays(30);
+
+    /** The same for any other amounts. An outflow can also be booked at any later time. */
+    private static final Duration ANY_AMOUNT = Duration.ofDays(1);
+
+    private final Set<Hash256> known;
+    private final List<OutsideSend> sends;
+    private final List<OpenBooking> bookings;
+    private final List<Match> matches = new ArrayList<>();
+
+    /**
+     * @param send as it was before this match
+     * @param amount base units
+     */
+    public record Match(OutsideSend send, OpenBooking booking, long amount) {}
+
+    private BookingMatcher(List<OutsideSend> all, List<OpenBooking> open) {
+        known = all.stream().map(OutsideSend::txid).collect(Collectors.toSet());
+        sends = new ArrayList<>(all);
+        sends.removeIf(send -> send.unbooked() == 0);
+        sends.sort(Comparator.comparing(send -> !send.isUnexplained()));
+        bookings = new ArrayList<>(open);
+    }
+
+    /** Returns the matches between transactions and bookings, both of which are given oldest first. */
+    public static List<Match> match(List<OutsideSend> sends, List<OpenBooking> bookings) {
+        BookingMatcher matcher = new BookingMatcher(sends, bookings);
+        matcher.apply(BookingMatcher::names);
+        matcher.apply((booking, send) -> booking.amount() == send.unbooked() && isInTime(booking, send, SAME_AMOUNT));
+        matcher.apply(BookingMatcher::fits);
+        matcher.apply(matcher::mayCoverOutflow);
+        matcher.apply(matcher::mayCoverFee);
+        return matcher.matches;
+    }
+
+    private void apply(BiPredicate<OpenBooking, OutsideSend> rule) {
+        for (int b = 0; b < bookings.size(); b++) {
+            for (int s = 0; s < sends.size(); s++) {
+                OpenBooking booking = bookings.get(b);
+                OutsideSend send = sends.get(s);
+                long amount = Math.min(booking.amount(), send.unbooked() - (booking.isColdStorage() ? send.fee() : 0));
+                if (amount > 0 && rule.test(booking, send)) {
+                    matches.add(new Match(send, booking, amount));
+                    bookings.set(b, booking.less(amount));
+                    sends.set(s, send.plusBooked(amount));
+                }
+            }
+        }
+    }
+
+    static boolean names(OpenBooking booking, OutsideSend send) {
+        return booking.txid().equals(send.txid());
+    }
+
+    /** Whether the booking is for what the transaction sent, with or without its fee, which may have been bumped since. */
+    static boolean fits(OpenBooking booking, OutsideSend send) {
+        return send.sent() > 0
+                && booking.amount() >= send.sent()
+                && booking.amount() <= send.unbooked()
+                && isInTime(booking, send, SAME_AMOUNT);
+    }
+
+    /** A booking that names an unknown transaction waits for that. */
+    private boolean mayCoverOutflow(OpenBooking booking, OutsideSend send) {
+        return send.isUnexplained()
+                && isInTime(booking, send, ANY_AMOUNT)
+                && (booking.txid().equals(Hash256.ZERO) || known.contains(booking.txid()));
+    }
+
+    /** A booking of more than the recent fees is for a withdrawal that is still to come. */
+    private boolean mayCoverFee(OpenBooking booking, OutsideSend send) {
+        Predicate<OutsideSend> isRecent = other -> other.isTransfer() && isInTime(booking, other, ANY_AMOUNT);
+        return isRecent.test(send)
+                && booking.amount()
+                        <= sends.stream()
+                                .filter(isRecent)
+                                .mapToLong(OutsideSend::unbooked)
+                                .sum();
+    }
+
+    private static boolean isInTime(OpenBooking booking, OutsideSend send, Duration limit) {
+        long leadMillis = send.sentMillis() - booking.epochMillis();
+        // Nobody knows a fee long before its transaction.
+        return send.isTransfer()
+                ? leadMillis <= ANY_AMOUNT.toMillis() && -leadMillis <= limit.toMillis()
+                : leadMillis <= limit.toMillis();
+    }
+}

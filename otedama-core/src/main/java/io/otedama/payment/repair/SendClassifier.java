@@ -1,0 +1,274 @@
+package io.otedama.payment.repair;
+
+import io.otedama.accounting.Accounting;
+import io.otedama.accounting.MinerScripts;
+import io.otedama.accounting.OpenBooking;
+import io.otedama.accounting.OutsideSend;
+import io.otedama.chain.CoinUnit;
+import io.otedama.chain.Hash256;
+import io.otedama.internal.Log;
+import io.otedama.payment.context.PaymentContext;
+import io.otedama.payment.context.PaymentLedger;
+import io.otedama.payment.repair.BookingMatcher.Match;
+import io.otedama.spi.PaymentOutput;
+import io.otedama.spi.TxOutPoint;
+import io.otedama.spi.Wallet;
+import io.otedama.spi.WalletSend;
+import io.otedama.spi.WalletSendRecord;
+import io.otedama.spi.WalletSendRecord.Kind;
+import io.otedama.spi.WalletTransaction;
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Classifies each wallet transaction that is not a payment as a transfer within the wallet or an outflow, and journals that at
+ * first sight. Everything else reads the verdict from the ledger. Confined to the payment thread.
+ */
+final class SendClassifier {
+    private static final Log LOG = Log.of(SendClassifier.class);
+
+    /** A wallet may date a transaction by its block, whose time can be this far from the pool's clock. */
+    private static final Duration CLOCK_SLACK = Duration.ofHours(2);
+
+    private final Wallet wallet;
+    private final PaymentLedger ledger;
+    private final TransferFees fees;
+    private final long coldStorage;
+
+    /** The outputs of the listed transactions that stay in the wallet. Each takes a wallet call. */
+    private final Map<Hash256, Set<ByteBuffer>> ownScripts = new HashMap<>();
+
+    private boolean hasSeenWholeWallet;
+
+    /** The amounts are those of the payout policy, in base units. */
+    SendClassifier(PaymentContext context, long maxFee, long coldStorage) {
+        this.coldStorage = coldStorage;
+        this.wallet = context.wallet();
+        this.ledger = context.ledger();
+        this.fees = TransferFees.of(ledger.network(), maxFee);
+    }
+
+    /**
+     * Removes the outputs that stay in the wallet, which wallets list like any other.
+     *
+     * @param isSettled matches the transactions whose outputs no longer matter
+     */
+    void removeOwnOutputs(List<WalletSend> sends, Predicate<Hash256> isSettled) {
+        ownScripts.keySet().retainAll(sends.stream().map(WalletSend::txid).collect(Collectors.toSet()));
+        List<WalletSend> unread = sends.stream()
+                .filter(send -> !send.outputs().isEmpty()
+                        && !isSettled.test(send.txid())
+                        && !ownScripts.containsKey(send.txid()))
+                .toList();
+        if (!unread.isEmpty()) {
+            Set<Hash256> explained = ledger.explainedIds();
+            MinerScripts miners = ledger.minerScripts();
+            Predicate<WalletSend> isHistory =
+                    ledger.isUnreconciled() ? send -> false : ledger.history().isOlderThanDebts();
+            unread.stream()
+                    .filter(send -> !explained.contains(send.txid()) && !isHistory.test(send))
+                    .forEach(send -> ownScripts.put(send.txid(), readOwnScripts(send, miners)));
+        }
+        sends.replaceAll(this::withoutOwnOutputs);
+    }
+
+    /** What a pool may have paid to a miner is a payment, even if that miner's address is in the wallet. */
+    private Set<ByteBuffer> readOwnScripts(WalletSend send, MinerScripts miners) {
+        boolean mayBePayout = wallet.origin(send.txid()) != Wallet.Origin.OTHER;
+        return send.outputs().stream()
+                .filter(output -> !mayBePayout || miners.owners(output).isEmpty())
+                .filter(output -> !miners.address(output).isEmpty() && wallet.recognisesAddress(miners.address(output)))
+                .map(output -> ByteBuffer.wrap(output.script()))
+                .collect(Collectors.toSet());
+    }
+
+    private WalletSend withoutOwnOutputs(WalletSend send) {
+        Set<ByteBuffer> own = ownScripts.getOrDefault(send.txid(), Set.of());
+        return own.isEmpty()
+                ? send
+                : new WalletSend(
+                        send.txid(),
+                        send.epochMillis(),
+                        send.outputs().stream()
+                                .filter(output -> !own.contains(ByteBuffer.wrap(output.script())))
+                                .toList(),
+                        send.height(),
+                        send.payeesUnknown());
+    }
+
+    /** Whether {@link #removeOwnOutputs} has removed any from this transaction. */
+    boolean hadOwnOutputs(WalletSend send) {
+        return !ownScripts.getOrDefault(send.txid(), Set.of()).isEmpty();
+    }
+
+    /** Notes that every transaction from before this start has been listed. */
+    void onWholeWalletSeen() {
+        hasSeenWholeWallet = true;
+    }
+
+    /** Journals the verdict on a transaction that pays no miner, or none beyond its manual bookings. */
+    void classify(WalletSend send) {
+        if (!ledger.query(Accounting::tracksRoutine)) {
+            logOutflow(measure(send));
+            return;
+        }
+        List<OutsideSend> earlier = sends();
+        if (earlier.stream().anyMatch(known -> known.txid().equals(send.txid()))) {
+            return;
+        }
+        OutsideSend measured = measure(send);
+        // An older transaction only uses up its booking, which could otherwise hide a new one.
+        boolean isOld = predatesBook(send);
+        if (isOld
+                && bookings().stream()
+                        .noneMatch(booking ->
+                                BookingMatcher.names(booking, measured) || BookingMatcher.fits(booking, measured))) {
+            return;
+        }
+        boolean isTransfer =
+                !isOld && measured.sent() == 0 && !send.payeesUnknown() && hasOrdinaryFee(measured, earlier);
+        record(isTransfer ? Kind.TRANSFER : Kind.OUTFLOW, measured);
+        matchBookings();
+        if (isTransfer) {
+            ledger.logLine(send.txid()).log("transfer within the wallet, for a fee of {}", format(measured.fee()));
+        } else if (isOld) {
+            record(Kind.DISMISSED, send.txid());
+        } else {
+            sends().stream()
+                    .filter(known -> known.txid().equals(send.txid()) && known.isUnexplained())
+                    .forEach(this::logOutflow);
+        }
+    }
+
+    /**
+     * The operator may have booked what the wallet sent before an upgrade. A transaction that is older than the last payment and
+     * appears only now is from the past of another wallet. A time in the future was taken from a wrong clock.
+     */
+    private boolean predatesBook(WalletSend send) {
+        long now = now();
+        boolean isFirstListing = !hasSeenWholeWallet;
+        return ledger.query(accounting -> (isFirstListing
+                        && accounting.outsideSends().isFirstRunAfterUpgrade())
+                || Stream.of(
+                                accounting.outsideSends().sinceMillis(),
+                                accounting.payments().lastMillis())
+                        .anyMatch(since -> since <= now && send.epochMillis() < since - CLOCK_SLACK.toMillis()));
+    }
+
+    /** Returns the transaction as an outflow that nothing explains yet. */
+    OutsideSend measure(WalletSend send) {
+        Hash256 txid = send.txid();
+        long sent = send.payeesUnknown()
+                ? wallet.amountSent(txid).orElse(0)
+                : send.outputs().stream().mapToLong(PaymentOutput::amount).sum() + wallet.sentWithoutAddress(txid);
+        long fee = Math.max(0, wallet.find(txid).map(WalletTransaction::fee).orElse(0L));
+        return new OutsideSend(
+                txid, Math.min(send.epochMillis(), now()), now(), sent, fee, OutsideSend.Kind.OUTFLOW, 0, false);
+    }
+
+    private boolean hasOrdinaryFee(OutsideSend send, List<OutsideSend> earlier) {
+        return wallet.find(send.txid())
+                .map(transaction -> fees.isOrdinary(transaction, earlier, now()))
+                .orElse(true);
+    }
+
+    /** Whether the operator has booked all that this transaction sent as a withdrawal, with its id as the reference. */
+    boolean isBookedByName(WalletSend send) {
+        long booked = bookings().stream()
+                .filter(booking -> booking.txid().equals(send.txid()))
+                .mapToLong(OpenBooking::amount)
+                .sum();
+        return booked > 0 && booked >= measure(send).sent();
+    }
+
+    /** Whether a transaction that no pool built has the amount of an open booking, or is the fee bump of a known outflow. */
+    boolean isExpected(WalletSend send) {
+        List<OpenBooking> bookings = bookings();
+        List<OutsideSend> earlier = sends();
+        if ((bookings.isEmpty() && earlier.isEmpty()) || wallet.origin(send.txid()) == Wallet.Origin.POOL) {
+            return false;
+        }
+        OutsideSend measured = measure(send);
+        return bookings.stream().anyMatch(booking -> BookingMatcher.fits(booking, measured))
+                || earlier.stream()
+                        .filter(known -> known.sent() == measured.sent())
+                        .anyMatch(known -> !Collections.disjoint(inputs(known.txid()), inputs(send.txid())));
+    }
+
+    private List<TxOutPoint> inputs(Hash256 txid) {
+        return wallet.find(txid).map(WalletTransaction::inputs).orElse(List.of());
+    }
+
+    /** Journals a change of the declared cold storage, which explains the outflow that took the coins there. */
+    void declareColdStorage() {
+        if (ledger.query(accounting ->
+                accounting.tracksRoutine() && accounting.outsideSends().coldStorage() != coldStorage)) {
+            ledger.writeDurably(WalletSendRecord.coldStorage(now(), coldStorage), "the declared cold storage");
+        }
+    }
+
+    /** Journals only an increase, because a command on a stopped pool may lack the settings. */
+    void declareMoreColdStorage() {
+        if (coldStorage > ledger.query(accounting -> accounting.outsideSends().coldStorage())) {
+            declareColdStorage();
+        }
+    }
+
+    /** Journals which transactions the open bookings stand for. An outflow that cold storage explains becomes a transfer. */
+    void matchBookings() {
+        for (Match match : BookingMatcher.match(sends(), bookings())) {
+            OutsideSend send = match.send();
+            write(WalletSendRecord.matched(
+                    now(), send.txid(), match.amount(), match.booking().sequence()));
+            if (match.booking().isColdStorage()
+                    && send.unbooked() - match.amount() == send.fee()
+                    && hasOrdinaryFee(send, sends())) {
+                record(Kind.TRANSFER, send);
+            }
+        }
+    }
+
+    List<OutsideSend> sends() {
+        return ledger.query(accounting -> accounting.outsideSends().sends());
+    }
+
+    private List<OpenBooking> bookings() {
+        return ledger.query(accounting -> accounting.outsideSends().bookings());
+    }
+
+    void record(Kind kind, Hash256 txid) {
+        write(WalletSendRecord.of(now(), kind, txid));
+    }
+
+    private void record(Kind kind, OutsideSend send) {
+        write(WalletSendRecord.classified(now(), kind, send.txid(), send.sent(), send.fee(), send.sentMillis()));
+    }
+
+    private void write(WalletSendRecord record) {
+        ledger.writeDurably(record, "the classification of transaction " + record.txid());
+    }
+
+    private void logOutflow(OutsideSend send) {
+        LOG.warn(
+                "{} left the wallet in transaction {}, which the pool did not make. If you did not send it, secure the wallet",
+                format(send.total()),
+                send.txid());
+    }
+
+    private String format(long amount) {
+        return CoinUnit.of(ledger.network())
+                .format(amount, ledger.network().rules().ticker());
+    }
+
+    private long now() {
+        return ledger.clock().epochMillis();
+    }
+}

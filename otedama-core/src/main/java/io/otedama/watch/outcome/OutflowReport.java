@@ -1,0 +1,63 @@
+package io.otedama.watch.outcome;
+
+import static io.otedama.operation.Operation.LEDGER_WITHDRAW;
+import static io.otedama.operation.Operation.PAYOUT_IGNORE;
+
+import io.otedama.accounting.OutsideSend;
+import io.otedama.funds.Outflows;
+import io.otedama.operation.PrintedCommand;
+import java.util.List;
+import java.util.Map;
+
+/** Describes the outflows that no booking explains, with the command for the oldest one. */
+final class OutflowReport {
+    private OutflowReport() {}
+
+    /** Names the transactions that wait for the operator, as an addition to the check's summary. */
+    static String summary(CheckedCoin coin, Outflows outflows) {
+        return (outflows.unexplained().isEmpty() ? "" : "; " + describe(coin, outflows.unexplained()))
+                + outflows.suspectedPayment()
+                        .map(txid -> "; the wallet has sent transaction " + txid + ", which the journal lacks")
+                        .orElse("");
+    }
+
+    static Finding finding(CheckedCoin coin, Outflows outflows) {
+        OutsideSend oldest = outflows.unexplained().get(0);
+        String booking = outflows.bookable() == 0
+                ? ". The pool's own accounts cannot bear it. To end this report: "
+                : ". To book it: " + booking(oldest, outflows).coin(coin.chain())
+                        + ". If it is booked already, or the coins belonged to no account: ";
+        String detail = describe(coin, outflows.unexplained())
+                + booking
+                + PAYOUT_IGNORE
+                        .command(oldest.txid())
+                        .with("--reason", "outflow-reviewed")
+                        .coin(coin.chain());
+        long total =
+                outflows.unexplained().stream().mapToLong(OutsideSend::unbooked).sum();
+        return new Finding(Problem.OUTFLOW_UNEXPLAINED, detail, total, Map.of(), true);
+    }
+
+    /** The reference changes with each booked part, so a repeated command books nothing and the next one is accepted. */
+    private static PrintedCommand booking(OutsideSend send, Outflows outflows) {
+        return LEDGER_WITHDRAW
+                .command()
+                .with("--amount", outflows.bookable())
+                .with("--reason", "outflow")
+                .with("--from", outflows.account())
+                .with("--reference", send.txid() + (send.booked() == 0 ? "" : "-" + send.booked()));
+    }
+
+    private static String describe(CheckedCoin coin, List<OutsideSend> sends) {
+        OutsideSend oldest = sends.get(0);
+        long later = sends.stream().skip(1).mapToLong(OutsideSend::unbooked).sum();
+        return (later == 0
+                        ? ""
+                        : sends.size() + " outflows of " + coin.format(later + oldest.unbooked())
+                                + " are not booked. First, ")
+                + coin.format(oldest.total()) + " left the wallet "
+                + (oldest.sent() == 0 ? "as the unusually high fee of" : "in")
+                + " transaction " + oldest.txid() + ", which the pool did not make"
+                + (oldest.booked() == 0 ? "" : ", and " + coin.format(oldest.unbooked()) + " of that is not booked");
+    }
+}
