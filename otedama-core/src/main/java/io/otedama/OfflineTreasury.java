@@ -3,6 +3,7 @@ package io.otedama;
 import io.otedama.annotation.Internal;
 import io.otedama.chain.Hash256;
 import io.otedama.chain.Network;
+import io.otedama.funds.Withdrawable;
 import io.otedama.offline.StoredLedger;
 import io.otedama.operator.AssignmentAction;
 import io.otedama.operator.LedgerReports;
@@ -23,6 +24,7 @@ import org.jspecify.annotations.Nullable;
  */
 @Internal
 public final class OfflineTreasury {
+    private final Network chain;
     private final StoredLedger ledger;
 
     /**
@@ -31,12 +33,18 @@ public final class OfflineTreasury {
      * @param progress periodically receives the current journal sequence
      */
     public OfflineTreasury(Network chain, @Nullable LedgerStore snapshots, LongConsumer progress) {
+        this.chain = chain;
         this.ledger = new StoredLedger(chain, snapshots, progress, note -> {});
     }
 
     /** Returns the finances without the wallet's funds; see {@link Finances#withWallet}. */
     public Finances finances(JournalSource journal) {
         return ledger.read(journal, LedgerReports::finances);
+    }
+
+    /** See {@link Treasury#withdrawable}. */
+    public long withdrawable(JournalSource journal) {
+        return ledger.read(journal, accounting -> Withdrawable.ofFees(accounting, chain));
     }
 
     /** See {@link Treasury#preview(Withdrawal)}. */

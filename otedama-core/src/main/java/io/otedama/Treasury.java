@@ -40,6 +40,11 @@ public final class Treasury {
         return ledger.finances();
     }
 
+    /** Returns the base units of the fees that can be withdrawn and leave enough for the next payouts' fees, without blocking. */
+    public CompletableFuture<Long> withdrawable() {
+        return ledger.withdrawable();
+    }
+
     /**
      * Returns an account's balances in this coin, and when it is paid next or why not. Blocks on the ledger.
      *

@@ -24,7 +24,7 @@ export function financeTiles(balances, coin, keys) {
     ["wallet", "Wallet balance", amount(balances.wallet, coin), balances.wallet !== null ? "including pending change" : balances.nextPayout.state ? "the wallet is unreachable" : "no wallet"],
     toBaseUnits(balances.surplus) !== null && ["surplus", hasShortfall ? "Shortfall" : "Surplus", amount(hasShortfall ? -toBaseUnits(balances.surplus) : balances.surplus, coin), "solvency " + percent(balances.solvency * 100, 0)],
     ["immature", "Immature", amount(balances.immature, coin), "owed once blocks mature"],
-    ["fees", "Fees available", amount(balances.fees, coin), amount(balances.feesEarned, coin) + " earned, net of network fees"],
+    ["fees", "Fee balance", amount(balances.fees, coin), amount(balances.withdrawable, coin) + " withdrawable; " + amount(balances.feesEarned, coin) + " earned"],
     ["reserve", "Reserve", amount(balances.reserve, coin)],
   ].filter((entry) => !keys || keys.includes(entry[0])));
   return tiles.node;

@@ -7,6 +7,7 @@ import io.otedama.accounting.UnsettledWork;
 import io.otedama.activity.ActivityLog;
 import io.otedama.activity.Actor;
 import io.otedama.activity.Change;
+import io.otedama.funds.Withdrawable;
 import io.otedama.internal.Timeouts;
 import io.otedama.operation.Operation;
 import io.otedama.payment.PayoutHolds;
@@ -121,6 +122,11 @@ public final class OperatorLedger {
                 .exceptionally(reportedByHealth -> null)
                 .thenCompose(funds -> ledger.gate()
                         .query(accounting -> LedgerReports.finances(accounting).withWallet(funds)));
+    }
+
+    /** Returns {@link Withdrawable#ofFees}, without blocking. */
+    public CompletableFuture<Long> withdrawable() {
+        return ledger.gate().query(accounting -> Withdrawable.ofFees(accounting, ledger.chain()));
     }
 
     /** Returns whether the payouts of a coin without a wallet are held, and why. Waits for the ledger. */

@@ -5,7 +5,6 @@ import io.otedama.Assignment;
 import io.otedama.CoinOutlook;
 import io.otedama.Correction;
 import io.otedama.CorrectionReport;
-import io.otedama.Finances;
 import io.otedama.LedgerCorrections;
 import io.otedama.OpenRestore;
 import io.otedama.PoolCoin;
@@ -266,11 +265,15 @@ public final class LedgerRoutes {
             @JsonUnwrapped FinancesView finances,
             Prospects.Payout nextPayout,
             @Nullable OpenRestore restore) {
-        static Balances of(CoinOutlook coin, Finances finances, Optional<OpenRestore> restore) {
-            return new Balances(
-                    FinancesView.of(coin.ticker(), finances),
-                    Prospects.Payout.ofPool(coin, finances.payable()),
-                    restore.orElse(null));
+        static CompletableFuture<Balances> read(CoinOutlook coin, Treasury treasury) {
+            return treasury.finances()
+                    .thenCombine(
+                            treasury.withdrawable(),
+                            (finances, withdrawable) -> FinancesView.of(coin.ticker(), finances, withdrawable))
+                    .thenCombine(
+                            treasury.openRestore(),
+                            (view, restore) -> new Balances(
+                                    view, Prospects.Payout.ofPool(coin, view.payable()), restore.orElse(null)));
         }
     }
 
@@ -279,12 +282,7 @@ public final class LedgerRoutes {
         List<Treasury> treasuries =
                 pool.coins().stream().map(PoolCoin::treasury).toList();
         List<CompletableFuture<Balances>> balances = IntStream.range(0, outlooks.size())
-                .mapToObj(i -> treasuries
-                        .get(i)
-                        .finances()
-                        .thenCombine(
-                                treasuries.get(i).openRestore(),
-                                (finances, restore) -> Balances.of(outlooks.get(i), finances, restore)))
+                .mapToObj(i -> Balances.read(outlooks.get(i), treasuries.get(i)))
                 .toList();
         return balances.stream()
                 .map(coin ->

@@ -18,9 +18,10 @@ public record FinancesView(
         @Nullable Long wallet,
         @Nullable Long surplus,
         @Nullable Double solvency,
-        long settled) {
+        long settled,
+        long withdrawable) {
 
-    public static FinancesView of(String ticker, Finances f) {
+    public static FinancesView of(String ticker, Finances f, long withdrawable) {
         return new FinancesView(
                 ticker,
                 f.feesEarned(),
@@ -35,6 +36,7 @@ public record FinancesView(
                 f.wallet(),
                 f.surplus(),
                 f.solvency(),
-                f.settled());
+                f.settled(),
+                withdrawable);
     }
 }

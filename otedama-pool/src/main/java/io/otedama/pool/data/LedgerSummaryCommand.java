@@ -42,8 +42,9 @@ public final class LedgerSummaryCommand extends DataCommand implements ReadingCo
         OfflineCoin coin = coinOption.find(journal, snapshots());
         Network chain = coin.requireNetwork(journal, snapshots());
         Long wallet = walletFunds(coin, chain, journal);
-        Finances finances = new OfflineTreasury(chain, snapshots(), progress(journal)).finances(journal);
-        FinancesView view = FinancesView.of(chain.rules().ticker(), finances.withWallet(wallet));
+        OfflineTreasury treasury = new OfflineTreasury(chain, snapshots(), progress(journal));
+        Finances finances = treasury.finances(journal).withWallet(wallet);
+        FinancesView view = FinancesView.of(chain.rules().ticker(), finances, treasury.withdrawable(journal));
         if (isJson()) {
             output().json(view);
             return ExitCode.OK;
@@ -53,6 +54,7 @@ public final class LedgerSummaryCommand extends DataCommand implements ReadingCo
         table.row("fees earned", formatAmount(unit, view.feesEarned()));
         table.row("withdrawn", formatAmount(unit, view.withdrawn()));
         table.row("fee balance", formatAmount(unit, view.fees()));
+        table.row("  withdrawable", formatAmount(unit, view.withdrawable()));
         table.row("reserve", formatAmount(unit, view.reserve()));
         table.row("rounding", formatAmount(unit, view.rounding()));
         table.row("miners' immature credits", formatAmount(unit, view.immature()));
