@@ -44,7 +44,9 @@ class OwnCoinbaseTest {
 
     @AfterEach
     void close() {
-        pool.close();
+        if (pool != null) {
+            pool.close();
+        }
     }
 
     private void start(FakeNode node, CoinbaseSplitSource splits) {
@@ -60,7 +62,6 @@ class OwnCoinbaseTest {
     void splitsCannotBeCombinedWithAPayoutScheme() {
         PoolBuilder builder =
                 PlainPool.builder(new FakeNode(FakeNode.EASY_BITS), frontEnd).coinbaseSplits(new Fee(1, false));
-        pool = builder.build();
 
         assertThatThrownBy(() -> builder.payout(PayoutTerms.pplns()).build())
                 .hasMessageContaining("coinbaseSplits: cannot be combined with payout");

@@ -43,7 +43,7 @@ class EngineOptionsTest {
             "set");
 
     /** The engine's page gives the reason for each. */
-    private static final Set<String> BARE_ENGINE_ONLY = Set.of("clock", "network", "awaitNodeSync");
+    private static final Set<String> BARE_ENGINE_ONLY = Set.of("clock", "network", "awaitNodeSync", "problemsByChain");
 
     private final TestPool pool = new TestPool();
 

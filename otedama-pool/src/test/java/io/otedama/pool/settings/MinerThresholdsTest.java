@@ -85,7 +85,7 @@ class MinerThresholdsTest {
                 .endsWith("Use addresses of dogecoin");
         assertThat(problems(own + "{ rig: 5, " + ALICE + ": 0, " + BOB + ": 0.1 } }"))
                 .hasSize(3)
-                .anyMatch(p -> p.startsWith("payments.thresholds." + BOB + ": is not a whole number"))
+                .anyMatch(p -> p.startsWith("payments.thresholds." + BOB + ": '0.1' is not a whole number"))
                 .anyMatch(p -> p.startsWith("payments.thresholds: " + ALICE + " has 0. "))
                 .anyMatch(p -> p.startsWith("payments.thresholds: address rig is "));
         assertThat(problems(own + "5000 }"))
