@@ -33,7 +33,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
@@ -54,8 +54,8 @@ final class KillRig {
 
     private static final long TIMEOUT_S = 60;
 
-    /** The maximum number of shares to mine while waiting for reconciliation. About every tenth is a block. */
-    private static final int MAX_SHARES_UNTIL_RECONCILED = 3_000;
+    /** A limit in shares would not do: a busy host accepts thousands before the pool's first payout round ends. */
+    private static final Duration RECONCILIATION_TIMEOUT = Duration.ofMinutes(5);
 
     /** A payment that has been pending this long gets an automatic fee bump. */
     private static final int MAX_HOURS = 12;
@@ -184,16 +184,14 @@ final class KillRig {
      * long as blocks are found.
      */
     void runUntilReconciled(int shares) throws Exception {
-        AtomicInteger maxShares = new AtomicInteger(Integer.MAX_VALUE);
-        List<String> output = runAndKill("never", 1, pool -> {
-            if (!isBehind() || pool.out().contains(KillNetwork.SYNCED)) {
-                maxShares.compareAndSet(
-                        Integer.MAX_VALUE, Math.max(shares, acknowledged()) + MAX_SHARES_UNTIL_RECONCILED);
-            }
-            return acknowledged() >= maxShares.get()
-                    || (acknowledged() >= shares && !leavesUnrecordedPayments(pool.out()));
-        });
-        assertThat(hasUnrecordedPayments && acknowledged() >= maxShares.get())
+        long deadline = System.nanoTime() + RECONCILIATION_TIMEOUT.toNanos();
+        BooleanSupplier isOverdue = () -> System.nanoTime() - deadline > 0;
+        List<String> output = runAndKill(
+                "never",
+                1,
+                pool -> isOverdue.getAsBoolean()
+                        || (acknowledged() >= shares && !leavesUnrecordedPayments(pool.out())));
+        assertThat(hasUnrecordedPayments && isOverdue.getAsBoolean())
                 .as("payments cannot be booked: " + output)
                 .isFalse();
     }
