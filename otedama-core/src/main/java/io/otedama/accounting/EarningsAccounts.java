@@ -77,6 +77,13 @@ public final class EarningsAccounts {
                         .allMatch(other -> other.getValue().equals(address));
     }
 
+    /** Returns the accounts that no upstream can take along, such as those that only an earlier release has used. */
+    public List<EarningsAccount> withoutUpstream() {
+        return all.stream()
+                .filter(account -> !byUpstream.containsValue(account))
+                .toList();
+    }
+
     @Nullable
     EarningsAccount find(String address) {
         return byAddress.get(address);

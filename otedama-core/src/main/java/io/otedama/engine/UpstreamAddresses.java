@@ -47,7 +47,21 @@ final class UpstreamAddresses {
                     record.address(),
                     former,
                     LEDGER_EARNINGS.command());
+        } else if (!accounting.earnings().addresses().contains(record.address())) {
+            warnOfUnnamedWork(name, accounts);
         }
         return record.forUpstream(upstream, "");
+    }
+
+    private void warnOfUnnamedWork(String name, EarningsAccounts accounts) {
+        accounts.withoutUpstream().stream()
+                .filter(account -> !settings.containsValue(account.address())
+                        && !account.unsettledDays().isEmpty())
+                .forEach(account -> LOG.warn(
+                        "The unsettled work for {} stays with that address, because the ledger does not name its upstream."
+                                + " If that is {}, have it pay that work there; {} lists the days",
+                        account.address(),
+                        name,
+                        LEDGER_EARNINGS.command()));
     }
 }
