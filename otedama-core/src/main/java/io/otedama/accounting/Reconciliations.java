@@ -60,6 +60,7 @@ public final class Reconciliations {
     private volatile boolean hasGap;
     private volatile boolean lacksHeight;
     private volatile boolean isReopened;
+    private volatile boolean awaitsFirstSheet;
 
     /**
      * What the backup's weights make of an amount, in base units.
@@ -300,6 +301,10 @@ public final class Reconciliations {
         hasGap = gap != null;
         lacksHeight = gap != null && gap.height() == RestoreGap.UNKNOWN_HEIGHT;
         isReopened = gap != null && gap.isReopened();
+        awaitsFirstSheet = gap != null
+                && !gap.isApproved()
+                && restoredSchemes.hasRestore()
+                && state.restores.openGap().isPresent();
     }
 
     /** Returns the latest restore, approved or not; empty if there was none, or the deprecated procedure has it. */
@@ -351,10 +356,11 @@ public final class Reconciliations {
 
     /**
      * Returns whether an old copy has yet to have a sheet approved. The pool then pays no balance by itself, because only the
-     * operator knows of a lost pause, or of payments from another wallet.
+     * operator knows of a lost pause, or of payments from another wallet. A copy that an earlier release has opened is paying
+     * already, and an upgrade does not stop it. Thread-safe.
      */
     public boolean awaitsFirstSheet() {
-        return gap != null && !gap.isApproved() && state.restores.openGap().isPresent();
+        return awaitsFirstSheet;
     }
 
     /** Returns the records that report a sheet's lost blocks to the payout schemes, in order; none if they know of them. */

@@ -64,6 +64,11 @@ final class RestoredSchemes {
         state.schemes.backupDebts().onRestored(state.schemes.heldCredits());
     }
 
+    /** Returns whether the latest restore was opened under rules that keep the backup's schemes. */
+    boolean hasRestore() {
+        return sequence != 0;
+    }
+
     private void watch(@Nullable EndedRounds ofBackup) {
         rounds = ofBackup;
         state.lifecycle.beforeMaturity(this::beforeMaturity);
@@ -97,7 +102,7 @@ final class RestoredSchemes {
                 .filter(height -> height > knownHeight)
                 .distinct()
                 .count();
-        if (sequence == 0 || total <= lostBlocks) {
+        if (!hasRestore() || total <= lostBlocks) {
             return List.of();
         }
         ReconciliationRecord blocks = ReconciliationRecord.lostBlocks(nowMillis, sequence, total);

@@ -88,7 +88,8 @@ final class RestoreWatch {
                     + ", or of an earlier restore, has arrived since its sheet was approved";
         }
         if (coin.reconciliations().hasGap()) {
-            return RestoreReports.describe(gap) + ". Payouts wait until its sheet is approved";
+            return RestoreReports.describe(gap)
+                    + (coin.reconciliations().awaitsFirstSheet() ? ". Payouts wait until its sheet is approved" : "");
         }
         String detail = latest.filter(restore -> restore.toMillis() == gap.toMillis())
                 .map(restore -> RestoreReports.describe(restore, coin.coin().chain()))

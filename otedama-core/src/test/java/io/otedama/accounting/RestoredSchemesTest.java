@@ -291,8 +291,9 @@ class RestoredSchemesTest {
         mine("alice", 1);
         restore();
         mine("bob", 1);
-        approve(1);
         rig.start();
+        assertThat(rig.accounting.reconciliations().awaitsFirstSheet()).isFalse();
+        approve(1);
 
         block(1, Status.MATURE);
 

@@ -54,6 +54,7 @@ class ReconciliationIT {
     private String sharedAddress;
     private String rewardAddress;
     private BackupHost pool;
+    private String feePayer = "pool";
 
     /** The windows hold every share of a test, so each customer always earns the same part. */
     enum Income {
@@ -162,6 +163,26 @@ class ReconciliationIT {
         assertSettled(sheet, paid);
     }
 
+    @Test
+    void minersBearOnlyTheFirstFeeOfALostPayment() throws Exception {
+        feePayer = "miners";
+        mineAndBackUp(Income.PPLNS);
+        mature();
+        bumpFee(broadcastPayment());
+        chain.generate(1);
+
+        restore();
+
+        // The backup has all credits, so a miner who was charged for the bump would need a part to cover that.
+        JsonNode rows = awaitCompleteSheet(attributeSharedAddress()).required("rows");
+        assertThat(rows)
+                .allSatisfy(row -> assertThat(row.required("part").asLong()).isCloseTo(0, within(ROUNDING)));
+        assertThat(rows)
+                .filteredOn(row -> row.required("account").asText().equals("pool:fee"))
+                .singleElement()
+                .satisfies(row -> assertThat(row.required("paid").asLong()).isGreaterThan(ROUNDING));
+    }
+
     /** The restored pool recognises the replacement, so the sheet must not list it too. */
     @Test
     void aPaymentOfTheBackupWhoseFeeWasBumpedLaterIsBookedOnce() throws Exception {
@@ -215,10 +236,13 @@ class ReconciliationIT {
                 + """
                 payout: "%s"
                 wallet: %s
-                payments: {interval: 0, threshold: 10000, feeRate: 10000, confirmations: 1, approval: held,
+                payments: {interval: 0, threshold: 10000, feeRate: 10000, confirmations: 1, approval: held, fee: %s,
                   thresholds: {%s: 1000000000000}}
                 """.formatted(
-                        income.scheme, chain.walletUrl(), customers.get(0).login());
+                                income.scheme,
+                                chain.walletUrl(),
+                                feePayer,
+                                customers.get(0).login());
     }
 
     private String workSource() throws Exception {

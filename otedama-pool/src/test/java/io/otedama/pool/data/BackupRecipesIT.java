@@ -1,6 +1,7 @@
 package io.otedama.pool.data;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.otedama.chain.Address;
 import io.otedama.chain.Network;
@@ -109,6 +110,20 @@ class BackupRecipesIT {
             }
         }
 
+        void approveSheet() throws Exception {
+            DataCommands commands = new DataCommands(data);
+            try (CommandThread pool = CommandThread.start(arguments("run"))) {
+                pool.awaitPort();
+                String sheet = await().until(
+                                () -> String.join(
+                                        " ", commands.run("ledger", "reconcile").out()),
+                                text -> text.contains("--approve"));
+                CommandRun approval = commands.run(
+                        "ledger", "reconcile", "--approve", sheet.replaceFirst(".*--approve (\\w+).*", "$1"));
+                assertThat(approval.exitCode()).as(approval.err()).isZero();
+            }
+        }
+
         CommandRun payout(String... arguments) {
             List<String> all = new ArrayList<>(List.of("payout"));
             all.addAll(Arrays.asList(arguments));
@@ -189,6 +204,7 @@ class BackupRecipesIT {
             assertThat(moved.earned()).isEqualTo(old.earned());
             CommandRun check = CommandRun.of(moved.arguments("check"));
             assertThat(check.exitCode()).as(check.err()).isZero();
+            moved.approveSheet();
             moved.resumeAndAssertPaidInFull();
         }
     }
