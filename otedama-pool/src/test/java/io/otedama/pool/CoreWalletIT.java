@@ -11,6 +11,7 @@ import io.otedama.spi.TransactionPlan;
 import io.otedama.spi.TransactionPlan.FeePayer;
 import io.otedama.spi.Wallet.Origin;
 import io.otedama.spi.WalletReceipt;
+import io.otedama.spi.WalletSend;
 import io.otedama.testkit.Tags;
 import java.math.BigDecimal;
 import java.nio.file.Path;
@@ -147,6 +148,30 @@ class CoreWalletIT extends WalletContract {
             assertThat(fixture.wallet().origin(payment.txid())).isEqualTo(Origin.POOL);
             assertThat(fixture.wallet().origin(Hash256.ofDisplay(withdrawal))).isEqualTo(Origin.OTHER);
             fixture.mine(1);
+        }
+    }
+
+    @Test
+    void findsATransferThatTheHistoryOmits() {
+        try (LitecoinWallet fixture = new LitecoinWallet(chain, "transfers", 1_003)) {
+            LitecoinNode node = chain.node(0);
+            node.callWallet(
+                    fixture.name(), "sendtoaddress", chain.newAddress(0, fixture.name()), new BigDecimal("0.001"));
+            assertThat(fixture.wallet().unlistedTransfers()).isEmpty();
+
+            String change =
+                    node.callWallet(fixture.name(), "getrawchangeaddress").asText();
+            Hash256 txid =
+                    Hash256.ofDisplay(node.callWallet(fixture.name(), "sendtoaddress", change, new BigDecimal("0.001"))
+                            .asText());
+            fixture.mine(1);
+
+            assertThat(fixture.wallet().sentSince(0))
+                    .extracting(WalletSend::txid)
+                    .doesNotContain(txid);
+            assertThat(fixture.wallet().unlistedTransfers())
+                    .extracting(WalletSend::txid)
+                    .containsExactly(txid);
         }
     }
 

@@ -134,6 +134,38 @@ class MoneroPaymentsIT {
         }
     }
 
+    @Test
+    void aSweepToTheWalletsOwnAddressCostsOnlyItsFee() throws Exception {
+        try (Monerod daemon = new Monerod(directory.resolve("daemon"), 1, Map.of());
+                MoneroWalletRpc rpc = new MoneroWalletRpc(directory.resolve("pool"), daemon)) {
+            daemon.generate(30, OUTSIDE_ADDRESS); // These blocks provide decoys.
+            daemon.generate(2, rpc.address());
+            daemon.generate(65, OUTSIDE_ADDRESS);
+            try (PayingPool pool =
+                    new PayingPool(daemon, rpc.url(), rpc.address(), "pplns", FeePayer.WALLET, new InMemoryJournal())) {
+                long before = pool.payouts().funds().join();
+                long fee = rpc.call("sweep_all", Map.of("address", rpc.address()))
+                        .path("fee_list")
+                        .get(0)
+                        .asLong();
+
+                for (int blocks = 0; blocks < 3; blocks++) {
+                    pool.payouts()
+                            .inspect(access -> {
+                                access.classifySends();
+                                return true;
+                            })
+                            .join();
+                    assertThat(pool.balance("pool:fee", Bucket.PAYABLE)).isEqualTo(-fee);
+                    assertThat(pool.payouts().funds().join())
+                            .as("after %d blocks", blocks)
+                            .isEqualTo(before - fee);
+                    daemon.generate(1, OUTSIDE_ADDRESS);
+                }
+            }
+        }
+    }
+
     private static void assertOwnsOnlyItsAddress(MoneroWalletRpc rpc, Monerod daemon) throws Exception {
         Wallet wallet = new MoneroFamily()
                 .wallet(
