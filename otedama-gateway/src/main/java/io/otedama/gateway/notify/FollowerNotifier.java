@@ -69,9 +69,9 @@ public final class FollowerNotifier implements AutoCloseable {
         long lastSequence = journal.durableSequence();
         PoolHealth localHealth = health.get();
         if (isFollower.getAsBoolean()) {
-            outbox.add(healthNotifications.checkAsFollower(localHealth, nowMillis), lastSequence, Set.of());
+            outbox.add(healthNotifications.checkAsFollower(localHealth, true, nowMillis), lastSequence, Set.of());
         } else {
-            outbox.add(healthNotifications.check(localHealth, nowMillis));
+            outbox.add(healthNotifications.checkAsFollower(localHealth, false, nowMillis));
             outbox.saveChanges();
         }
     }

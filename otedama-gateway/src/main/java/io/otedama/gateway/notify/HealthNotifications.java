@@ -4,6 +4,7 @@ import io.otedama.PoolHealth;
 import io.otedama.PoolState;
 import io.otedama.Trouble;
 import io.otedama.gateway.notify.Notification.Kind;
+import io.otedama.health.HealthCode;
 import io.otedama.spi.ComponentHealth;
 import java.time.Duration;
 import java.time.Instant;
@@ -13,6 +14,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -30,6 +32,9 @@ final class HealthNotifications {
     /** After a start, the outcome checks need this long to gather the evidence for an issue again. */
     private static final Duration OUTCOME_GRACE_PERIOD = Duration.ofMinutes(20);
 
+    private static final Set<String> LEADERLESS =
+            Set.of(HealthCode.CLUSTER_NO_LEADER.name(), HealthCode.CLUSTER_WITNESS_LEADS.name());
+
     private final Outbox outbox;
     private final long startMillis;
     private final Map<String, Long> unhealthySince = new HashMap<>();
@@ -44,16 +49,28 @@ final class HealthNotifications {
     }
 
     List<Notification> check(PoolHealth health, long nowMillis) {
-        return check(health, CurrentIssue.allOf(health), nowMillis);
+        List<CurrentIssue> issues = CurrentIssue.allOf(health);
+        // Until its pool has closed, a former leader has a follower's view of the cluster.
+        boolean isDeposed = issues.stream()
+                .anyMatch(issue -> issue.trouble().code().equals(HealthCode.CLUSTER_LEADERSHIP_LOST.name()));
+        return check(health, issues, entry -> !isDeposed, nowMillis);
     }
 
     /**
-     * Checks a cluster node whose leader reports the issues. A lasting issue from this node's own time as the leader has
-     * passed to that one, and has not ended.
+     * Checks a cluster node that runs no pool. An issue from its time as the leader has passed to the next one, and this node
+     * cannot see whether it has ended.
+     *
+     * @param hasLeader whether another node is the leader, and so reports the issues
      */
-    List<Notification> checkAsFollower(PoolHealth health, long nowMillis) {
-        reported.removeIf(this::isOld);
-        return check(health, List.of(), nowMillis);
+    List<Notification> checkAsFollower(PoolHealth health, boolean hasLeader, long nowMillis) {
+        if (hasLeader) {
+            reported.removeIf(this::isOld);
+        }
+        List<CurrentIssue> own = CurrentIssue.allOf(health);
+        Predicate<ReportedIssue> hasEnded =
+                entry -> (entry.atMillis() > startMillis || LEADERLESS.contains(entry.code()))
+                        && own.stream().noneMatch(entry::continuesAs);
+        return check(health, hasLeader ? List.of() : own, hasEnded, nowMillis);
     }
 
     private boolean isOld(ReportedIssue entry) {
@@ -62,8 +79,10 @@ final class HealthNotifications {
 
     /**
      * @param issues the issues in {@code health} that no other cluster node reports
+     * @param mayResolve selects the reported issues whose end this node can see
      */
-    private List<Notification> check(PoolHealth health, List<CurrentIssue> issues, long nowMillis) {
+    private List<Notification> check(
+            PoolHealth health, List<CurrentIssue> issues, Predicate<ReportedIssue> mayResolve, long nowMillis) {
         List<Notification> notifications = new ArrayList<>();
         unhealthySince
                 .keySet()
@@ -79,7 +98,7 @@ final class HealthNotifications {
         for (String name :
                 reported.stream().map(ReportedIssue::component).distinct().toList()) {
             if (canDetectRecovery(name, health, nowMillis)) {
-                endedIssues(name, issues).forEach((check, ended) -> {
+                endedIssues(name, issues, mayResolve).forEach((check, ended) -> {
                     reported.removeAll(ended);
                     notifications.add(recoveryNotification(name, check, ended, health, nowMillis));
                 });
@@ -102,16 +121,18 @@ final class HealthNotifications {
     }
 
     /** Returns a component's reported issues that have ended, by outcome check. The key is empty if all of it has recovered. */
-    private Map<String, List<ReportedIssue>> endedIssues(String name, List<CurrentIssue> issues) {
+    private Map<String, List<ReportedIssue>> endedIssues(
+            String name, List<CurrentIssue> issues, Predicate<ReportedIssue> mayResolve) {
         List<ReportedIssue> entries = reported.stream()
                 .filter(entry -> entry.component().equals(name))
+                .filter(mayResolve)
                 .toList();
         List<CurrentIssue> remaining =
                 issues.stream().filter(issue -> issue.component().equals(name)).toList();
         if (remaining.isEmpty()) {
             boolean hasMoved =
                     entries.stream().anyMatch(entry -> issues.stream().anyMatch(entry::continuesAs));
-            return hasMoved ? Map.of() : Map.of("", entries);
+            return hasMoved || entries.isEmpty() ? Map.of() : Map.of("", entries);
         }
         // While the component itself fails, its checks are unknown. And unless a remaining issue is reported,
         // nothing would report the recovery of the whole component later.

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import io.otedama.PoolHealth;
 import io.otedama.PoolState;
 import io.otedama.gateway.notify.NotifyTarget.Form;
+import io.otedama.health.HealthCode;
 import io.otedama.spi.BlockRecord.Status;
 import io.otedama.spi.ComponentHealth;
 import io.otedama.spi.InMemoryJournal;
@@ -16,6 +17,8 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class FollowerNotifierTest {
     private static final PoolHealth DEGRADED_HEALTH = new PoolHealth(
@@ -73,6 +76,54 @@ class FollowerNotifierTest {
         }
         assertThat(outbox(target).next(target, kind -> true)).isEmpty();
         assertThat(outbox(target).sequence()).isEqualTo(1);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "CLUSTER_NODE_DOWN,true,false",
+        "CLUSTER_NODE_DOWN,false,false",
+        "CLUSTER_NODE_CANNOT_LEAD,true,false",
+        "CLUSTER_NO_LEADER,true,true"
+    })
+    void aFollowerResolvesOnlyWhatItCanSee(HealthCode code, boolean hasLeader, boolean isResolved) throws Exception {
+        try (HttpReceiver receiver = new HttpReceiver()) {
+            NotifyTarget target = webhook(receiver.url());
+            reportAMinuteAgo(target, code);
+            PoolHealth following = health(PoolState.NEW, ComponentHealth.up("replica", "b leads"));
+            try (FollowerNotifier notifier = new FollowerNotifier(
+                    () -> following, () -> hasLeader, journal, List.of(target), directory.resolve("n"))) {
+                advanceOneMinuteWithABlock(notifier);
+            }
+            assertThat(outbox(target).next(target, kind -> true).isEmpty()).isNotEqualTo(isResolved);
+        }
+    }
+
+    @Test
+    void aPoolThatHasLostItsLeadershipResolvesNothing() throws Exception {
+        try (HttpReceiver receiver = new HttpReceiver()) {
+            NotifyTarget target = webhook(receiver.url());
+            reportAMinuteAgo(target, HealthCode.CLUSTER_NODE_DOWN);
+            PoolHealth deposed = health(
+                    PoolState.RUNNING,
+                    ComponentHealth.up("replica", "b leads"),
+                    ComponentHealth.down("journal", "ended").dueTo(HealthCode.CLUSTER_LEADERSHIP_LOST, "Wait."));
+            long now = System.currentTimeMillis();
+            assertThat(new HealthNotifications(outbox(target), now).check(deposed, now + 60_000))
+                    .isEmpty();
+        }
+    }
+
+    private void reportAMinuteAgo(NotifyTarget target, HealthCode code) {
+        PoolHealth health = health(
+                PoolState.RUNNING, ComponentHealth.degraded("replica", "w").dueTo(code, "Start it."));
+        try (Outbox earlier = outbox(target)) {
+            earlier.reportedIssues(
+                    List.of(ReportedIssue.of(CurrentIssue.allOf(health).get(0), System.currentTimeMillis() - 60_000)));
+        }
+    }
+
+    private static PoolHealth health(PoolState state, ComponentHealth... components) {
+        return new PoolHealth(state, true, true, false, List.of(), List.of(components));
     }
 
     @Test
