@@ -1,5 +1,6 @@
 package io.otedama.operator;
 
+import io.otedama.account.AccountDirectory;
 import io.otedama.account.RegisteredAccount;
 import io.otedama.operation.Operation;
 import io.otedama.spi.PaymentNoteRecord;
@@ -40,12 +41,17 @@ public record ResumeTransfersAction() implements OperatorAction<Boolean> {
         return wasSuspended;
     }
 
-    /** The backup may have a link that was since revoked, and nothing shows which. */
-    private static void revokeOwnerLinks(CoinLedger ledger) {
-        List<String> names = ledger.customers().all().stream()
+    /** Returns the accounts whose owner's links the end of a suspension revokes. */
+    public static List<String> withOwnerLinks(AccountDirectory customers) {
+        return customers.all().stream()
                 .filter(account -> !account.owner().linkHash().isEmpty())
                 .map(RegisteredAccount::name)
                 .toList();
+    }
+
+    /** The backup may have a link that was since revoked, and nothing shows which. */
+    private static void revokeOwnerLinks(CoinLedger ledger) {
+        List<String> names = withOwnerLinks(ledger.customers());
         if (!names.isEmpty()) {
             var unused = LinksAction.revoking(LinkKind.OWNER, names).apply(ledger);
         }

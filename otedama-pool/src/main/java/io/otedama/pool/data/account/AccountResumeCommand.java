@@ -1,8 +1,14 @@
 package io.otedama.pool.data.account;
 
+import io.otedama.OfflineLedger;
 import io.otedama.chain.Network;
+import io.otedama.operation.Operation;
 import io.otedama.operator.OperatorAction;
 import io.otedama.operator.ResumeTransfersAction;
+import io.otedama.pool.settings.DataDirectory;
+import io.otedama.spi.LedgerStore;
+import io.otedama.storage.journal.JournalReader;
+import java.util.List;
 import java.util.Map;
 import picocli.CommandLine.Command;
 
@@ -16,6 +22,8 @@ import picocli.CommandLine.Command;
             "This also revokes all owner's links, and cancels the address requests that were pending in the backup."
         })
 final class AccountResumeCommand extends AccountActionCommand<Boolean> {
+    private List<String> linkedAccounts = List.of();
+
     AccountResumeCommand() {
         super(Boolean.class);
     }
@@ -23,11 +31,22 @@ final class AccountResumeCommand extends AccountActionCommand<Boolean> {
     @Override
     protected OperatorAction<Boolean> action(Network chain) {
         coin.requireUnset();
+        try (LedgerStore snapshots = snapshots();
+                JournalReader journal = JournalReader.open(DataDirectory.existingJournal(data()))) {
+            linkedAccounts = ResumeTransfersAction.withOwnerLinks(
+                    OfflineLedger.latest(journal, snapshots, sequence -> {}, note -> {})
+                            .customers());
+        }
         return new ResumeTransfersAction();
     }
 
     @Override
     protected void print(Boolean wasSuspended, Network chain) {
         report("transfers", Map.of("wasSuspended", wasSuspended));
+        if (wasSuspended && !linkedAccounts.isEmpty()) {
+            output().printMessage("The owner's links of these accounts " + (isDryRun() ? "would be" : "were")
+                    + " revoked, with any pending address requests: " + String.join(", ", linkedAccounts)
+                    + ". Their owners need new links from " + Operation.ACCOUNT_LINKS.command("owner"));
+        }
     }
 }

@@ -314,6 +314,7 @@ class AccountCommandsIT {
     @Test
     void aRestoreSuspendsTransfersUntilTheyAreResumed() throws IOException {
         json("create alice --pay-to " + HERS);
+        json("links owner alice");
         new DataCommands(data).copy("backup", directory);
         location = "--data=" + directory.resolve("restored");
 
@@ -325,7 +326,11 @@ class AccountCommandsIT {
                 location);
 
         assertThat(restore.err()).contains("are suspended", "account resume");
-        assertThat(lines("resume")).containsExactly("transfers: wasSuspended=true");
+        assertThat(CommandRun.of("account", "resume", "--dry-run", location).err())
+                .contains("would be revoked", "alice");
+        CommandRun resume = CommandRun.of("account", "resume", location);
+        assertThat(resume.out()).containsExactly("transfers: wasSuspended=true");
+        assertThat(resume.err()).contains("were revoked", "alice", "account links owner");
         assertThat(lines("resume")).containsExactly("transfers: wasSuspended=false");
     }
 
