@@ -18,6 +18,7 @@ public final class Crashes implements Feature {
             world.host().stop();
             world.keepDown(fault.nextInt(6, 48));
         });
+        new HostMoves().install(world);
         world.addFault("kill", fault -> world.host().kill());
         world.addFault("power-loss", fault -> world.host().cutPower());
         world.addFault("kill-while-paying", fault -> {
