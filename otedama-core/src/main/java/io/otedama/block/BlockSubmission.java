@@ -14,7 +14,9 @@ import io.otedama.spi.ComponentHealth;
 import io.otedama.spi.FoundBlock;
 import io.otedama.spi.SubmitResult;
 import java.nio.file.Path;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
@@ -79,6 +81,16 @@ public final class BlockSubmission implements SolutionSink, AutoCloseable {
     /** Returns the complete blocks in a directory that a previous run found and that no node has accepted. */
     public static List<FoundBlock> leftIn(@Nullable Path directory, ErrorHandler errors) {
         return new BlockArchive(directory, BlockArchive.Content.BLOCKS, errors).pendingComplete();
+    }
+
+    /** Like {@link #leftIn}, but returns the serialised blocks of any coin family, oldest first. */
+    @Internal
+    public static Map<Hash256, byte[]> rawBlocksLeftIn(Path directory, ErrorHandler errors) {
+        Map<Hash256, byte[]> blocks = new LinkedHashMap<>();
+        new BlockArchive(directory, BlockArchive.Content.BLOCKS, errors)
+                .pending()
+                .forEach(block -> blocks.put(block.hash(), block.rawBlock()));
+        return blocks;
     }
 
     /**

@@ -13,7 +13,6 @@ import io.otedama.pool.demo.DemoCommand;
 import io.otedama.pool.drill.DrillCommand;
 import io.otedama.pool.init.InitCommand;
 import io.otedama.pool.init.ServiceCommands;
-import io.otedama.pool.replica.ReplicaCommands;
 import io.otedama.pool.signer.command.SignerCommands;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -11,9 +11,9 @@ import io.otedama.internal.Log;
 import io.otedama.internal.PoolClosedException;
 import io.otedama.internal.ThreadLabel;
 import io.otedama.internal.ThreadWatch;
+import io.otedama.pool.check.ClusterNodeCheck;
 import io.otedama.pool.check.EarlierDataCheck;
 import io.otedama.pool.check.IgnoredLedger;
-import io.otedama.pool.check.StartCheck;
 import io.otedama.pool.console.CommandOutput;
 import io.otedama.pool.console.ExitCode;
 import io.otedama.pool.console.StopSignal;
@@ -156,9 +156,9 @@ public final class PoolLife {
      * Runs the pool whenever this node is the leader. If the pool fails here, this node exits and another takes over.
      */
     private int runClusterNode(Runnable onStarted) throws InterruptedException {
-        FollowerHooks hooks =
-                new FollowerHooks(() -> StartCheck.require(settings, options::written), processHealth, onServing);
-        try (ClusterNode node = ClusterNode.open(settings, output, stop)) {
+        FollowerHooks hooks = new FollowerHooks(processHealth, onServing);
+        try (ClusterNode node =
+                ClusterNode.open(settings, new ClusterNodeCheck(settings, options::written), output, stop)) {
             clusterNode = node;
             while (node != null) {
                 current = null;

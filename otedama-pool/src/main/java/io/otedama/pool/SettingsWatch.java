@@ -34,6 +34,10 @@ final class SettingsWatch {
     private final Supplier<Optional<String>> lastFailure;
     private List<?> checkedVersion = List.of();
     private @Nullable String problem;
+
+    /** Whether an outage has kept a part of the edit from being checked. */
+    private boolean isUndecided;
+
     private long polls;
     private long recheckAt;
     private long blamesFileUntil;
@@ -84,7 +88,7 @@ final class SettingsWatch {
 
     private void examine(List<?> version) {
         String found = problem;
-        if (!version.equals(checkedVersion) || (problem != null && polls >= recheckAt)) {
+        if (!version.equals(checkedVersion) || ((problem != null || isUndecided) && polls >= recheckAt)) {
             found = check();
             if (version.equals(running.versionOnDisk())) { // Otherwise an editor was still writing.
                 if (found != null && !found.equals(problem)) {
@@ -101,11 +105,12 @@ final class SettingsWatch {
     }
 
     private @Nullable String check() {
+        isUndecided = false;
         try {
             // Loading registers chain definitions, which must not change under the running pool.
             Chains.isolated(() -> {
                 if (running.hasFileChanged()) {
-                    StartCheck.requireForEdit(options.load(), running.settings(), options::written);
+                    isUndecided = !StartCheck.requireForEdit(options.load(), running.settings(), options::written);
                 } else if (running.haveInputFilesChanged()) {
                     running.requireInputFiles();
                     StartCheck.requireFiles(options.load(), options::written);

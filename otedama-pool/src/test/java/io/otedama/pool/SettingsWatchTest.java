@@ -143,15 +143,31 @@ class SettingsWatchTest {
     }
 
     @Test
-    void causeOutsideTheFileCountsOnlyForAnEditAndIsCheckedAgain() throws IOException {
-        node.forbid(Set.of("getblocktemplate"));
-        assertThat(codeWith(original)).isEmpty();
-        assertThat(codeWith(original + "# edited")).isEqualTo(INVALID);
+    void anOutageIsNotTheFaultOfAnEditAndOnlyPostponesItsCheck() throws IOException {
+        original += "payout: pplns\nwallet: " + node.url() + "\n";
+        watch(PoolOptions.ofFile(Files.writeString(file, original)));
+        node.close();
+        assertThat(codeWith(original + "# edited")).isEmpty();
+        assertThat(codeWith(original + "coinbaseTag: a valid edit")).isEmpty();
+        assertThat(codeWith(original + "payuot: solo")).isEqualTo(INVALID);
+        assertThat(codeWith(original.replace("@", "-mistyped@"))).isEmpty();
 
-        node.forbid(Set.of());
+        RegtestServer restarted = RegtestServer.start(node.chain(), node.user(), node.password(), node.port());
+        try (restarted) {
+            assertThat(codeAfter(SettingsWatch.RECHECK_POLLS)).isEqualTo(INVALID);
+        }
+    }
 
-        assertThat(codeAfter(SettingsWatch.RECHECK_POLLS - 2)).isEqualTo(INVALID);
-        assertThat(codeAfter(1)).isEmpty();
+    @Test
+    void aNewNodeThatFailsIsCheckedAgain() throws IOException {
+        try (RegtestServer other = RegtestServer.start(node.chain())) {
+            other.forbid(Set.of("getblocktemplate"));
+            assertThat(codeWith(original.replace(node.url(), other.url()))).isEqualTo(INVALID);
+
+            other.forbid(Set.of());
+            assertThat(codeAfter(SettingsWatch.RECHECK_POLLS - 2)).isEqualTo(INVALID);
+            assertThat(codeAfter(1)).isEmpty();
+        }
     }
 
     @Test

@@ -69,6 +69,35 @@ public final class BackupFence implements AutoCloseable {
         this.data = data;
     }
 
+    /**
+     * Checks that a follower reaches the target to which its leader backs up, if there is one.
+     *
+     * @param writes whether to test writing too
+     * @throws ConfigurationException if it does not
+     */
+    public static void requireTarget(BackupSettings settings, FileJournal journal, Path data, boolean writes) {
+        if (!settings.hasTarget()) {
+            return;
+        }
+        BackupStore probed = BackupStore.forProbe(settings.openTarget(), settings.keyBytes());
+        try (BackupFence fence = new BackupFence(probed, settings.interval(), journal, data)) {
+            var unused = fence.lastObject(); // First, so that nothing is written to the mount point of a missing disk.
+            if (writes) {
+                fence.requireWritable();
+            }
+        } catch (IOException e) {
+            throw new ConfigurationException(
+                    "backup.to",
+                    settings.location() + " cannot be used: " + BackupStore.explain(e),
+                    "Give this node access to the target that the leader uses");
+        }
+    }
+
+    /** Stores and deletes a few objects that are no part of the backup. */
+    public void requireWritable() throws IOException {
+        TargetProbe.requireUsable(store);
+    }
+
     /** Returns whether the target has no part of a backup. */
     public boolean isTargetEmpty() throws IOException {
         return !store.hasBackup();

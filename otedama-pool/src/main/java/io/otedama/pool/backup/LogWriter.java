@@ -9,7 +9,6 @@ import io.otedama.error.PoolException;
 import io.otedama.internal.Log;
 import io.otedama.internal.SafeClose;
 import io.otedama.internal.Threads;
-import io.otedama.operation.Operation;
 import io.otedama.security.RepeatLog;
 import io.otedama.spi.JournalCursor;
 import io.otedama.spi.PoolClock;
@@ -175,8 +174,7 @@ final class LogWriter implements AutoCloseable {
                 "data",
                 data + " is out of date, or is another pool's: it lacks record " + sequence + " of the backup in "
                         + store.location(),
-                "Move any files out of the data directory, run " + Operation.RESTORE.command()
-                        + ", and start the pool. If this is another pool, give it a backup.to of its own");
+                OutOfDate.remedy(data));
     }
 
     /**
@@ -312,8 +310,7 @@ final class LogWriter implements AutoCloseable {
         }
         if (!highest.equals(own)) {
             throw new SupersededException("another copy of this pool has taken over the backup in " + store.location()
-                    + describeWriter(highest) + ". Keep only that one running; to return here, run "
-                    + Operation.RESTORE.command());
+                    + describeWriter(highest) + ". " + OutOfDate.remedyWhileRunning(data));
         }
         return own;
     }

@@ -2,9 +2,9 @@ package io.otedama.pool.check;
 
 import io.otedama.OfflineLedger;
 import io.otedama.error.JournalException;
-import io.otedama.operation.Operation;
 import io.otedama.pool.backup.BackupStore;
 import io.otedama.pool.backup.DamagedObjectException;
+import io.otedama.pool.backup.OutOfDate;
 import io.otedama.pool.backup.TargetProbe;
 import io.otedama.pool.input.Problems;
 import io.otedama.pool.settings.BackupSettings;
@@ -113,8 +113,7 @@ record BackupCheck(PoolSettings settings, Problems problems, Problems hints) {
             problems.add(
                     "data",
                     "is out of date, or is another pool's: it lacks the last record of the backup",
-                    "Move any files out of the data directory, and run " + Operation.RESTORE.command()
-                            + ". If this is another pool, give it a backup.to of its own");
+                    OutOfDate.remedy(data));
         }
     }
 

@@ -1,6 +1,7 @@
 package io.otedama.pool.check;
 
 import io.otedama.chain.Network;
+import io.otedama.error.ConfigProblem;
 import io.otedama.pool.console.CommandOutput;
 import io.otedama.pool.input.Problems;
 import io.otedama.pool.replica.ClusterKey;
@@ -26,7 +27,7 @@ final class CheckList {
         RELOAD,
         /** A running pool whose file was edited. Like a reload, but nobody has asked to write where that file points. */
         EDIT,
-        /** A cluster follower, which must take over whatever the state of those services, and does not contact them. */
+        /** A cluster follower, which can mine whatever the state of those services and its wallets, and checks them separately. */
         TAKEOVER
     }
 
@@ -67,6 +68,7 @@ final class CheckList {
         start.checkHost(portsInUse, purpose == Purpose.EDIT);
         checkClusterKey(settings);
         Network network = purpose == Purpose.COMMAND ? start.ofEveryNode() : start.ofAnyNode(maySync(settings));
+        start.checkLatentProblems(network, purpose != Purpose.TAKEOVER);
         if (purpose != Purpose.EDIT) { // A plug-in does not expect to be open twice in one process.
             OpenPlugins.check(settings, network, problems, hints);
         }
@@ -88,6 +90,16 @@ final class CheckList {
         }
         backup.checkSettings();
         return new Result(settings, network, journal.check(network, purpose == Purpose.COMMAND ? hints : outages));
+    }
+
+    /** Runs only the checks that the outage of a daemon, a wallet or the upstreams can fail. */
+    List<ConfigProblem> problemsOfServices(PoolSettings written) {
+        PoolSettings settings = checkRegion(written).effectiveSettings();
+        StartCheck start = new StartCheck(settings, problems, hints);
+        Network network = start.ofAnyNode(maySync(settings));
+        start.checkWalletsAndMergedCoins(network);
+        checkUpstreams(settings, network);
+        return problems.list();
     }
 
     /** A start waits for a node that is syncing, so a reload may too, unless the running pool has miners to lose. */

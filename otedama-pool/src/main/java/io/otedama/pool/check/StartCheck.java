@@ -17,10 +17,13 @@ import io.otedama.pool.store.SessionStores;
 import io.otedama.pow.ProofOfWorks;
 import io.otedama.storage.jdbc.SqliteStore;
 import java.time.Instant;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -51,13 +54,13 @@ public final class StartCheck {
     }
 
     /**
-     * Checks that a cluster follower could take over.
+     * Checks that a pool could start on a cluster follower, whatever the state of its wallets.
      *
      * @param keyNames maps a settings key to the form in which the user wrote it
      * @throws ConfigurationException listing every problem
      */
     public static void require(PoolSettings written, UnaryOperator<String> keyNames) {
-        var unused = require(Purpose.TAKEOVER, written, null, keyNames);
+        var unused = require(Purpose.TAKEOVER, written, keyNames);
     }
 
     /**
@@ -67,16 +70,42 @@ public final class StartCheck {
      * @throws ConfigurationException listing every other problem
      */
     public static List<ConfigProblem> requireForReload(PoolSettings written, UnaryOperator<String> keyNames) {
-        return require(Purpose.RELOAD, written, null, keyNames);
+        return require(Purpose.RELOAD, written, keyNames);
     }
 
     /**
-     * Checks edited settings inside the process of the running pool.
+     * Checks edited settings inside the process of the running pool. A service that also fails with the running settings is not the
+     * edit's fault.
      *
-     * @throws ConfigurationException listing every problem
+     * @return false if such an outage has kept a part of the settings from being checked
+     * @throws ConfigurationException listing every other problem
      */
-    public static void requireForEdit(PoolSettings edited, PoolSettings running, UnaryOperator<String> keyNames) {
-        var unused = require(Purpose.EDIT, edited, running, keyNames);
+    public static boolean requireForEdit(PoolSettings edited, PoolSettings running, UnaryOperator<String> keyNames) {
+        Set<String> blamed = problemsOfEdit(edited, running, keyNames).stream()
+                .map(ConfigProblem::key)
+                .collect(Collectors.toCollection(HashSet::new));
+        if (blamed.isEmpty()) {
+            return true;
+        }
+        new CheckList(Purpose.EDIT, keyNames, CommandOutput.NONE)
+                .problemsOfServices(running)
+                .forEach(outage -> blamed.remove(outage.key()));
+        if (!blamed.isEmpty()) { // The outage may have ended in between.
+            List<ConfigProblem> confirmed = problemsOfEdit(edited, running, keyNames).stream()
+                    .filter(problem -> blamed.contains(problem.key()))
+                    .toList();
+            if (!confirmed.isEmpty()) {
+                throw new ConfigurationException(confirmed);
+            }
+        }
+        return false;
+    }
+
+    private static List<ConfigProblem> problemsOfEdit(
+            PoolSettings edited, PoolSettings running, UnaryOperator<String> keyNames) {
+        CheckList checks = new CheckList(Purpose.EDIT, keyNames, CommandOutput.NONE);
+        var unused = checks.run(edited, running);
+        return checks.problems.list();
     }
 
     /**
@@ -90,10 +119,9 @@ public final class StartCheck {
         problems.throwIfAny();
     }
 
-    private static List<ConfigProblem> require(
-            Purpose purpose, PoolSettings written, @Nullable PoolSettings running, UnaryOperator<String> keyNames) {
+    private static List<ConfigProblem> require(Purpose purpose, PoolSettings written, UnaryOperator<String> keyNames) {
         CheckList checks = new CheckList(purpose, keyNames, CommandOutput.NONE);
-        var unused = checks.run(written, running);
+        var unused = checks.run(written, null);
         checks.problems.throwIfAny();
         return checks.outages.list();
     }
@@ -133,14 +161,13 @@ public final class StartCheck {
         return checkChain(coin.checkAnyNode(maySync));
     }
 
-    /** Checks addresses, wallets and merged coins against the chain that the nodes have reported, if any. */
+    /** Checks the addresses and the algorithm against the chain that the nodes have reported, if any. */
     private @Nullable Network checkChain(@Nullable Network reported) {
         Network network = settings.isWithoutNodes() ? settings.upstreams().chainWithoutNodes() : reported;
         problems.addForNewKeys(settings.problems(network));
         if (network != null && settings.algorithmName() == null) {
             problems.attempt(key -> "chains", () -> ProofOfWorks.of(network));
         }
-        checkLatentProblems(network);
         return network;
     }
 
@@ -156,6 +183,10 @@ public final class StartCheck {
      * @param network the nodes' chain; null if no node has reported it
      */
     public void checkLatentProblems(@Nullable Network network) {
+        checkLatentProblems(network, true);
+    }
+
+    void checkLatentProblems(@Nullable Network network, boolean includesWallets) {
         new ListenCheck(settings).checkLoopbackNames(hints);
         new CertificateCheck(settings, problems, hints).check(Instant.now());
         if (settings.data() != null && RequiredLibraries.hasSqlite()) {
@@ -169,13 +200,19 @@ public final class StartCheck {
         }
         AmountsCheck amounts = new AmountsCheck(settings, hints);
         amounts.checkReserve(network, coin::nextSubsidy);
-        coin.checkWallet(network);
+        if (includesWallets) {
+            checkWalletsAndMergedCoins(network);
+        }
         checkMissingWallets();
         checkInheritedSilence();
         IgnoredLedger.addHint(settings, hints);
-        settings.merged().forEach(merged -> new MergedCheck(merged, problems, hints).check());
         coin.checkConnections(network);
         amounts.checkUnits(network);
+    }
+
+    void checkWalletsAndMergedCoins(@Nullable Network network) {
+        coin.checkWallet(network);
+        settings.merged().forEach(merged -> new MergedCheck(merged, problems, hints).check());
     }
 
     /**

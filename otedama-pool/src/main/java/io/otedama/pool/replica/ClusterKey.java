@@ -55,7 +55,7 @@ public final class ClusterKey {
      * @param text the key, or a line that ends with it, as read from a file or a terminal
      * @throws ConfigurationException if the text does not end with a key
      */
-    static ClusterKey parse(String text) {
+    public static ClusterKey parse(String text) {
         Matcher key = KEY_PATTERN.matcher(text);
         if (!key.find()) {
             throw new ConfigurationException(
@@ -188,7 +188,7 @@ public final class ClusterKey {
     }
 
     /** Returns the key in the form that {@code replica join} accepts. */
-    String text() {
+    public String text() {
         return text;
     }
 }

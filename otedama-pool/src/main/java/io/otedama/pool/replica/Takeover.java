@@ -77,7 +77,7 @@ public final class Takeover {
         }
 
         /** Says how far behind the node was, and what follows from that. */
-        String describe() {
+        public String describe() {
             BackupAge age = BackupAge.of(lastMillis);
             String lag = fetched == 0
                     ? "This node had every record of the backup"
@@ -121,7 +121,8 @@ public final class Takeover {
             LOG.warn("Resuming an interrupted takeover. To abandon it, move the data directory away, and run "
                     + REPLICA_JOIN.command());
             try {
-                return ofStoppedNode(settings, !state.equals(UNFENCED));
+                // The fence may be up already, and a starting pool waits for its daemon.
+                return ofStoppedNode(settings, !state.equals(UNFENCED), () -> {});
             } catch (AliveException e) {
                 LOG.warn("The takeover cannot be resumed: {}", e.getMessage());
                 WholeFile.write(marker, HALTED.getBytes(StandardCharsets.US_ASCII));
@@ -134,19 +135,25 @@ public final class Takeover {
                         + ". If they are lost, run " + REPLICA_TAKE_OVER.command() + " again");
     }
 
-    static Report ofStoppedNode(PoolSettings settings, boolean isFenced) {
+    /** @param serviceCheck see {@link #check} */
+    public static Report ofStoppedNode(PoolSettings settings, boolean isFenced, Runnable serviceCheck) {
         Path data = Objects.requireNonNull(settings.data());
         DataDirectory.requireNoUnfinishedRestore(data);
         try (FileJournal journal = FileJournal.open(
                 DataDirectory.existingJournal(data), settings.journal().config())) {
             Takeover takeover = new Takeover(settings, journal, isFenced);
-            takeover.check(ClusterKey.ofActiveNode(data).config(takeover.node.name(), takeover.node.roster(), data));
+            takeover.check(
+                    ClusterKey.ofActiveNode(data).config(takeover.node.name(), takeover.node.roster(), data),
+                    serviceCheck);
             return takeover.commit();
         }
     }
 
-    /** @throws PoolException if the cluster is evidently alive, or cannot be fenced */
-    public void check(ReplicaConfig config) {
+    /**
+     * @param serviceCheck throws a {@link PoolException} if this node's daemon or wallet does not work
+     * @throws PoolException if the cluster is evidently alive or cannot be fenced, or this node could not lead
+     */
+    public void check(ReplicaConfig config, Runnable serviceCheck) {
         if (!Files.exists(DataDirectory.TAKEOVER.in(data)) && !Replica.isMember(config)) {
             throw new PoolException(
                     Files.exists(DataDirectory.FOUNDS_GROUP.in(data))
@@ -162,6 +169,7 @@ public final class Takeover {
                 throw new AliveException(objection.get(), null);
             }
             var unused = target.get();
+            requireServices(serviceCheck);
         } catch (ExecutionException e) {
             throw e.getCause() instanceof PoolException known
                     ? known
@@ -171,6 +179,17 @@ public final class Takeover {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new PoolException("the takeover was interrupted before it had changed anything", e);
+        }
+    }
+
+    private static void requireServices(Runnable serviceCheck) {
+        try {
+            serviceCheck.run();
+        } catch (PoolException e) {
+            throw new PoolException(
+                    "this node could not run the pool, so nothing was changed. Repair the following and repeat the"
+                            + " command, or add --force to take over without it: " + e.getMessage(),
+                    e);
         }
     }
 
@@ -190,6 +209,7 @@ public final class Takeover {
                 throw new PoolException(backup.location()
                         + " has a backup, so leave out --unfenced. If that backup is unusable, " + NEW_TARGET);
             }
+            fence.requireWritable();
         } catch (IOException e) {
             throw new PoolException(
                     "the other nodes cannot be fenced through " + backup.location() + ": " + BackupStore.explain(e)

@@ -1,5 +1,5 @@
 /**
- * The keys and commands of a high-availability cluster, in which several hosts replicate one pool.
+ * The keys and the takeover of a high-availability cluster, in which several hosts replicate one pool.
  *
  * <p>The {@code replica found} command creates a cluster and its secret key, and prints the {@code replica join}
  * command that stores this key on each further host. At every start, a node derives the cluster's certificate

@@ -18,6 +18,7 @@ public final class TakeoverInbox implements AutoCloseable {
     private static final Log LOG = Log.of(TakeoverInbox.class);
     private static final String FENCED = "fenced";
     private static final String UNFENCED = "unfenced";
+    private static final String FORCED = " forced";
     private static final long POLL_MS = 250;
     private static final long CLOSE_MS = 2_000;
 
@@ -30,7 +31,7 @@ public final class TakeoverInbox implements AutoCloseable {
     /** Carries out a request. */
     public interface Handler {
         /** Returns the report, or throws a {@link PoolException} for the command to print. */
-        Object takeOver(boolean isFenced);
+        Object takeOver(boolean isFenced, boolean isForced);
     }
 
     public TakeoverInbox(Path data, Handler handler) {
@@ -39,8 +40,9 @@ public final class TakeoverInbox implements AutoCloseable {
     }
 
     /** Sends a request like {@link RequestSender#send}. */
-    public static <R> Optional<R> send(Path data, boolean isFenced, Class<R> reportType) {
-        return new RequestSender(data, DataDirectory.REPLICA).exchange(isFenced ? FENCED : UNFENCED, reportType);
+    public static <R> Optional<R> send(Path data, boolean isFenced, boolean isForced, Class<R> reportType) {
+        return new RequestSender(data, DataDirectory.REPLICA)
+                .exchange((isFenced ? FENCED : UNFENCED) + (isForced ? FORCED : ""), reportType);
     }
 
     /** Discards the requests to an earlier process, which nobody expects to take effect any more. Call it as soon as the journal is locked. */
@@ -68,8 +70,8 @@ public final class TakeoverInbox implements AutoCloseable {
 
     private String responseTo(Path request) {
         try {
-            return RequestCodec.encodeReport(
-                    handler.takeOver(!Files.readString(request).equals(UNFENCED)));
+            String text = Files.readString(request);
+            return RequestCodec.encodeReport(handler.takeOver(!text.startsWith(UNFENCED), text.endsWith(FORCED)));
         } catch (IOException e) {
             return RequestCodec.encodeFailure(
                     new PoolException("the node cannot read the request. Run the command as the pool's user: " + e, e));

@@ -1,13 +1,11 @@
 package io.otedama.pool.run;
 
-import static io.otedama.operation.Operation.REPLICA_JOIN;
-
 import io.otedama.PoolHealth;
 import io.otedama.error.ConfigurationException;
 import io.otedama.error.PoolException;
 import io.otedama.internal.Log;
-import io.otedama.operation.Operation;
 import io.otedama.pool.backup.BackupFence;
+import io.otedama.pool.backup.OutOfDate;
 import io.otedama.pool.console.CommandOutput;
 import io.otedama.pool.console.StopSignal;
 import io.otedama.pool.console.ThreadBreak;
@@ -51,6 +49,7 @@ public final class ClusterNode implements AutoCloseable {
     private static final Duration BACKUP_WAIT = Duration.ofSeconds(3);
 
     private final PoolSettings settings;
+    private final LeaderChecks checks;
     private final String name;
     private final CommandOutput output;
     private final StopSignal stop;
@@ -73,8 +72,15 @@ public final class ClusterNode implements AutoCloseable {
     /** A takeover that has passed its checks, for the node's own thread to commit. */
     private record Order(Takeover takeover, CompletableFuture<Takeover.Report> result) {}
 
-    private ClusterNode(PoolSettings settings, Path data, ReplicaConfig config, CommandOutput output, StopSignal stop) {
+    private ClusterNode(
+            PoolSettings settings,
+            LeaderChecks checks,
+            Path data,
+            ReplicaConfig config,
+            CommandOutput output,
+            StopSignal stop) {
         this.settings = settings;
+        this.checks = checks;
         this.data = data;
         this.name = config.self();
         this.output = output;
@@ -130,7 +136,8 @@ public final class ClusterNode implements AutoCloseable {
      *     missing
      * @throws PoolException if the journal, the port or a file cannot be used
      */
-    public static @Nullable ClusterNode open(PoolSettings settings, CommandOutput output, StopSignal stop)
+    public static @Nullable ClusterNode open(
+            PoolSettings settings, LeaderChecks checks, CommandOutput output, StopSignal stop)
             throws InterruptedException {
         ReplicaSettings replicaSettings = Objects.requireNonNull(settings.replica());
         Path data = Objects.requireNonNull(settings.data());
@@ -144,14 +151,14 @@ public final class ClusterNode implements AutoCloseable {
         Takeover.resume(settings).ifPresent(report -> output.printResult(report.line()));
         ReplicaConfig config = configOf(settings, data);
         if (Files.exists(DataDirectory.FOUNDS_GROUP.in(data)) || Replica.isMember(config)) {
-            return new ClusterNode(settings, data, config, output, stop);
+            return new ClusterNode(settings, checks, data, config, output, stop);
         }
         output.printResult("replica: " + replicaSettings.name() + " joins");
         while (true) {
             try (ThreadBreak interrupter = new ThreadBreak()) {
                 var unused = stop.requested().thenRun(interrupter);
                 Replica.copyJournal(config, DataDirectory.JOURNAL.in(data), sequence -> {});
-                return new ClusterNode(settings, data, config, output, stop);
+                return new ClusterNode(settings, checks, data, config, output, stop);
             } catch (PoolException e) {
                 // Once the directory exists, a failure can only be caused by the other nodes, so it is retried.
                 boolean hasStartedJoining = Files.exists(config.directory());
@@ -196,22 +203,31 @@ public final class ClusterNode implements AutoCloseable {
         CompletableFuture<String> ended = leaderJournal.ended();
         PoolAssembly assembly =
                 PoolAssembly.of(settings, leaderJournal, null, () -> !ended.isDone() && !replica.hasReadyFollower());
-        replica.cannotLead("");
+        newHandover().watch(assembly.pool(), ended);
         assembly.pool().addHealth(replica::health);
         leaderJournal.onNote(note -> BlockNotes.recover(assembly.pool(), note));
         return assembly;
     }
 
+    private LeaderHandover newHandover() {
+        return new LeaderHandover(replica, checks, OutageLimits.of(settings));
+    }
+
     /** Returns null if a stop signal or a takeover has ended the wait. */
     private @Nullable ReplicatedJournal follow(FollowerHooks hooks) {
-        try (FollowerServices followerServices = new FollowerServices(settings, data, journal, replica, hooks)) {
+        try (FollowerServices followerServices = new FollowerServices(settings, data, journal, replica, hooks);
+                FollowerReadiness readiness = new FollowerReadiness(settings, data, journal, replica, checks)) {
             followerServices.start(output);
+            readiness.start();
             ReplicatedJournal leaderJournal;
             // Interrupt only the wait, so that the HTTP server and the store open and close cleanly.
             try (ThreadBreak interrupter = new ThreadBreak()) {
                 var unused = stop.requested().thenRun(interrupter);
                 var unusedOrder = nextOrder.thenRun(interrupter);
                 leaderJournal = replica.awaitLeadership();
+                while (readiness.lacksDaemon() && newHandover().declineElection()) {
+                    leaderJournal = replica.awaitLeadership();
+                }
             }
             // The gateway saves them when it closes, and the next one uses them while the pool starts.
             followerServices.readCredentials();
@@ -224,9 +240,9 @@ public final class ClusterNode implements AutoCloseable {
     }
 
     /** Runs on the inbox's thread, so that this node keeps following during the checks. */
-    private Takeover.Report onTakeoverRequest(boolean isFenced) {
+    private Takeover.Report onTakeoverRequest(boolean isFenced, boolean isForced) {
         Order order = new Order(new Takeover(settings, journal, isFenced), new CompletableFuture<>());
-        order.takeover.check(config);
+        order.takeover.check(config, isForced ? () -> {} : checks::requireServices);
         if (!nextOrder.complete(order)) {
             order.result.cancel(false);
         }
@@ -265,9 +281,7 @@ public final class ClusterNode implements AutoCloseable {
                     data + " is out of date, or is another pool's: its cluster lacks record "
                             + backedUp.get().sequence() + " of the backup in "
                             + settings.backup().location(),
-                    "If another node has taken over, move this directory away, and run " + REPLICA_JOIN.command()
-                            + " with that node's key. Otherwise move any files out of the data directory and run "
-                            + Operation.RESTORE.command() + ", or give this pool a backup.to of its own");
+                    OutOfDate.remedy(data));
         }
     }
 

@@ -5,7 +5,6 @@ import io.otedama.gateway.notify.FollowerNotifier;
 import io.otedama.internal.Log;
 import io.otedama.internal.SafeClose;
 import io.otedama.internal.Threads;
-import io.otedama.internal.Timeline;
 import io.otedama.pool.console.CommandOutput;
 import io.otedama.pool.settings.DataDirectory;
 import io.otedama.pool.settings.PoolSettings;
@@ -13,7 +12,6 @@ import io.otedama.pool.settings.RequiredLibraries;
 import io.otedama.pool.store.CoinStore;
 import io.otedama.security.RepeatLog;
 import io.otedama.snapshot.FollowedCredentials;
-import io.otedama.snapshot.FollowedSnapshots;
 import io.otedama.spi.ShareJournal;
 import io.otedama.storage.replica.Replica;
 import io.otedama.storage.snapshot.FileLedgerStore;
@@ -21,38 +19,29 @@ import io.otedama.watch.ProblemTimes;
 import io.otedama.watch.status.StatusMetrics;
 import java.nio.file.Path;
 import java.util.Optional;
-import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The services of a cluster node while it is a follower. It serves health and metrics, keeps ledger snapshots and its
- * query store current for a fast takeover, warns if its settings could not start a pool, and sends a notification when
- * the cluster has no leader.
+ * The services of a cluster node while it is a follower. It serves health and metrics, keeps its query store current for a
+ * fast takeover, and sends a notification when the cluster has no leader.
  */
 final class FollowerServices implements AutoCloseable {
     private static final Log LOG = Log.of(FollowerServices.class);
     private static final long POLL_INTERVAL_S = 1;
-    private static final long RETRY_INTERVAL_S = 60;
 
-    private final Path data;
-    private final ShareJournal journal;
-    private final Replica replica;
     private final @Nullable FollowerStore store;
     private final GatewayRun http;
     private final @Nullable FollowedCredentials credentials;
 
-    /** A thread of its own, because a snapshot can take minutes. */
     private final ScheduledExecutorService poller = Threads.scheduler("otedama-follower-keys");
 
     private final RepeatLog repeats = new RepeatLog(LOG);
     private final FollowerStatus status;
     private final Optional<StatusMetrics> metrics;
     private final @Nullable FollowerNotifier notifier;
-    private final CountDownLatch closed = new CountDownLatch(1);
     private final FollowerHooks hooks;
-    private boolean startCheckPassed;
 
     /**
      * Creates the services without starting them.
@@ -60,9 +49,6 @@ final class FollowerServices implements AutoCloseable {
      * @param journal this host's journal
      */
     FollowerServices(PoolSettings settings, Path data, ShareJournal journal, Replica replica, FollowerHooks hooks) {
-        this.data = data;
-        this.journal = journal;
-        this.replica = replica;
         this.hooks = hooks;
         // With a database server, all nodes share one store, which only the leader writes.
         store = settings.store() == null && RequiredLibraries.hasSqlite()
@@ -103,7 +89,7 @@ final class FollowerServices implements AutoCloseable {
         http.open(status, output);
         http.announce(output);
         hooks.onServing().run();
-        Threads.of("otedama-follower", this::stayReady).start();
+        var unused = poller.scheduleWithFixedDelay(this::poll, POLL_INTERVAL_S, POLL_INTERVAL_S, TimeUnit.SECONDS);
     }
 
     /** Brings the API credentials up to the end of this host's journal. Thread-safe. */
@@ -118,44 +104,9 @@ final class FollowerServices implements AutoCloseable {
         }
     }
 
-    /**
-     * Keeps this follower ready to take over, until it is closed. The thread is never interrupted, because that would
-     * close the files of a journal that is in use.
-     */
-    private void stayReady() {
-        FollowedSnapshots snapshots =
-                new FollowedSnapshots(journal, FileLedgerStore.open(DataDirectory.SNAPSHOTS.in(data)));
-        long waitSeconds = POLL_INTERVAL_S;
-        while (!awaitClose(waitSeconds)) {
-            waitSeconds = POLL_INTERVAL_S;
-            startStoreWhenReplayed();
-            var unusedHealth = status.health(); // Polling the health records when each issue first appears.
-            // Skip this while there is no leader, because this node may have to take over at once.
-            if (status.isFollowing()) {
-                try {
-                    var unused = snapshots.take();
-                    checkStart();
-                    replica.cannotLead("");
-                } catch (PoolException | IllegalStateException e) {
-                    LOG.warn("This follower is not ready to take over; retrying in a minute: {}", e.getMessage());
-                    replica.cannotLead("not ready to take over: " + e.getMessage());
-                    waitSeconds = RETRY_INTERVAL_S;
-                }
-            }
-        }
-    }
-
-    /** Returns whether this follower was closed within the given time. */
-    private boolean awaitClose(long seconds) {
-        try {
-            return Timeline.current()
-                    .pause(
-                            TimeUnit.SECONDS.toNanos(seconds),
-                            timeoutNs -> closed.await(timeoutNs, TimeUnit.NANOSECONDS));
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            return true;
-        }
+    private void poll() {
+        startStoreWhenReplayed();
+        var unused = status.health(); // Polling the health records when each issue first appears.
     }
 
     private void startStoreWhenReplayed() {
@@ -164,17 +115,8 @@ final class FollowerServices implements AutoCloseable {
         }
     }
 
-    private void checkStart() {
-        if (!startCheckPassed && closed.getCount() > 0) {
-            hooks.startCheck().run();
-            startCheckPassed = true;
-            LOG.info("ready to take over");
-        }
-    }
-
     @Override
     public void close() {
-        closed.countDown();
         poller.shutdown();
         metrics.ifPresent(StatusMetrics::close);
         SafeClose.close(notifier);

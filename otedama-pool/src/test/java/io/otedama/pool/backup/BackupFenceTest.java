@@ -4,6 +4,7 @@ import static io.otedama.pool.backup.JournalWriter.KEY;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.otedama.pool.replica.ClusterKey;
 import io.otedama.spi.JournalCursor;
 import io.otedama.storage.journal.BackedUpMark;
 import java.io.IOException;
@@ -67,6 +68,23 @@ class BackupFenceTest {
             assertThatThrownBy(() -> nextLeader.start(true)).hasMessageContaining("is out of date");
         }
         assertThatThrownBy(() -> leader.appendAndBackUp(1)).hasMessageContaining("has taken over");
+    }
+
+    @Test
+    void aFencedClusterNodeIsToldToJoinInsteadOfStartingASecondCopy() throws IOException {
+        try (JournalWriter standby = replicaWith(7);
+                JournalWriter nextLeader = replicaWith(10)) {
+            ClusterKey.create().store(leader.data, true);
+            ClusterKey.create().store(nextLeader.data, true);
+            raise(standby);
+
+            assertThatThrownBy(() -> nextLeader.start(true))
+                    .hasMessageContaining("replica join")
+                    .hasMessageNotContaining("of its own");
+            assertThatThrownBy(() -> leader.appendAndBackUp(1))
+                    .hasMessageContaining("replica join")
+                    .hasMessageNotContaining("restore");
+        }
     }
 
     @ParameterizedTest

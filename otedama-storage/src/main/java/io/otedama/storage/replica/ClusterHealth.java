@@ -12,9 +12,13 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.apache.ratis.server.DivisionInfo;
 import org.apache.ratis.server.RaftServer.Division;
 import org.apache.ratis.server.raftlog.RaftLog;
@@ -48,9 +52,14 @@ final class ClusterHealth {
      */
     private static final int ELECTION_GRACE_CHECKS = 5;
 
+    /** Payouts can wait for a wallet, which is often on the leader's failed daemon. Miners cannot. */
+    private static final Set<ClusterProblem> TOLERATED_IN_SUCCESSOR =
+            Set.of(ClusterProblem.CANNOT_LEAD, ClusterProblem.OTHER_SETTINGS);
+
     private final String self;
     private volatile Map<String, String> settings = Map.of();
     private volatile @Nullable Occurrence cannotLeadProblem;
+    private volatile @Nullable Supplier<Readiness> readiness;
     private final Map<String, ReceivedReport> reports = new ConcurrentHashMap<>();
     private volatile boolean isBehind;
     private final LagTimer catchUp = new LagTimer();
@@ -90,6 +99,11 @@ final class ClusterHealth {
         this.settings = Map.copyOf(settings);
     }
 
+    /** Implements {@link Replica#reportReadiness}. */
+    void reportReadiness(Supplier<Readiness> source) {
+        readiness = source;
+    }
+
     /** Implements {@link Replica#cannotLead}. */
     void cannotLead(String reason) {
         cannotLeadProblem = reason.isEmpty() ? null : ClusterProblem.CANNOT_LEAD.withDetail(reason);
@@ -104,7 +118,13 @@ final class ClusterHealth {
         Occurrence problem = localProblem == null && isBehind
                 ? ClusterProblem.BEHIND.withDetail(self + " is catching up with the leader")
                 : localProblem;
-        return new ReplicaReport(self, applied, problem == null ? cannotLeadProblem : problem, settings, null);
+        return new ReplicaReport(
+                self,
+                applied,
+                problem == null ? cannotLeadProblem : problem,
+                settings,
+                null,
+                Optional.ofNullable(readiness).map(Supplier::get).orElse(null));
     }
 
     void onFollowerReport(ReplicaReport follower, long applied) {
@@ -248,9 +268,29 @@ final class ClusterHealth {
 
     /** Implements {@link Replica#hasReadyFollower} on the leader. */
     boolean hasReadyFollower(Division group) {
+        return electable(group)
+                .anyMatch(node -> canMine(node)
+                        .orElse(node.problem == null || node.problem.problem() != ClusterProblem.CANNOT_LEAD));
+    }
+
+    /** Returns a follower that has proved that it can mine, if possible one without any problem. */
+    Optional<String> successor(Division group) {
+        return electable(group)
+                .filter(node -> canMine(node).orElse(false))
+                .filter(node -> node.problem == null || TOLERATED_IN_SUCCESSOR.contains(node.problem.problem()))
+                .min(Comparator.comparing(node -> node.problem != null))
+                .map(node -> node.member.name());
+    }
+
+    private Stream<NodeState> electable(Division group) {
         return nodeStates(group, null).stream()
-                .filter(node -> node.role == Role.FOLLOWS && node.member.kind() == ReplicaConfig.Kind.MACHINE)
-                .anyMatch(node -> node.problem == null || node.problem.problem() != ClusterProblem.CANNOT_LEAD);
+                .filter(node -> node.role == Role.FOLLOWS && node.member.kind() == ReplicaConfig.Kind.MACHINE);
+    }
+
+    private Optional<Boolean> canMine(NodeState node) {
+        return Optional.ofNullable(recentReport(node.member.name()))
+                .map(last -> last.report.readiness())
+                .map(Readiness::canMine);
     }
 
     /** Returns the state of all nodes as the leader sees them, sorted by name. */

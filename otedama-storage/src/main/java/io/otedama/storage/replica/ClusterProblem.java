@@ -42,7 +42,7 @@ enum ClusterProblem {
     CANNOT_LEAD(
             Status.DEGRADED,
             HealthCode.CLUSTER_NODE_CANNOT_LEAD,
-            "Run " + Operation.CHECK.command() + " with its settings, and fix what it reports."),
+            "Run " + Operation.CHECK.command() + " with its settings, and fix what it or this issue reports."),
     NO_LEADER(
             Status.DEGRADED,
             HealthCode.CLUSTER_NO_LEADER,

@@ -16,6 +16,7 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.LongConsumer;
 import java.util.stream.Collectors;
@@ -80,6 +81,20 @@ public final class Membership {
             return members;
         } catch (IOException e) {
             throw new PoolException("the cluster cannot be queried: " + e.getMessage(), e);
+        }
+    }
+
+    /** Asks a node for the result of its latest checks. */
+    @Internal
+    public Readiness readinessOf(Member node) {
+        try (ReplicaClient client = new ReplicaClient(config, List.of(RaftPeers.toPeer(node)), null)) {
+            // Without a name, it replaces no node's report.
+            ReplicaReport anonymous = new ReplicaReport("", 0, null, Map.of(), null, null);
+            return Objects.requireNonNullElse(
+                    client.exchangeReports(node.name(), anonymous).readiness(), Readiness.UNKNOWN);
+        } catch (IOException e) {
+            LOG.debug("Cluster node {} does not report its readiness", node.name(), e);
+            return Readiness.UNKNOWN;
         }
     }
 

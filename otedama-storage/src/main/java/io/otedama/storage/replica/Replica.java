@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.LongConsumer;
@@ -192,7 +193,32 @@ public final class Replica implements AutoCloseable {
         server.clusterHealth().cannotLead(reason);
     }
 
-    /** Returns whether this node is the leader, and a follower that could be elected has not reported {@link #cannotLead}. */
+    /** Registers the result of this node's checks, which the leader receives every second. The source must not block. */
+    @Internal
+    public void reportReadiness(Supplier<Readiness> source) {
+        server.clusterHealth().reportReadiness(source);
+    }
+
+    /** Returns a voting follower that is up to date and has proved that it can mine; empty unless this node is the leader. */
+    @Internal
+    public Optional<String> successor() {
+        return server.successor();
+    }
+
+    /**
+     * Transfers the leadership, which ends this node's {@link ReplicatedJournal}.
+     *
+     * @throws IOException if that node has not become the leader within a few seconds
+     */
+    @Internal
+    public void handOver(String successor) throws IOException {
+        server.handOver(successor);
+    }
+
+    /**
+     * Returns whether this node is the leader, and a follower that could be elected can mine. One that reports no readiness counts
+     * unless it has reported {@link #cannotLead}.
+     */
     public boolean hasReadyFollower() {
         return server.hasReadyFollower();
     }

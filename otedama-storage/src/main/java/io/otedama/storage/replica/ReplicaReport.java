@@ -18,13 +18,15 @@ import org.jspecify.annotations.Nullable;
  * @param problem the node's problem, null if it has none
  * @param settings the settings that must match on all nodes; empty on a witness
  * @param backedUpMark see {@link io.otedama.storage.journal.BackedUpMark#export}; null from a witness or an earlier version
+ * @param readiness null from a node that runs no such checks: a witness, or an earlier version
  */
 record ReplicaReport(
         String name,
         long applied,
         ClusterProblem.@Nullable Occurrence problem,
         Map<String, String> settings,
-        @Nullable String backedUpMark) {
+        @Nullable String backedUpMark,
+        @Nullable Readiness readiness) {
     private static final String SETTING_PREFIX = "setting.";
     private static final String UNSET = "not set";
 
@@ -44,11 +46,16 @@ record ReplicaReport(
                         .findFirst()
                         .orElse(null),
                 settings,
-                properties.getProperty("backedUp"));
+                properties.getProperty("backedUp"),
+                properties.containsKey("canMine")
+                        ? new Readiness(
+                                Boolean.parseBoolean(properties.getProperty("canMine")),
+                                properties.getProperty("failure", ""))
+                        : null);
     }
 
     ReplicaReport withBackedUpMark(String mark) {
-        return new ReplicaReport(name, applied, problem, settings, mark);
+        return new ReplicaReport(name, applied, problem, settings, mark, readiness);
     }
 
     String toText() throws IOException {
@@ -61,6 +68,10 @@ record ReplicaReport(
         }
         if (backedUpMark != null) {
             properties.setProperty("backedUp", backedUpMark);
+        }
+        if (readiness != null) {
+            properties.setProperty("canMine", Boolean.toString(readiness.canMine()));
+            properties.setProperty("failure", readiness.failure());
         }
         settings.forEach((key, value) -> properties.setProperty(SETTING_PREFIX + key, value));
         StringWriter text = new StringWriter();

@@ -16,6 +16,7 @@ import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
@@ -365,13 +366,30 @@ final class ReplicaServer implements AutoCloseable {
         }
         RaftPeer next = fullNodes.get(nextTransferIndex++ % fullNodes.size());
         LOG.warn("The journal of {} is not writable; transferring leadership to {}", config.self(), next.getId());
-        var unused = instance.server()
+        var unused = transferTo(next.getId());
+    }
+
+    /** Implements {@link Replica#successor}. */
+    Optional<String> successor() {
+        return role() == Role.LEADS ? health.successor(division()) : Optional.empty();
+    }
+
+    /** Implements {@link Replica#handOver}. */
+    void handOver(String successor) throws IOException {
+        RaftClientReply reply = transferTo(RaftPeerId.valueOf(successor));
+        if (!reply.isSuccess()) {
+            throw new IOException(String.valueOf(reply.getException()));
+        }
+    }
+
+    private RaftClientReply transferTo(RaftPeerId next) throws IOException {
+        return instance.server()
                 .transferLeadership(new TransferLeadershipRequest(
                         clientId,
                         instance.server().getId(),
                         group,
                         callIds.incrementAndGet(),
-                        next.getId(),
+                        next,
                         TRANSFER_TIMEOUT_MS));
     }
 

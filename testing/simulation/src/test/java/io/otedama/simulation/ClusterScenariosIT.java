@@ -11,6 +11,24 @@ class ClusterScenariosIT extends FixedScenarios {
     /** Raft's elections take real time. */
     @Test
     @Tag(Tags.LONG)
+    void onlyALastingFailureOfADaemonIsReportedOrMovesTheLeadership() {
+        Result result = simulate(
+                4,
+                "cluster=true,witness=true,scheme=pplns,direct=false,miners=2,continuousBackup=true",
+                "10:leader-daemon-restart,15:follower-daemon-restart,20:all-daemons-restart,30:follower-daemon-failure,50:leader-daemon-failure");
+
+        assertThat(result.notes())
+                .filteredOn(note -> note.contains("the leader has stayed"))
+                .hasSize(3);
+        assertThat(result.notes()).anyMatch(note -> note.contains("b is not ready to take over"));
+        assertThat(result.notes())
+                .filteredOn(note -> note.endsWith("is the leader"))
+                .hasSize(2);
+    }
+
+    /** Raft's elections take real time. */
+    @Test
+    @Tag(Tags.LONG)
     void manualPaymentsSurviveClusterFailover() {
         Result result =
                 simulate(4, "cluster=true,witness=true,scheme=pplns,direct=false,payer=operator,miners=2", "60:kill");

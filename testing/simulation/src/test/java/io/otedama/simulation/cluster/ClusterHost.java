@@ -91,7 +91,7 @@ public final class ClusterHost implements Host {
     }
 
     /** Runs a procedure that expects no node to die unless it says so. */
-    private void change(Runnable procedure) {
+    void change(Runnable procedure) {
         setChanging(true);
         try {
             procedure.run();
@@ -300,6 +300,27 @@ public final class ClusterHost implements Host {
         world.note("the old region returns, and is fenced");
         oldNodes.forEach(Node::stop);
         oldNodes.forEach(Node::replaceDisk);
+    }
+
+    List<PoolNode> poolNodes() {
+        return poolNodes;
+    }
+
+    PoolNode leader() {
+        return leader;
+    }
+
+    /** Runs an action that must make the leader hand over, and sends the miners to its successor. */
+    void awaitHandover(Runnable action) {
+        change(() -> {
+            world.fleet().disconnect();
+            action.run();
+            if (isUp()) {
+                throw new AssertionError("node " + leader.name() + " is still the leader: " + issuesOfAllNodes());
+            }
+            isServing = false;
+        });
+        world.supervise();
     }
 
     private void beginOutage(Node node, SplittableRandom random) {

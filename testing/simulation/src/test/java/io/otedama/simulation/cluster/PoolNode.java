@@ -5,6 +5,7 @@ import io.otedama.pool.PoolLife;
 import io.otedama.pool.embed.Otedama;
 import io.otedama.pool.run.PoolRun;
 import io.otedama.simulation.world.Commands;
+import io.otedama.simulation.world.RegtestCoin;
 import io.otedama.simulation.world.World;
 import io.otedama.storage.replica.ReplicatedJournal;
 import java.lang.reflect.Field;
@@ -17,11 +18,20 @@ import java.util.stream.Stream;
 /** A node that keeps the journal, and runs the pool while it is the leader. */
 final class PoolNode extends Node {
     private final Path file;
+    private final String daemonUrl;
+    private volatile boolean isDaemonUp = true;
     private volatile Otedama process;
 
     PoolNode(World world, String name) {
         super(world, name);
         this.file = world.directory().resolve(name + ".yaml");
+        this.daemonUrl = world.coin() instanceof RegtestCoin coin
+                ? coin.openOwnNode(name, () -> isDaemonUp)
+                : world.coin().url();
+    }
+
+    void setDaemonUp(boolean isUp) {
+        isDaemonUp = isUp;
     }
 
     @Override
@@ -31,7 +41,8 @@ final class PoolNode extends Node {
     }
 
     private Map<String, Object> localSettings(List<String> poolNodes) {
-        return Map.of("data", data().toString(), "replica", Map.of("name", name(), "members", poolNodes));
+        return Map.of(
+                "nodes", daemonUrl, "data", data().toString(), "replica", Map.of("name", name(), "members", poolNodes));
     }
 
     @Override

@@ -2,8 +2,12 @@ package io.otedama.simulation.feature;
 
 import io.otedama.health.HealthCode;
 import io.otedama.simulation.cluster.ClusterHost;
+import io.otedama.simulation.cluster.DaemonEvents;
 import io.otedama.simulation.world.Feature;
+import io.otedama.simulation.world.Issue;
+import io.otedama.simulation.world.RegtestCoin;
 import io.otedama.simulation.world.World;
+import java.util.Map;
 
 /** A high-availability cluster instead of one server, and the failures of its followers or its majority. */
 public final class Cluster implements Feature {
@@ -17,12 +21,24 @@ public final class Cluster implements Feature {
         world.addFault("follower-down", fault -> cluster.crashFollower(fault, false));
         world.addFault("follower-loses-disk", fault -> cluster.crashFollower(fault, true));
         world.addFault("lost-region", fault -> loseRegion(world, cluster));
+        if (world.coin() instanceof RegtestCoin) {
+            new DaemonEvents(world, cluster).install();
+        }
+        world.excuses()
+                .allowIf("CLUSTER_NODE_CANNOT_LEAD", issue -> issue.detail().contains("wallet") && isWalletDown(world));
         world.on(World.Hook.BEFORE_TIMERS, () -> excuseIssues(world, cluster));
 
         boolean removesLostNodes = world.choices().chance("removesLostNodes", 50);
         world.operator().on(HealthCode.CLUSTER_NODE_DOWN, issue -> cluster.startRepairedNode(removesLostNodes));
         world.operator().on(HealthCode.CLUSTER_NODE_BEHIND, issue -> cluster.awaitCatchUp());
         world.operator().waitsOn(HealthCode.CLUSTER_NODE_CANNOT_LEAD);
+    }
+
+    /** Followers use the leader's wallets, and so report the same outage of a signer. */
+    private static boolean isWalletDown(World world) {
+        return world.coins().stream()
+                .map(coin -> new Issue("payments " + world.poolCoin(coin).ticker(), "WALLET_UNREACHABLE", Map.of(), ""))
+                .anyMatch(world.excuses()::covers);
     }
 
     /** Excuses nothing, and the oracle forgets no share. */
@@ -51,7 +67,6 @@ public final class Cluster implements Feature {
             world.excuses().allowAlways("CLUSTER_NODE_BEHIND");
         }
         if (!world.coins().stream().allMatch(world::isReachable)) {
-            // A follower that has just started checks its daemons
             world.excuses().allow("CLUSTER_NODE_CANNOT_LEAD", 1);
         }
     }

@@ -90,6 +90,11 @@ final class Daemon implements AutoCloseable {
         return url(listen(() -> isReachable), "standby");
     }
 
+    /** Returns the URL of a node that can also fail alone. */
+    String openOwnNode(String user, BooleanSupplier isUp) {
+        return url(listen(() -> isReachable && isUp.getAsBoolean()), user);
+    }
+
     /** Returns the URL of a node with the same chain and wallet, which {@link #setReachable} does not affect. */
     String openSignersNode(BooleanSupplier isUp) {
         return url(listen(isUp), "signer");

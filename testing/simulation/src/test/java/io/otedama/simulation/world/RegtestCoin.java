@@ -185,6 +185,11 @@ public final class RegtestCoin implements Coin {
         return daemon.openStandby();
     }
 
+    /** Returns the URL of one host's node, which can also fail alone. */
+    public String openOwnNode(String host, BooleanSupplier isUp) {
+        return daemon.openOwnNode(host, isUp);
+    }
+
     /** Starts a node for a signer's host, and returns its URL. */
     public String openSignersNode(BooleanSupplier isUp) {
         return daemon.openSignersNode(isUp);

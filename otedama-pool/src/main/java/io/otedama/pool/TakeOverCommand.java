@@ -1,4 +1,4 @@
-package io.otedama.pool.replica;
+package io.otedama.pool;
 
 import static io.otedama.operation.Operation.REPLICA_FOUND;
 
@@ -6,8 +6,12 @@ import io.otedama.error.ConfigurationException;
 import io.otedama.error.PoolException;
 import io.otedama.internal.Threads;
 import io.otedama.operation.Operation;
+import io.otedama.pool.check.ClusterNodeCheck;
 import io.otedama.pool.console.ExitCode;
 import io.otedama.pool.console.PoolCommand;
+import io.otedama.pool.replica.ClusterKey;
+import io.otedama.pool.replica.ReplicaEngine;
+import io.otedama.pool.replica.Takeover;
 import io.otedama.pool.request.TakeoverInbox;
 import io.otedama.pool.settings.DataDirectory;
 import io.otedama.pool.settings.PoolLocation;
@@ -43,6 +47,12 @@ final class TakeOverCommand extends PoolCommand {
                             + " The ledger becomes an old copy.")
     private boolean isUnfenced;
 
+    @Option(
+            names = "--force",
+            description =
+                    "Take over although this node's daemon or wallet fails its check. Mining or payouts wait for it.")
+    private boolean isForced;
+
     @Override
     public Integer call() {
         Path data = location.dataToChange();
@@ -50,7 +60,7 @@ final class TakeOverCommand extends PoolCommand {
         var unused = ClusterKey.ofActiveNode(data);
         boolean isRunning = FileJournal.isInUse(journal);
         output().printMessage("Checking that the cluster is down");
-        Takeover.Report report = isRunning ? askNode(data) : Takeover.ofStoppedNode(settingsOf(data), !isUnfenced);
+        Takeover.Report report = isRunning ? askNode(data) : takeOverStopped(settingsOf(data));
         output().printResult(report.line());
         output().printMessage(report.describe());
         output().printMessage(isRunning ? awaitPool(data, journal) : "Start this node now");
@@ -59,8 +69,15 @@ final class TakeOverCommand extends PoolCommand {
         return ExitCode.OK;
     }
 
+    private Takeover.Report takeOverStopped(PoolSettings settings) {
+        return Takeover.ofStoppedNode(
+                settings,
+                !isUnfenced,
+                isForced ? () -> {} : new ClusterNodeCheck(settings, key -> key)::requireServices);
+    }
+
     private Takeover.Report askNode(Path data) {
-        return TakeoverInbox.send(data, !isUnfenced, Takeover.Report.class)
+        return TakeoverInbox.send(data, !isUnfenced, isForced, Takeover.Report.class)
                 .orElseThrow(() -> new PoolException("the process that uses " + data
                         + " did not take the request, and nothing was changed. Stop it, and repeat the command"));
     }

@@ -1,4 +1,4 @@
-package io.otedama.pool.replica;
+package io.otedama.pool;
 
 import io.otedama.error.ConfigurationException;
 import io.otedama.error.PoolException;
@@ -12,6 +12,8 @@ import io.otedama.pool.console.TextTable;
 import io.otedama.pool.console.ThreadBreak;
 import io.otedama.pool.input.EnvironmentText;
 import io.otedama.pool.input.Problems;
+import io.otedama.pool.replica.ClusterKey;
+import io.otedama.pool.replica.ReplicaEngine;
 import io.otedama.pool.settings.ConfigOption;
 import io.otedama.pool.settings.DataDirectory;
 import io.otedama.pool.settings.PoolLocation;
@@ -21,6 +23,7 @@ import io.otedama.pool.settings.ReplicaSettings;
 import io.otedama.storage.replica.MemberRemovedException;
 import io.otedama.storage.replica.Membership;
 import io.otedama.storage.replica.Membership.MemberState;
+import io.otedama.storage.replica.Membership.Role;
 import io.otedama.storage.replica.Replica;
 import io.otedama.storage.replica.ReplicaConfig;
 import io.otedama.storage.replica.ReplicaConfig.Kind;
@@ -83,13 +86,21 @@ public final class ReplicaCommands extends CommandGroup {
         protected int run(Membership membership) {
             TextTable table = new TextTable("member", "address", "state", ">entries");
             for (MemberState node : membership.members()) {
-                String state = lowerCase(node.role());
+                boolean isFollower = node.role() == Role.FOLLOWS || node.role() == Role.WAITS;
+                String failure = isFollower && node.member().kind() != Kind.WITNESS
+                        ? membership.readinessOf(node.member()).failure()
+                        : "";
+                String state = lowerCase(node.role())
+                        + (node.member().kind() == Kind.MACHINE
+                                ? ""
+                                : " (" + lowerCase(node.member().kind()) + ")");
+                if (!failure.isEmpty()) {
+                    output().printMessage(node.member().name() + " is not ready to take over: " + failure);
+                }
                 table.row(
                         node.member().name(),
                         node.member().host() + ":" + node.member().port(),
-                        node.member().kind() == Kind.MACHINE
-                                ? state
-                                : state + " (" + lowerCase(node.member().kind()) + ")",
+                        failure.isEmpty() ? state : state + " (not ready)",
                         node.applied() < 0 ? "" : String.valueOf(node.applied()));
             }
             output().table(table);
@@ -294,10 +305,7 @@ public final class ReplicaCommands extends CommandGroup {
                 try {
                     ReplicaConfig replicaConfig =
                             key.config(replicaSettings.name(), replicaSettings.roster(), tempDirectory, tempDirectory);
-                    List.of(
-                                    replicaConfig.tls().key(),
-                                    replicaConfig.tls().certificates(),
-                                    ClusterAuthority.certificate(tempDirectory))
+                    List.of(replicaConfig.tls().key(), replicaConfig.tls().certificates(), replicaConfig.authority())
                             // Do not leave the private key behind if a signal ends the process.
                             .forEach(file -> file.toFile().deleteOnExit());
                     return run(new Membership(replicaConfig));

@@ -1,0 +1,63 @@
+package io.otedama.pool.check;
+
+import io.otedama.chain.Network;
+import io.otedama.internal.SafeClose;
+import io.otedama.pool.input.Problems;
+import io.otedama.pool.run.LeaderChecks;
+import io.otedama.pool.settings.MergedSettings;
+import io.otedama.pool.settings.PoolSettings;
+import io.otedama.pool.settings.WalletSettings;
+import io.otedama.spi.Wallet;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The checks of a cluster node that may have to lead.
+ *
+ * @param keyNames maps a settings key to the form in which the user wrote it
+ */
+public record ClusterNodeCheck(PoolSettings settings, UnaryOperator<String> keyNames) implements LeaderChecks {
+    @Override
+    public @Nullable Network requireDaemon() {
+        if (settings.isWithoutNodes()) {
+            return settings.upstreams().chainWithoutNodes();
+        }
+        Problems problems = new Problems(keyNames);
+        Network chain = new StartCheck(settings, problems, new Problems(keyNames)).ofAnyNode(false);
+        problems.throwIfAny();
+        return chain;
+    }
+
+    @Override
+    public void requireWallets(@Nullable Network chain, boolean isThorough) {
+        Problems problems = new Problems(keyNames);
+        if (isThorough) {
+            new StartCheck(settings, problems, new Problems(keyNames)).checkWalletsAndMergedCoins(chain);
+            problems.throwIfAny();
+        }
+        // Those checks pass a wallet that is still loading.
+        askWallet("wallet", settings.wallet(), chain, problems);
+        for (MergedSettings coin : settings.merged()) {
+            askWallet(coin.key() + ".wallet", coin.wallet(), coin.chain(), problems);
+        }
+        problems.throwIfAny();
+    }
+
+    private static void askWallet(
+            String key, @Nullable WalletSettings named, @Nullable Network chain, Problems problems) {
+        if (named == null || chain == null) {
+            return;
+        }
+        Wallet wallet = named.open(null, chain);
+        try {
+            problems.tryStep(key, wallet::spendable, "Start its daemon or signer, and load the wallet");
+        } finally {
+            SafeClose.close(wallet instanceof AutoCloseable closeable ? closeable : null);
+        }
+    }
+
+    @Override
+    public void requireStart() {
+        StartCheck.require(settings, keyNames);
+    }
+}

@@ -1,0 +1,130 @@
+package io.otedama.pool;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.otedama.internal.SafeClose;
+import io.otedama.node.regtest.RegtestChain;
+import io.otedama.node.regtest.RegtestServer;
+import io.otedama.pool.console.ExitCode;
+import io.otedama.pool.testkit.CommandRun;
+import io.otedama.pool.testkit.TestMiner;
+import io.otedama.pow.ProofOfWorks;
+import io.otedama.testkit.FreePort;
+import io.otedama.testkit.Tags;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Collections;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Two cluster nodes, each with its own daemon. The short {@code startTimeout} shortens every wait. */
+@Tag(Tags.PROCESS)
+@Timeout(600)
+class StandbyReadinessIT {
+    private final RegtestChain chain = RegtestChain.builder().build();
+    private RegtestServer leadersDaemon = RegtestServer.start(chain);
+    private RegtestServer daemon = RegtestServer.start(chain);
+    private final RegtestServer wallet = RegtestServer.start(chain);
+
+    @TempDir
+    Path directory;
+
+    private BackupHost leader;
+    private BackupHost follower;
+
+    private void startCluster(boolean votes) throws Exception {
+        String settings = """
+                address: %s
+                payout: pplns
+                difficulty: 0.000001
+                startTimeout: 8
+                wallet: %s
+                %snodes: %%s
+                replica: {members: [a@127.0.0.1:%d, b@127.0.0.1:%d], name: %%s}
+                """.formatted(
+                        wallet.newWalletAddress(),
+                        wallet.url(),
+                        BackupHost.backupTo(directory.resolve("target")),
+                        FreePort.find(),
+                        FreePort.find());
+        leader = new BackupHost(directory.resolve("a"), settings.formatted(leadersDaemon.url(), "a"));
+        follower = new BackupHost(directory.resolve("b"), settings.formatted(daemon.url(), "b, votes: " + votes));
+        String key = leader.run("replica", "found");
+        leader.startThread();
+        leader.awaitBackup();
+        follower.run("replica", "join", key);
+        follower.launchThread().awaitErr("ready to take over");
+    }
+
+    @AfterEach
+    void stopCluster() {
+        Stream.of(follower, leader, leadersDaemon, daemon, wallet).forEach(SafeClose::close);
+    }
+
+    private RegtestServer startAgain(RegtestServer stopped) {
+        return RegtestServer.start(chain, stopped.user(), stopped.password(), stopped.port());
+    }
+
+    private void awaitNotReady(String... reasons) {
+        await().pollInterval(BackupHost.POLL.multipliedBy(4)).untilAsserted(() -> {
+            CommandRun status = leader.attempt("replica", "status");
+            assertThat(status.out()).anyMatch(line -> line.contains("(not ready)"));
+            assertThat(status.err()).contains(reasons);
+        });
+    }
+
+    @Test
+    void aStandbyKeepsCheckingAndFencesNobodyUnlessItCouldLead() throws Exception {
+        startCluster(false);
+        Files.move(directory.resolve("target"), directory.resolve("unmounted"));
+        wallet.close();
+        awaitNotReady("backup.to", "wallet");
+        Files.move(directory.resolve("unmounted"), directory.resolve("target"));
+        leader.awaitHealth("CLUSTER_NODE_CANNOT_LEAD", "b is not ready to take over");
+        daemon.close();
+        awaitNotReady("nodes[0]");
+
+        leader.stop();
+        int claims = directory.resolve("target/claims").toFile().list().length;
+        assertTakeoverIsRejected("nodes[0]");
+        daemon = startAgain(daemon);
+        assertTakeoverIsRejected("wallet");
+        assertThat(directory.resolve("target/claims").toFile().list()).hasSize(claims);
+        assertThat(follower.run("replica", "take-over", "--force")).endsWith("fenced=true");
+    }
+
+    private void assertTakeoverIsRejected(String reason) {
+        CommandRun run = follower.attempt("replica", "take-over");
+        assertThat(run.exitCode()).as("%s", run).isEqualTo(ExitCode.FAILURE);
+        assertThat(run.err()).contains("nothing was changed", reason);
+    }
+
+    @Test
+    void aLeaderWithoutADaemonHandsOverAndStillSubmitsItsBlock() throws Exception {
+        startCluster(true);
+        int height = chain.height();
+        daemon.close();
+        leadersDaemon.close();
+        wallet.close();
+        String miner = "bcrt1qw508d6qejxtdg4y5r3zarvary0c5xw7kygt080";
+        try (TestMiner rig = new TestMiner(leader.stratumPort(), ProofOfWorks.of(chain.network()), miner, "x")) {
+            rig.start();
+            await().until(() -> rig.accepted() > 0);
+        }
+        daemon = startAgain(daemon);
+
+        await().until(() -> follower.pool().out().contains("replica: b leads"));
+        follower.pool().awaitPort();
+        await().until(() -> Collections.frequency(leader.pool().out(), "replica: a follows") > 1);
+        assertThat(chain.height()).isEqualTo(height);
+
+        leadersDaemon = startAgain(leadersDaemon);
+        await().pollInterval(BackupHost.POLL).until(() -> follower.balance(miner, "immature") > 0);
+        assertThat(chain.height()).isEqualTo(height + 1);
+    }
+}

@@ -1,0 +1,126 @@
+package io.otedama.simulation.cluster;
+
+import io.otedama.health.HealthCode;
+import io.otedama.simulation.world.World;
+import java.time.Duration;
+import java.util.List;
+import java.util.SplittableRandom;
+import java.util.function.Consumer;
+
+/** Restarts and failures of the cluster nodes' own daemons. A failure lasts until the operator acts or another fault happens. */
+public final class DaemonEvents {
+    private static final String CANNOT_LEAD = HealthCode.CLUSTER_NODE_CANNOT_LEAD.name();
+    private static final int RESTART_SECONDS = 40;
+
+    /** Longer than a leader waits before it hands over. */
+    private static final int SLOW_RESTART_SECONDS = 80;
+
+    private static final int RECOVERY_SECONDS = 20;
+    private static final int LONGEST_HANDOVER_SECONDS = 300;
+    private static final int LONGEST_SILENCE_STEPS = 3;
+
+    private final World world;
+    private final ClusterHost cluster;
+    private volatile PoolNode failed;
+    private int failedStep;
+
+    public DaemonEvents(World world, ClusterHost cluster) {
+        this.world = world;
+        this.cluster = cluster;
+    }
+
+    public void install() {
+        offer("leader-daemon-restart", random -> restart(List.of(cluster.leader()), RESTART_SECONDS));
+        offer("follower-daemon-restart", random -> restart(List.of(anyFollower(random)), SLOW_RESTART_SECONDS));
+        offer("all-daemons-restart", random -> restart(cluster.poolNodes(), SLOW_RESTART_SECONDS));
+        offer("follower-daemon-failure", random -> fail(anyFollower(random)));
+        offer(
+                "leader-daemon-failure",
+                random -> cluster.awaitHandover(() -> {
+                    fail(cluster.leader());
+                    passSeconds(LONGEST_HANDOVER_SECONDS, () -> {});
+                }));
+        world.excuses().allowIf(CANNOT_LEAD, issue -> {
+            PoolNode node = failed;
+            return node != null && issue.detail().startsWith(node.name() + " ");
+        });
+        world.on(World.Hook.BEFORE_INTERVENTION, this::repair);
+        world.onIsolation(isIsolated -> {
+            if (isIsolated) {
+                repair();
+            }
+        });
+        world.on(World.Hook.STEP_ENDED, () -> {
+            if (failed != null && world.step() - failedStep > LONGEST_SILENCE_STEPS && !isReported()) {
+                throw new AssertionError("health does not report a follower whose daemon is down");
+            }
+        });
+    }
+
+    private void offer(String name, Consumer<SplittableRandom> event) {
+        world.addFault(name, random -> {
+            if (!cluster.hasOutage()
+                    && world.coins().stream().allMatch(world::isReachable)
+                    && world.fleet().hasWorkingSource()) {
+                cluster.change(() ->
+                        passSeconds(RECOVERY_SECONDS, () -> {})); // The followers may not have seen the last repair.
+                event.accept(random);
+            } else {
+                world.note("skipped because the cluster has another fault");
+            }
+        });
+    }
+
+    private PoolNode anyFollower(SplittableRandom random) {
+        List<PoolNode> followers = cluster.poolNodes().stream()
+                .filter(node -> node != cluster.leader())
+                .toList();
+        return followers.get(random.nextInt(followers.size()));
+    }
+
+    private void restart(List<PoolNode> nodes, int seconds) {
+        Runnable requireCalm = () -> {
+            if (!cluster.isUp() || isReported()) {
+                throw new AssertionError(
+                        "a daemon's restart has moved the leadership, or was reported as a follower's failure");
+            }
+        };
+        cluster.change(() -> {
+            nodes.forEach(node -> node.setDaemonUp(false));
+            passSeconds(seconds, requireCalm);
+            nodes.forEach(node -> node.setDaemonUp(true));
+            passSeconds(RECOVERY_SECONDS, requireCalm);
+        });
+        world.note("the leader has stayed through a daemon's restart");
+    }
+
+    private void passSeconds(int seconds, Runnable invariant) {
+        for (int i = 0; i < seconds && cluster.isUp(); i++) {
+            world.time().skip(Duration.ofSeconds(1));
+            world.runTimers();
+            invariant.run();
+        }
+    }
+
+    private boolean isReported() {
+        return cluster.health().components().stream()
+                .flatMap(component -> component.parts().stream())
+                .anyMatch(
+                        node -> node.code().equals(CANNOT_LEAD) && node.detail().contains("nodes"));
+    }
+
+    private void fail(PoolNode node) {
+        node.setDaemonUp(false);
+        failed = node;
+        failedStep = world.step();
+    }
+
+    private void repair() {
+        PoolNode node = failed;
+        if (node != null) {
+            world.note("the operator starts the daemon of node " + node.name());
+            node.setDaemonUp(true);
+            failed = null;
+        }
+    }
+}
