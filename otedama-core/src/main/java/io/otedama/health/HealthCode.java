@@ -290,7 +290,12 @@ public enum HealthCode {
             "an account is not paid, because one of its payout addresses belongs to the pool's own wallet",
             Operation.ACCOUNT_SET),
     REWARD_UNDIVIDED(WALLET, PAYMENTS, "a reward cannot be divided at the signer, so it is not protected yet"),
-    SIGNER_REFUSES(WALLET, PAYMENTS, "the signer refuses some payments", Operation.SIGNER_ALLOW),
+    SIGNER_ADDRESS_CHANGED(
+            WALLET,
+            PAYMENTS,
+            "an account's allowance at the signer has not followed its change of address",
+            Operation.SIGNER_MOVE),
+    SIGNER_REFUSES(WALLET, PAYMENTS, "the signer refuses some payments", Operation.SIGNER_ALLOW, Operation.SIGNER_MOVE),
     WALLET_BEHIND(WALLET, PAYMENTS, "the wallet has not caught up with the chain tip"),
     WALLET_BUSY(WALLET, PAYMENTS, "payouts are waiting for the wallet"),
     WALLET_CANNOT_SIGN(WALLET, PAYMENTS, "the wallet cannot sign payments"),

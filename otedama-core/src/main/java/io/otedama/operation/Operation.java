@@ -120,6 +120,7 @@ public enum Operation {
     SERVICE_IMPORT("service import"),
     SIGNER_ALLOW("signer allow ADDRESS=BASE_UNITS --reference REFERENCE"),
     SIGNER_INIT("signer init"),
+    SIGNER_MOVE("signer move ADDRESS=BASE_UNITS --to ADDRESS=BASE_UNITS --reference REFERENCE"),
     SIGNER_RUN("signer run"),
     SIGNER_STATUS("signer status"),
     STORE_REBUILD("store rebuild");

@@ -6,6 +6,7 @@ import io.otedama.account.RegisteredAccount;
 import io.otedama.accounting.Accounting;
 import io.otedama.accounting.SplitTotals;
 import io.otedama.chain.Address;
+import io.otedama.chain.Hex;
 import io.otedama.chain.Network;
 import io.otedama.payment.context.PaymentLedger;
 import java.nio.ByteBuffer;
@@ -60,10 +61,21 @@ final class PayoutAddresses {
         if (account == null || account.isAddress()) {
             return Map.of(credit.name, credit.amount);
         }
-        // A thief's change must not earn an allowance while the owner can still undo it.
-        List<Payout.Part> payTo = account.pendingChange(ticker, nowMillis)
+        List<Payout.Part> payTo = inEffect(account, ticker, nowMillis);
+        return payTo.isEmpty() ? Map.of() : new Split(payTo).divide(credit.amount, SplitTotals.NONE);
+    }
+
+    /** A thief's change must not earn an allowance while the owner can still undo it. */
+    static List<Payout.Part> inEffect(RegisteredAccount account, String ticker, long nowMillis) {
+        return account.pendingChange(ticker, nowMillis)
                 .map(AddressChange::previous)
                 .orElseGet(() -> account.settings().payout(ticker).payTo());
-        return payTo.isEmpty() ? Map.of() : new Split(payTo).divide(credit.amount, SplitTotals.NONE);
+    }
+
+    /** Returns an address as the signer knows it: by its script in hexadecimal, which has one spelling. */
+    static String script(String address, Network network) {
+        return Address.tryParse(address, network)
+                .map(parsed -> Hex.encode(parsed.script()))
+                .orElse(address);
     }
 }

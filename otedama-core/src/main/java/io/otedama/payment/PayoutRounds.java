@@ -105,7 +105,7 @@ final class PayoutRounds {
         this.ownAddresses = new OwnAddresses(context.wallet());
         this.maker = new PaymentMaker(context, policy, broadcastCheck, operatorHold);
         SendsNotInJournal sends = broadcastCheck.comparison().sends();
-        this.refusals = new SignerRefusals(ledger);
+        this.refusals = new SignerRefusals(context);
         this.divider =
                 context.wallet().signer().map(signer -> new RewardDivider(context, signer, sends, refusals::retryNow));
         this.receipts = new UpstreamReceipts(context, sends, divider.isPresent());
@@ -128,6 +128,7 @@ final class PayoutRounds {
             logHold();
             recordReceipts();
             divider.ifPresent(RewardDivider::divideAll);
+            refusals.checkAllowances();
             broadcastCheck.reservedUtxos().unlockLeftovers();
             Optional<Occurrence> conflict = settlement.settle();
             paymentProblems = settlement.problems().stream().reduce(Occurrence::and);
@@ -493,7 +494,7 @@ final class PayoutRounds {
     private ComponentHealth withSignerProblems(ComponentHealth health) {
         Optional<Occurrence> undivided = divider.flatMap(RewardDivider::lastingFailure);
         Optional<Occurrence> refusal =
-                refusals.problem().filter(found -> !health.detail().contains(found.detail()));
+                refusals.issue().filter(found -> !health.detail().contains(found.detail()));
         return Stream.concat(undivided.stream(), refusal.stream())
                 .reduce(Occurrence::and)
                 .map(problem -> health.status() == ComponentHealth.Status.UP

@@ -15,6 +15,11 @@ import java.util.Map;
  * @param isBudgetSpent see {@link SignerRefusedException#isBudgetSpent}
  */
 record Refusal(int account, String address, long excess, boolean isBudgetSpent) {
+    /** Returns this refusal without an amount for {@code signer allow}. */
+    Refusal withoutExcess() {
+        return new Refusal(account, address, 0, isBudgetSpent);
+    }
+
     /** Returns a refusal for each of these payees that the signer has named. */
     static List<Refusal> of(List<Payee> payees, SignerRefusedException e) {
         Map<String, Long> excess = new HashMap<>(e.excess());

@@ -9,10 +9,12 @@ import io.otedama.internal.Log;
 import io.otedama.internal.Sha256;
 import io.otedama.ledger.Bucket;
 import io.otedama.ledger.Ledger;
+import io.otedama.ledger.PaymentBook.Payment;
 import io.otedama.operation.PrintedCommand;
 import io.otedama.payment.context.PaymentLedger;
 import io.otedama.security.WorkerNames;
 import io.otedama.spi.PaymentIntentRecord;
+import io.otedama.spi.WalletSigner;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -42,6 +44,11 @@ record RefusalAdvice(String detail, List<String> furtherCommands) {
 
     /** Blocks on the ledger. */
     static RefusalAdvice of(Collection<Refusal> refusals, PaymentLedger ledger) {
+        return of(refusals, List.of(), ledger);
+    }
+
+    /** @param changes describes changes to the refused addresses. After a thief's change, the amount is really owed too */
+    static RefusalAdvice of(Collection<Refusal> refusals, List<String> changes, PaymentLedger ledger) {
         List<Refusal> exceeding = refusals.stream()
                 .filter(refusal -> refusal.excess() > 0)
                 .sorted(Comparator.comparingLong(Refusal::excess).reversed().thenComparing(Refusal::address))
@@ -50,7 +57,13 @@ record RefusalAdvice(String detail, List<String> furtherCommands) {
                 + " account(s)";
         if (refusals.stream().anyMatch(Refusal::isBudgetSpent)) {
             detail += ". Its budget does not cover the transaction fee: see " + SIGNER_STATUS.command()
-                    + " on its host, and wait for the budget to refill or raise dailyLimit";
+                    + " on its host. " + describeWait(ledger.open()) + ", or raise dailyLimit and restart the signer";
+        }
+        if (refusals.stream().anyMatch(refusal -> refusal.excess() == 0 && !refusal.isBudgetSpent())) {
+            detail += ". A changed payout address is paid once its allowance has been moved";
+        }
+        if (!changes.isEmpty()) {
+            detail += ". Confirm with the customer that " + String.join(", and that ", changes);
         }
         int shown = Math.min(exceeding.size(), ADDRESSES_IN_DETAIL);
         if (shown > 0) {
@@ -70,6 +83,19 @@ record RefusalAdvice(String detail, List<String> furtherCommands) {
                     + " command(s) marked SIGNER_REFUSES in the pool's log";
         }
         return new RefusalAdvice(detail, further);
+    }
+
+    /** The budget does not refill beyond the limit, so time alone does not free what a pending payment needs. */
+    private static String describeWait(List<Payment> open) {
+        return open.stream()
+                .filter(payment -> !payment.isByHand())
+                .findFirst()
+                .map(oldest ->
+                        "Each pending payment keeps its part of the budget until it has " + WalletSigner.CONFIRMATIONS
+                                + " confirmations; the oldest is payment " + oldest.id() + " ("
+                                + oldest.newest().txid()
+                                + "). Wait for that, and then for the budget to refill")
+                .orElse("Wait for the budget to refill");
     }
 
     /** The reference is required and comes last, so that a command which was cut off does not run. */

@@ -3,6 +3,7 @@ package io.otedama.payment;
 import io.otedama.payment.PayoutPlan.Payee;
 import io.otedama.payment.context.Obstacle;
 import io.otedama.payment.context.Obstacle.Occurrence;
+import io.otedama.payment.context.PaymentContext;
 import io.otedama.payment.context.PaymentLedger;
 import java.time.Duration;
 import java.util.HashMap;
@@ -12,19 +13,21 @@ import java.util.Optional;
 
 /**
  * The payees that the signer has refused, until they are paid or no longer due. Confined to the payment thread, except for
- * {@link #problem}.
+ * {@link #problem} and {@link #issue}.
  */
 final class SignerRefusals {
     /** Each attempt journals its locks, so it is not repeated in every round. */
     private static final Duration RETRY_DELAY = Duration.ofMinutes(1);
 
     private final PaymentLedger ledger;
+    private final StrandedAllowances stranded;
     private final Map<Integer, Refusal> byAccount = new HashMap<>();
     private long retryNs;
     private volatile Optional<RefusalAdvice> advice = Optional.empty();
 
-    SignerRefusals(PaymentLedger ledger) {
-        this.ledger = ledger;
+    SignerRefusals(PaymentContext context) {
+        this.ledger = context.ledger();
+        this.stranded = new StrandedAllowances(context);
         this.retryNs = ledger.clock().nanoTime();
     }
 
@@ -33,13 +36,27 @@ final class SignerRefusals {
         retryNs = ledger.clock().nanoTime();
     }
 
+    /** Looks for allowances at replaced addresses. Call it in each round, after the divisions. */
+    void checkAllowances() {
+        Optional<Occurrence> before = stranded.problem();
+        stranded.compareIfDue();
+        if (!before.equals(stranded.problem())) {
+            retryNow();
+        }
+    }
+
     private boolean isRetryDue() {
         return ledger.clock().nanoTime() - retryNs >= 0;
     }
 
     /** Returns the payees of a plan that are to be tried in this round. */
     List<Payee> toTry(PayoutPlan plan) {
-        return (isRetryDue() ? plan : plan.restrictedTo(account -> !byAccount.containsKey(account))).allPayees();
+        List<Payee> payees =
+                (isRetryDue() ? plan : plan.restrictedTo(account -> !byAccount.containsKey(account))).allPayees();
+        if (!payees.isEmpty()) {
+            stranded.compareNow();
+        }
+        return payees;
     }
 
     /** Takes the outcome of an attempt at this plan, even one that has failed. */
@@ -49,12 +66,18 @@ final class SignerRefusals {
         }
         byAccount.keySet().retainAll(BatchSearch.accounts(plan.batches()));
         byAccount.keySet().removeAll(BatchSearch.accounts(search.made()));
-        byAccount.putAll(search.refused());
+        search.refused()
+                .forEach((account, refusal) -> byAccount.put(
+                        account, stranded.awaitsMove(refusal.address()) ? refusal.withoutExcess() : refusal));
         if (!search.refused().isEmpty() && isRetryDue()) {
             retryNs = ledger.clock().nanoTime() + RETRY_DELAY.toNanos();
         }
-        Optional<RefusalAdvice> next =
-                byAccount.isEmpty() ? Optional.empty() : Optional.of(RefusalAdvice.of(byAccount.values(), ledger));
+        List<String> changes = stranded.changesTo(byAccount.values().stream()
+                .filter(refusal -> refusal.excess() > 0)
+                .map(Refusal::address));
+        Optional<RefusalAdvice> next = byAccount.isEmpty()
+                ? Optional.empty()
+                : Optional.of(RefusalAdvice.of(byAccount.values(), changes, ledger));
         if (!next.equals(advice)) {
             next.ifPresent(RefusalAdvice::logFurtherCommands);
             advice = next;
@@ -68,6 +91,12 @@ final class SignerRefusals {
     }
 
     Optional<Occurrence> problem() {
-        return advice.map(current -> Obstacle.SIGNER_REFUSES.withDetail(current.detail()));
+        return advice.map(current -> Obstacle.SIGNER_REFUSES.withDetail(current.detail()
+                + stranded.problem().map(moves -> "; " + moves.detail()).orElse("")));
+    }
+
+    /** Returns the refusals, or else the allowances at replaced addresses, which stop no payment yet. */
+    Optional<Occurrence> issue() {
+        return problem().or(stranded::problem);
     }
 }

@@ -4,6 +4,8 @@ import io.otedama.annotation.Internal;
 import io.otedama.chain.Hash256;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,6 +29,33 @@ public interface WalletSigner {
         public boolean isOpening() {
             return id.equals("opening");
         }
+    }
+
+    /**
+     * What the signer would still pay to one address.
+     *
+     * @param unused the mature allowance less what open signatures pay; negative if they exceed it
+     * @param maturing the parts that do not count yet, by the id of their reward
+     * @param moves the references of the operator's moves that took from it
+     */
+    @Internal
+    record Allowance(long unused, Map<String, Long> maturing, List<String> moves) {}
+
+    /**
+     * The allowances of some addresses.
+     *
+     * @param maturing all rewards in the chain whose divisions do not count yet
+     */
+    @Internal
+    record Allowances(long dailyLimit, Set<Reward> maturing, Map<String, Allowance> byScript) {}
+
+    /**
+     * Returns the allowances of these output scripts, which are in hexadecimal.
+     *
+     * @return empty if the signer's version cannot report them
+     */
+    default Optional<Allowances> allowances(List<String> scripts) {
+        return Optional.empty();
     }
 
     /** Returns the rewards that have not been divided yet. */

@@ -2,6 +2,8 @@ package io.otedama.payment;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.otedama.account.Account;
+import io.otedama.accounting.Accounting;
 import io.otedama.chain.Network;
 import io.otedama.payment.PayoutStatus.State;
 import io.otedama.payment.context.PaymentLedger;
@@ -153,7 +155,44 @@ class SignerRefusalsTest {
         rig.clock.advance(PaymentVersions.FIRST_BUMP_AGE);
         rig.round();
         assertThat(command()).isEqualTo("otedama signer status");
-        assertThat(rig.run.health().detail()).contains("cannot be bumped", "dailyLimit");
+        assertThat(rig.run.health().detail())
+                .contains(
+                        "cannot be bumped",
+                        "dailyLimit",
+                        "the oldest is payment 1 (" + rig.pendingTransaction().txid());
+    }
+
+    @Test
+    void anOlderSignerGetsNoCommandThatCouldDoubleAnAllowance() throws Exception {
+        NamedAccounts accounts = new NamedAccounts(rig);
+        accounts.put(Account.named("farm"));
+        accounts.move("farm", NamedAccounts.to(1));
+        accounts.move("farm", NamedAccounts.to(2));
+        rig.credit("farm", 50_000);
+        rig.dueRound();
+
+        assertThat(rig.run.health().detail())
+                .contains("refuses", "farm", ALICE, BOB, "Upgrade the signer")
+                .doesNotContain("signer allow");
+    }
+
+    @Test
+    void theLatestFormerAddressesOutlastTheirRecords() throws Exception {
+        NamedAccounts accounts = new NamedAccounts(rig);
+        accounts.put(Account.named("farm"));
+        for (int address = 1; address <= 202; address++) {
+            accounts.move("farm", NamedAccounts.to(address));
+        }
+        rig.pruneJournal();
+
+        assertThat(ChangedAccount.all(
+                                rig.query(Accounting::customers), Network.BITCOIN_REGTEST, rig.clock.epochMillis())
+                        .get(0)
+                        .former()
+                        .values())
+                .hasSize(200)
+                .startsWith(FakeAddresses.of(201))
+                .endsWith(BOB);
     }
 
     @Test

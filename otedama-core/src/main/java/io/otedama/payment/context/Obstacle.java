@@ -121,8 +121,12 @@ public enum Obstacle {
             "Check that the signer and its daemon are running, and that wallet and walletKey are correct. The detail has the reason."),
     SIGNER_REFUSES(
             HealthCode.SIGNER_REFUSES,
-            "Check that the amounts in the detail are really owed, because a break-in looks the same. Then follow the"
+            "Check that the amounts in the detail are really owed to those addresses, because a break-in looks the same. Then follow the"
                     + " detail on the signer's host."),
+    ALLOWANCE_STRANDED(
+            HealthCode.SIGNER_ADDRESS_CHANGED,
+            "Confirm the new address with the customer, and then follow the detail on the signer's host. If it is not"
+                    + " theirs, set the right address in their account instead."),
     UNDIVIDED(HealthCode.REWARD_UNDIVIDED, "Resolve the reason in the detail. The pool retries automatically."),
     WALLET_REJECTS(HealthCode.WALLET_REJECTS_PAYMENT, "See the daemon's error in the detail."),
     PAYEE_REJECTED(

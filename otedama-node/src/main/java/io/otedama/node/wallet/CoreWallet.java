@@ -364,6 +364,11 @@ public final class CoreWallet implements Wallet, AutoCloseable {
             }
 
             @Override
+            public Optional<Allowances> allowances(List<String> scripts) {
+                return execute(() -> signer.allowances(scripts));
+            }
+
+            @Override
             public void divide(Reward reward, Map<String, Long> amounts) {
                 execute(() -> signer.divide(reward, amounts));
             }

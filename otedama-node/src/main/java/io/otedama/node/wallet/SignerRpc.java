@@ -7,10 +7,14 @@ import io.otedama.internal.Streams;
 import io.otedama.node.rpc.RpcException;
 import io.otedama.spi.PaymentOutput;
 import io.otedama.spi.TxOutPoint;
+import io.otedama.spi.WalletSigner.Allowance;
+import io.otedama.spi.WalletSigner.Allowances;
 import io.otedama.spi.WalletSigner.Reward;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /** The calls and the error that a signer adds to the wallet's RPC. Nothing is cached, because it may be initialised again. */
@@ -19,6 +23,9 @@ final class SignerRpc {
     static final int REFUSED = -32050;
 
     private static final String INFO = "getsignerinfo";
+
+    /** The signer's limit for one call of {@code getallowances}. */
+    private static final int SCRIPTS_PER_CALL = 1_000;
 
     private final WalletRpc rpc;
 
@@ -39,6 +46,40 @@ final class SignerRpc {
         return Streams.of(rpc.call(INFO).path("beforeopening"))
                 .map(this::reward)
                 .toList();
+    }
+
+    Optional<Allowances> allowances(List<String> scripts) {
+        long dailyLimit = 0;
+        Set<Reward> maturing = new HashSet<>();
+        Map<String, Allowance> byScript = new HashMap<>();
+        try {
+            for (int from = 0; from < scripts.size(); from += SCRIPTS_PER_CALL) {
+                JsonNode page = rpc.call(
+                        "getallowances", scripts.subList(from, Math.min(scripts.size(), from + SCRIPTS_PER_CALL)));
+                dailyLimit = page.path("dailylimit").asLong();
+                page.path("maturing").forEach(entry -> maturing.add(reward(entry)));
+                page.path("scripts")
+                        .properties()
+                        .forEach(entry -> byScript.put(entry.getKey(), allowance(entry.getValue())));
+            }
+        } catch (RpcException e) {
+            if (e.code() == RpcException.UNKNOWN_METHOD) {
+                return Optional.empty();
+            }
+            throw e;
+        }
+        return Optional.of(new Allowances(dailyLimit, maturing, byScript));
+    }
+
+    private static Allowance allowance(JsonNode entry) {
+        Map<String, Long> maturing = new HashMap<>();
+        entry.path("maturing")
+                .properties()
+                .forEach(part -> maturing.put(part.getKey(), part.getValue().asLong()));
+        return new Allowance(
+                entry.path("unused").asLong(),
+                maturing,
+                Streams.of(entry.path("moves")).map(JsonNode::asText).toList());
     }
 
     private Reward reward(JsonNode entry) {

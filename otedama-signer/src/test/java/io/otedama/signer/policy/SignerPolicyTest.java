@@ -248,6 +248,9 @@ class SignerPolicyTest {
         assertThatThrownBy(() -> move(part("old", 500), part("new", 501))).hasMessageContaining("lack 1 of");
         assertThatThrownBy(() -> policy.move(new Move("twice", List.of(part("old", 600), part("old", 600)), List.of())))
                 .hasMessageContaining("twice");
+        assertThatThrownBy(() -> policy.move(
+                        new Move("split", List.of(part("old", 600)), List.of(part("a", 300), part("b", 301)))))
+                .hasMessageContaining("lack 1 of");
         Event.Moved moved = move(part("old", 600), part("new", 590));
 
         assertThat(policy.move(moved.request())).isEmpty();

@@ -11,6 +11,7 @@ import io.otedama.pool.input.WrittenAmount;
 import io.otedama.security.RepeatLog;
 import java.io.IOException;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
@@ -46,7 +47,7 @@ final class AllowanceList {
     /** @throws ConfigurationException naming the first argument or line that is invalid */
     static List<Map.Entry<Address, Long>> parse(List<String> arguments, Network chain) {
         AllowanceList list = new AllowanceList(chain);
-        for (String argument : arguments) {
+        for (String argument : withTickers(arguments)) {
             int before = list.byScript.size();
             if (argument.startsWith("@")) {
                 Iterator<String> lines = read(argument).lines().iterator();
@@ -61,6 +62,16 @@ final class AllowanceList {
             }
         }
         return List.copyOf(list.byScript.values());
+    }
+
+    /** Joins {@code ADDRESS=0.5} and {@code BTC}, which a shell passes as two arguments unless they are quoted. */
+    static List<String> withTickers(List<String> arguments) {
+        List<String> joined = new ArrayList<>();
+        for (String argument : arguments) {
+            boolean isTicker = !joined.isEmpty() && WrittenAmount.isUnit(argument);
+            joined.add(isTicker ? joined.remove(joined.size() - 1) + " " + argument : argument);
+        }
+        return joined;
     }
 
     private static String read(String argument) {

@@ -29,7 +29,7 @@ final class SignerAllowCommand extends SignerCommand {
             arity = "1..*",
             paramLabel = "ADDRESS=AMOUNT",
             description =
-                    "The base units to add to an address's allowance, or @FILE with one such line for each address.")
+                    "The amount to add to an address's allowance, in base units or such as 0.5BTC, or @FILE with one such line for each address.")
     private List<String> arguments = List.of();
 
     @Option(
@@ -42,7 +42,8 @@ final class SignerAllowCommand extends SignerCommand {
     @Option(
             names = "--from",
             paramLabel = "ADDRESS",
-            description = "Takes the amounts from this address's allowance, such as a miner's previous address.")
+            description =
+                    "Takes the amounts from this address's mature allowance. For a changed address, use signer move.")
     private @Nullable String from;
 
     @Override

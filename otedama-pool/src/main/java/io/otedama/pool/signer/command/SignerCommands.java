@@ -11,6 +11,7 @@ import picocli.CommandLine.Command;
             SignerInitCommand.class,
             SignerRunCommand.class,
             SignerStatusCommand.class,
-            SignerAllowCommand.class
+            SignerAllowCommand.class,
+            SignerMoveCommand.class
         })
 public final class SignerCommands extends CommandGroup {}

@@ -102,6 +102,7 @@ class SignerCommandsTest {
         "dailyLimit, ~, dailyLimit: is missing",
         "dailyLimit, 0, dailyLimit: is 0",
         "dailyLimit, 0.02, base units",
+        "dailyLimit, 0.02 LTC, dailyLimit: ",
         "dailyLimt, 5, Did you mean dailyLimit?",
         "listen, 3360, has no host",
         "data, ~, data: is missing",
@@ -115,6 +116,24 @@ class SignerCommandsTest {
 
         assertThat(errorOf("init")).contains(message);
         assertThat(directory.resolve("signer")).doesNotExist();
+    }
+
+    @Test
+    void amountsMayHaveTheirTickerQuotedOrNot() throws IOException {
+        settings.put("dailyLimit", "0.02 BTC");
+        assertThat(succeed("init").get(0)).contains(" budget=2000000 ");
+
+        assertThat(succeed("allow", ALICE + "=0.5 BTC", "--reference", "a"))
+                .containsExactly("signer: allowed=50000000");
+        assertThat(succeed("allow", ALICE + "=0.5", "BTC", BOB + "=7", "--reference", "b"))
+                .containsExactly("signer: allowed=50000007");
+        assertThat(errorOf("allow", ALICE + "=1", "LTC", "--reference", "c")).contains("LTC");
+        assertThat(succeed("move", ALICE + "=1", "BTC", "--to", BOB + "=0.75", "BTC", "--reference", "d"))
+                .containsExactly("signer: moved=75000000 revoked=25000000");
+        assertThat(errorOf("move", BOB + "=5/abc:5", "--reference", "e")).contains("maturing part");
+        assertThat(succeed("status"))
+                .filteredOn(line -> line.startsWith("allowance"))
+                .containsExactly("allowance: " + BOB + "=75000007");
     }
 
     @Test
@@ -142,7 +161,7 @@ class SignerCommandsTest {
                 BOB + "=0",
                 BOB + "=1,500",
                 BOB + "=1,500,500",
-                BOB + "=5 BTC",
+                BOB + "=5 LTC",
                 BOB + "=9999999999999999999",
                 BOB + "x=1",
                 "BCRT1QW508D6QEJXTDG4Y5R3ZARVARY0C5XW7KYGT080=1",

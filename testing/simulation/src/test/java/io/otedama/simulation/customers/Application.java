@@ -29,6 +29,7 @@ final class Application {
     private final int stepsBehindRestore;
     private final boolean startsWithWallet;
     private final List<Customer> customers = new ArrayList<>();
+    private final AddressHistory addresses;
 
     /** The customers whose settings the pool may lack, with the step in which to store them. */
     private final Map<Customer, Integer> outdated = new LinkedHashMap<>();
@@ -38,6 +39,7 @@ final class Application {
 
     Application(World world, int delaySteps) {
         this.world = world;
+        this.addresses = new AddressHistory(world, customers);
         this.delaySteps = delaySteps;
         this.stepsBehindRestore = world.choices().pick("stepsBehindRestore", List.of(0, 4, 24));
         this.startsWithWallet = world.settings().has("wallet");
@@ -172,6 +174,7 @@ final class Application {
     private void announce(Customer customer) {
         world.oracle().setOwnFee(customer.miner, customer.feeBasisPoints);
         Optional<Account> stored = accounts().find(customer.miner);
+        addresses.beforeStoring(customer, stored.map(Account::version).orElse(0L));
         long delayMillis = stored.isPresent() ? delaySteps * World.STEP.toMillis() : 0;
         for (Coin coin : world.coins()) {
             Destinations destinations = world.oracle().destinations(coin);
@@ -181,10 +184,6 @@ final class Application {
             }
             if (stored.isPresent() && !hasSameAddresses(stored.get().payout(ticker(coin)), payout(customer, coin))) {
                 delayedUntilSteps.put(customer, world.step() + delaySteps + 1);
-                // The unpaid balance moves to these addresses, but its allowances do not
-                payout(customer, coin)
-                        .payTo()
-                        .forEach(part -> world.undividedDebts(coin).addAnyAmount(part.address()));
             }
             if (!customer.isHeld) {
                 destinations.release(customer.miner);

@@ -5,13 +5,21 @@ import io.otedama.simulation.world.Issue;
 import io.otedama.simulation.world.RegtestCoin;
 import io.otedama.simulation.world.UndividedDebts;
 import io.otedama.simulation.world.World;
+import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BiPredicate;
 import java.util.regex.Pattern;
 
-/** Checks that one signer never refuses an honest pool, and raises no alarm without a cause. */
+/** Checks that one signer never refuses an honest pool, raises no alarm without a cause, and leaves no allowance at a replaced address. */
 final class SignerInvariants {
     private static final Pattern EXCESS = Pattern.compile("(\\w+)=(\\d+)");
+
+    private static final Pattern MOVE = Pattern.compile("`otedama signer move [^`]+`");
+
+    /** Up to one part in this many of the daily limit may stay at a former address that is still in use. */
+    private static final int NEGLIGIBLE_DIVISOR = 100;
 
     /** The issues under which the wallet has income that the ledger has not credited. They need their own excuse. */
     private static final Pattern UNCREDITED = Pattern.compile("RESTORE_OPEN|FUNDS_REWARDS|REGION_LAGGING|^earnings");
@@ -32,6 +40,9 @@ final class SignerInvariants {
     private final RegtestCoin coin;
     private final UndividedDebts debts;
 
+    /** The allowances before the operator's commands since the last check, which may explain an unread notice. */
+    private final Map<String, Long> beforeCommands = new HashMap<>();
+
     // The last step in which each cause applied.
     private int nodeDownStep = Integer.MIN_VALUE;
     private int outageStep = Integer.MIN_VALUE;
@@ -47,16 +58,34 @@ final class SignerInvariants {
 
     void install() {
         world.excuses().allowIf("SIGNER_REFUSES", issue -> isOwn(issue) && isRefusalExplained(issue.detail()));
+        world.excuses().allowIf("SIGNER_ADDRESS_CHANGED", issue -> isOwn(issue) && debts.hasChangedAddresses());
         for (String code : List.of("WALLET_UNREACHABLE", "FUNDS_UNVERIFIED")) {
             world.excuses().allowIf(code, issue -> isOwn(issue) && isRecent(outageStep));
         }
         world.on(World.Hook.STEP_BEGUN, this::check);
         world.on(World.Hook.FINISHED, this::check);
+        world.on(World.Hook.FINISHED, this::checkReplacedAddresses);
         world.on(World.Hook.FINISHED, () -> {
-            if (host.isInitialised() && host.status().maturing() > 0) {
+            if (host.isInitialised() && host.status().orphans() > 0) {
                 world.note(host + " has divisions of orphans, which never count");
             }
         });
+    }
+
+    private void checkReplacedAddresses() {
+        if (host.isInitialised()
+                && !Collections.disjoint(host.status().allowances().keySet(), debts.replacedAddresses())) {
+            throw new AssertionError("one of the replaced addresses " + debts.replacedAddresses()
+                    + " keeps an allowance: " + host.status());
+        }
+    }
+
+    /** A change of address explains no new allowance. */
+    void beforeCommand(String command) {
+        if (command.startsWith("signer allow") && !isEach(command, this::isOwed)) {
+            throw new AssertionError("health advises an allowance that no undivided debt explains: " + command);
+        }
+        host.status().allowances().forEach((address, amount) -> beforeCommands.merge(address, amount, Math::max));
     }
 
     private boolean isOwn(Issue issue) {
@@ -79,6 +108,7 @@ final class SignerInvariants {
                 throw new AssertionError("no fault explains " + notice + "; " + host.status());
             }
         }
+        beforeCommands.clear();
         if (world.step() % STATUS_STEPS == 0) {
             host.status().excess().forEach(this::checkExcess);
         }
@@ -86,14 +116,27 @@ final class SignerInvariants {
 
     /** Finds a missing division even if it is small enough for the budget. */
     private void checkExcess(String address, long excess) {
-        if (!isOwed(address, excess)) {
+        if (!isOwedOrNotMovedYet(address, excess)) {
             throw new AssertionError(
                     "nothing explains a payment to " + address + " beyond its allowance: " + host.status());
         }
     }
 
     private boolean isOwed(String address, long excess) {
-        return excess - ROUNDING <= debts.mostAt(address);
+        long negligible = debts.predecessorsOf(address).isEmpty() ? 0 : host.dailyLimit() / NEGLIGIBLE_DIVISOR;
+        return excess - ROUNDING - negligible <= debts.mostAt(address);
+    }
+
+    private boolean isOwedOrNotMovedYet(String address, long excess) {
+        if (isOwed(address, excess)) {
+            return true;
+        }
+        Map<String, Long> allowances = host.status().allowances();
+        long left = debts.predecessorsOf(address).stream()
+                .mapToLong(former ->
+                        Math.max(allowances.getOrDefault(former, 0L), beforeCommands.getOrDefault(former, 0L)))
+                .sum();
+        return isOwed(address, excess - left);
     }
 
     private void observeCauses() {
@@ -127,11 +170,17 @@ final class SignerInvariants {
         };
     }
 
-    /** The debts and fees must be enough to use up the budget, and each address that is named must be owed its excess. */
+    /** The debts and fees must be enough to use up the budget, unless an address has changed, and each address that is named must be owed its excess. */
     private boolean isRefusalExplained(String text) {
-        return debts.mostInTotal() > host.dailyLimit() - coin.feesOfWallet() - coin.stolen()
-                && EXCESS.matcher(text)
-                        .results()
-                        .allMatch(named -> isOwed(named.group(1), Long.parseLong(named.group(2))));
+        long withoutFeeReserve = host.dailyLimit() - host.dailyLimit() / 10;
+        return (debts.hasChangedAddresses()
+                        || debts.mostInTotal() > withoutFeeReserve - coin.feesOfWallet() - coin.stolen())
+                && isEach(MOVE.matcher(text).replaceAll(""), this::isOwedOrNotMovedYet);
+    }
+
+    private static boolean isEach(String text, BiPredicate<String, Long> test) {
+        return EXCESS.matcher(text)
+                .results()
+                .allMatch(named -> test.test(named.group(1), Long.parseLong(named.group(2))));
     }
 }

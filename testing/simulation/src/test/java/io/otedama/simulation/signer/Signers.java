@@ -67,8 +67,9 @@ public final class Signers implements Feature {
         SignerHost host = new SignerHost(world, (RegtestCoin) coin, coin.equals(world.coin()) ? income : List.of());
         hosts.add(host);
         world.onClose(host::close);
-        new SignerInvariants(world, host).install();
-        new SignerOperator(world, host).install();
+        SignerInvariants invariants = new SignerInvariants(world, host);
+        invariants.install();
+        new SignerOperator(world, host, invariants).install();
     }
 
     /** Puts each wallet that is due behind its signer, and returns whether that has changed the pool's settings. */

@@ -1,0 +1,166 @@
+package io.otedama.payment;
+
+import io.otedama.accounting.Accounting;
+import io.otedama.accounting.Customers;
+import io.otedama.error.PoolException;
+import io.otedama.internal.Log;
+import io.otedama.payment.context.Obstacle;
+import io.otedama.payment.context.Obstacle.Occurrence;
+import io.otedama.payment.context.PaymentContext;
+import io.otedama.payment.context.PaymentLedger;
+import io.otedama.spi.WalletSigner;
+import io.otedama.spi.WalletSigner.Allowances;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Watches for allowances that a change of payout address has left behind at the signer, whether or not a payment is refused.
+ * Confined to the payment thread, except for {@link #problem}.
+ */
+final class StrandedAllowances {
+    private static final Log LOG = Log.of(StrandedAllowances.class);
+
+    /** The time between comparisons while a command is awaited. Each may visit all accounts. */
+    private static final Duration WAITING_INTERVAL = Duration.ofSeconds(30);
+
+    private static final Duration IDLE_INTERVAL = Duration.ofMinutes(10);
+
+    /** Few enough for a chat notification. */
+    private static final int ACCOUNTS_IN_DETAIL = 3;
+
+    private final PaymentContext context;
+    private final PaymentLedger ledger;
+
+    private List<ChangedAccount> accounts = List.of();
+    private Set<String> logged = Set.of();
+
+    /** The scripts for which {@code signer allow} could double an allowance. */
+    private Set<String> awaitingMove = Set.of();
+
+    private List<Long> comparedSettings = List.of();
+    private long nextNs;
+    private volatile Optional<Occurrence> problem = Optional.empty();
+
+    StrandedAllowances(PaymentContext context) {
+        this.context = context;
+        this.ledger = context.ledger();
+    }
+
+    /** Compares the allowances with the ledger if an account has changed, a delay has ended, or the interval has passed. */
+    void compareIfDue() {
+        context.wallet().signer().ifPresent(signer -> {
+            Customers customers = ledger.query(Accounting::customers);
+            long nowMillis = ledger.clock().epochMillis();
+            List<Long> settings = List.of(customers.revision(), customers.delayedCount(nowMillis));
+            if (!settings.equals(comparedSettings) || ledger.clock().nanoTime() - nextNs >= 0) {
+                accounts = ChangedAccount.all(customers, ledger.network(), nowMillis);
+                try {
+                    compare(signer, nowMillis);
+                    comparedSettings = settings;
+                    nextNs = ledger.clock().nanoTime()
+                            + (problem.isEmpty() ? IDLE_INTERVAL : WAITING_INTERVAL).toNanos();
+                } catch (PoolException e) { // The rest of the round reports a signer that is down or behind.
+                    LOG.debug("The signer's allowances cannot be compared with the ledger", e);
+                    onUnknown();
+                }
+            }
+        });
+    }
+
+    /** Compares at once, so that a refusal which follows gets the right advice. */
+    void compareNow() {
+        nextNs = ledger.clock().nanoTime();
+        compareIfDue();
+    }
+
+    private void compare(WalletSigner signer, long nowMillis) {
+        if (accounts.isEmpty() || ledger.query(StrandedAllowances::isRestoring)) {
+            onPlanned(List.of());
+            onUnknown();
+            return;
+        }
+        Map<String, String> addresses = new HashMap<>();
+        accounts.forEach(account -> addresses.putAll(account.addresses()));
+        Allowances allowances =
+                signer.allowances(List.copyOf(addresses.keySet())).orElse(null);
+        if (allowances == null) {
+            onUnknown();
+            problem = Optional.of(
+                    Obstacle.ALLOWANCE_STRANDED.withDetail(accounts.get(0).describe()
+                            + ", and the signer's version cannot report or move its allowance. Upgrade the signer"));
+            return;
+        }
+        boolean isAnyLeft = accounts.stream()
+                .flatMap(account -> account.former().keySet().stream())
+                .flatMap(script -> Stream.ofNullable(allowances.byScript().get(script)))
+                .anyMatch(allowance -> AllowanceMoves.total(allowance) > 0);
+        onPlanned(
+                isAnyLeft
+                        ? AllowanceMoves.plan(
+                                accounts,
+                                allowances,
+                                AddressDebts.read(addresses, allowances.maturing(), context, signer, nowMillis))
+                        : List.of());
+    }
+
+    /** An old copy's balances and addresses are not yet those that the allowances should follow. */
+    private static boolean isRestoring(Accounting accounting) {
+        return accounting.reconciliations().isRestoreOpen()
+                || accounting.transfers().isSuspended(accounting.restoreStatus());
+    }
+
+    private void onUnknown() {
+        awaitingMove = accounts.stream()
+                .flatMap(account -> account.current().keySet().stream())
+                .collect(Collectors.toSet());
+    }
+
+    private void onPlanned(List<AllowanceMoves.Move> moves) {
+        awaitingMove = moves.stream().flatMap(move -> move.targets().stream()).collect(Collectors.toSet());
+        List<String> advice = moves.stream()
+                .map(move -> move.change() + ". Confirm that with the customer, and then run on the "
+                        + ledger.network().rules().ticker() + " signer's host: " + move.command())
+                .toList();
+        advice.stream()
+                .filter(text -> !logged.contains(text))
+                .forEach(text -> LOG.warn("SIGNER_ADDRESS_CHANGED: {}", text));
+        logged = Set.copyOf(advice);
+        String others = advice.size() > ACCOUNTS_IN_DETAIL
+                ? "; " + (advice.size() - ACCOUNTS_IN_DETAIL)
+                        + " more account(s) follow, and are marked SIGNER_ADDRESS_CHANGED in the pool's log"
+                : "";
+        problem = advice.stream()
+                .limit(ACCOUNTS_IN_DETAIL)
+                .reduce((one, next) -> one + "; " + next)
+                .map(detail -> Obstacle.ALLOWANCE_STRANDED.withDetail(detail + others));
+    }
+
+    /** Returns whether an address is, or may be, about to receive an allowance from a former one. */
+    boolean awaitsMove(String address) {
+        return awaitingMove.contains(PayoutAddresses.script(address, ledger.network()));
+    }
+
+    /** Describes the latest changes that have led to these addresses. */
+    List<String> changesTo(Stream<String> addresses) {
+        Set<String> scripts = addresses
+                .map(address -> PayoutAddresses.script(address, ledger.network()))
+                .collect(Collectors.toSet());
+        return accounts.stream()
+                .filter(account ->
+                        !Collections.disjoint(scripts, account.current().keySet()))
+                .limit(ACCOUNTS_IN_DETAIL)
+                .map(ChangedAccount::describe)
+                .toList();
+    }
+
+    Optional<Occurrence> problem() {
+        return problem;
+    }
+}
