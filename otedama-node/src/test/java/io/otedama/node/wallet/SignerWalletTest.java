@@ -130,6 +130,15 @@ class SignerWalletTest {
     }
 
     @Test
+    void aReleasedSignerReportsNoAllowances() {
+        responses.put(
+                "getallowances",
+                Map.of("id", JSON.nullNode(), "error", Map.of("code", -32601, "message", "not allowed")));
+
+        assertThat(wallet.signer().orElseThrow().allowances(List.of("51"))).isEmpty();
+    }
+
+    @Test
     void changeAlwaysGoesToTheSignersCurrentAddress() throws IOException {
         Files.writeString(
                 directory.resolve("change"), daemon.call("getrawchangeaddress").asText());
