@@ -225,7 +225,9 @@ public final class ClusterNode implements AutoCloseable {
                 var unused = stop.requested().thenRun(interrupter);
                 var unusedOrder = nextOrder.thenRun(interrupter);
                 leaderJournal = replica.awaitLeadership();
-                while (readiness.lacksDaemon() && newHandover().declineElection()) {
+                // A pool that can mine at its upstreams starts at once, and hands over later.
+                while (!settings.upstreams().canStartWithoutNodes()
+                        && newHandover().declineElection(readiness::lacksDaemon)) {
                     leaderJournal = replica.awaitLeadership();
                 }
             }

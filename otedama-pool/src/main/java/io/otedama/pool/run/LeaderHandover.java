@@ -16,6 +16,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 
 /**
  * Passes one leadership on if this node has no working daemon and another has one. The leadership cannot flap, because this node must
@@ -26,8 +27,8 @@ final class LeaderHandover {
     private static final Set<String> NO_TEMPLATES =
             Set.of(HealthCode.NODE_NO_TEMPLATES.name(), HealthCode.NODE_STALE_TEMPLATES.name());
 
-    /** How long a new leader waits for its followers' first reports. */
-    private static final Duration REPORT_WAIT = Duration.ofSeconds(5);
+    /** How long a new leader waits for its followers' reports, and for its predecessor's first checks. */
+    private static final Duration REPORT_WAIT = Duration.ofSeconds(10);
 
     private static final long REPORT_POLL_NS = 50_000_000;
 
@@ -45,10 +46,10 @@ final class LeaderHandover {
     }
 
     /** Raft elects a node whatever the state of its daemon. Returns whether a better one is the leader now. */
-    boolean declineElection() {
+    boolean declineElection(BooleanSupplier lacksDaemon) {
         var unused = Threads.poll(
-                () -> replica.successor().isPresent() || !replica.hasReadyFollower(), REPORT_WAIT, REPORT_POLL_NS);
-        return handOver();
+                () -> !lacksDaemon.getAsBoolean() || replica.successor().isPresent(), REPORT_WAIT, REPORT_POLL_NS);
+        return lacksDaemon.getAsBoolean() && handOver();
     }
 
     /** Watches a pool until its leadership has ended. */
