@@ -18,18 +18,18 @@ jobs:
     permissions:
       contents: read
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v6
         with:
           persist-credentials: false
       # Temurin is built against an old glibc. A runtime linked from Ubuntu's own JDK would need the runner's.
       - name: Install the JDK of the bundled runtime
         id: runtime
-        uses: actions/setup-java@v4
+        uses: actions/setup-java@v5
         with:
           distribution: temurin
           java-version: "25"
       - name: Install the JDK of the build
-        uses: actions/setup-java@v4
+        uses: actions/setup-java@v5
         with:
           distribution: temurin
           java-version: "17"
@@ -55,7 +55,7 @@ jobs:
           otedama demo --blocks 3 --listen 127.0.0.1:0 --http 127.0.0.1:0 --data /tmp/demo
         env:
           ARCHIVE: ${{ matrix.archive }}
-      - uses: actions/upload-artifact@v4
+      - uses: actions/upload-artifact@v7
         with:
           name: ${{ matrix.archive }}
           path: examples/target/${{ matrix.archive }}
@@ -71,7 +71,7 @@ jobs:
     permissions:
       contents: write
     steps:
-      - uses: actions/download-artifact@v4
+      - uses: actions/download-artifact@v7
         with:
           merge-multiple: true
       - name: Attach the archives and their checksums to the release

@@ -35,15 +35,15 @@ jobs:
           apt-get update
           apt-get install -y --no-install-recommends ca-certificates curl git openjdk-17-jdk-headless procps unzip
       - name: Install micromamba, with which the tests get their S3 server and Gradle
-        uses: mamba-org/setup-micromamba@v2
+        uses: mamba-org/setup-micromamba@v3
         with:
           init-shell: none
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v6
         with:
           fetch-depth: 0 # the release checks take the samples of earlier releases from the history
       - name: Let Git read a checkout that belongs to the runner's user
         run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
-      - uses: actions/cache@v4
+      - uses: actions/cache@v5
         with:
           path: ~/.m2
           key: maven-${{ hashFiles('**/pom.xml') }}
@@ -58,7 +58,7 @@ jobs:
           TEST_SEED: ${{ github.run_id }}
       - name: Keep the test reports of a failed run
         if: failure()
-        uses: actions/upload-artifact@v4
+        uses: actions/upload-artifact@v7
         with:
           name: test-reports-${{ matrix.part }}
           path: "**/target/*-reports"
