@@ -265,7 +265,12 @@
                 </copy>
                 <copy file="${runnable}/otedama-pool.jar" todir="${distribution}" />
                 <mkdir dir="${distribution}/plugins" />
-                <chmod file="${distribution}/bin/otedama" perm="755" />
+                <!-- the name in the line that replica found prints -->
+                <copy todir="${distribution}/bin">
+                  <fileset dir="${project.basedir}/packaging/otedama/bin" />
+                  <globmapper from="otedama*" to="otedama-pool*" />
+                </copy>
+                <chmod dir="${distribution}/bin" excludes="*.cmd" perm="755" />
               </target>
             </configuration>
           </execution>
@@ -280,6 +285,8 @@
               <target>
                 <tstamp>
                   <format property="bundle.time" pattern="yyyy-MM-dd'T'HH:mm:ss'Z'" timezone="UTC" locale="en,US" />
+                  <!-- part of the package's version, so that apt takes every later build for an upgrade -->
+                  <format property="deb.build" pattern="yyyyMMddHHmmss" timezone="UTC" locale="en,US" />
                 </tstamp>
                 <condition property="bundle.architecture" value="arm64" else="${os.arch}">
                   <os arch="aarch64" />
@@ -480,6 +487,18 @@
                     <condition property="image.files" value="${bundle}" else="${distribution}">
                       <isset property="image.bundled" />
                     </condition>
+                    <!-- Jib cannot install packages, and no Maven artifact has a portable build of RandomX -->
+                    <delete dir="${runnable}/randomx" />
+                    <mkdir dir="${runnable}/randomx" />
+                    <exec executable="${project.basedir}/packaging/debian-files.sh" failifexecutionfails="false" resultproperty="randomx.result">
+                      <arg value="${image.platform}" />
+                      <arg file="${runnable}/randomx" />
+                      <arg value="librandomx0" />
+                    </exec>
+                    <condition property="randomx.level" value="debug" else="warning">
+                      <equals arg1="${randomx.result}" arg2="0" />
+                    </condition>
+                    <echo level="${randomx.level}" message="apt did not supply librandomx0. To mine Monero with this image, build it on Debian or Ubuntu, or set image.base to an image that has that library." />
                   </target>
                 </configuration>
               </execution>
@@ -529,6 +548,10 @@
                 <paths>
                   <path>
                     <from>${project.basedir}/packaging/image</from>
+                  </path>
+                  <path>
+                    <from>${runnable}/randomx</from>
+                    <includes>usr/lib/*/librandomx.so.0,usr/share/doc/*/copyright</includes>
                   </path>
                   <path>
                     <from>${image.files}</from>
@@ -650,7 +673,7 @@
                 <data>
                   <src>${bundle}</src>
                   <type>directory</type>
-                  <includes>bin/otedama,runtime/bin/*,runtime/lib/jspawnhelper</includes>
+                  <includes>bin/otedama,bin/otedama-pool,runtime/bin/*,runtime/lib/jspawnhelper</includes>
                   <mapper>
                     <type>perm</type>
                     <prefix>/opt/otedama</prefix>
@@ -681,12 +704,6 @@
                   <symlink>true</symlink>
                 </data>
                 <data>
-                  <src>${project.basedir}/packaging/otedama/jvm.options</src>
-                  <type>file</type>
-                  <dst>/etc/otedama/jvm.options</dst>
-                  <conffile>true</conffile>
-                </data>
-                <data>
                   <type>link</type>
                   <linkName>/opt/otedama/jvm.options</linkName>
                   <linkTarget>/etc/otedama/jvm.options</linkTarget>
@@ -712,16 +729,6 @@
                   <dst>/usr/lib/systemd/system/otedama-signer@.service</dst>
                 </data>
                 <data>
-                  <src>${project.basedir}/packaging/debian/pool.yaml</src>
-                  <type>file</type>
-                  <dst>/etc/otedama/pool.yaml</dst>
-                  <conffile>true</conffile>
-                  <mapper>
-                    <type>perm</type>
-                    <filemode>640</filemode>
-                  </mapper>
-                </data>
-                <data>
                   <src>${project.basedir}/pool.yaml</src>
                   <type>file</type>
                   <dst>/usr/share/doc/otedama-pool/pool.yaml</dst>
@@ -735,6 +742,8 @@
                   <type>template</type>
                   <paths>
                     <path>/opt/otedama/plugins</path>
+                    <!-- postinst creates the settings, because dpkg would replace and purge files of the package -->
+                    <path>/etc/otedama</path>
                   </paths>
                 </data>
               </dataSet>
@@ -779,8 +788,8 @@
                       <fileset dir="${runnable}" includes="otedama-replica/* otedama-kafka/* otedama-chronicle/*" />
                     </copy>
                     <zip destfile="${packages}/otedama-pool.zip">
-                      <zipfileset dir="${distribution}" prefix="otedama" excludes="bin/otedama plugins/*" />
-                      <zipfileset dir="${distribution}" prefix="otedama" includes="bin/otedama" filemode="755" />
+                      <zipfileset dir="${distribution}" prefix="otedama" excludes="bin/otedama bin/otedama-pool plugins/*" />
+                      <zipfileset dir="${distribution}" prefix="otedama" includes="bin/otedama bin/otedama-pool" filemode="755" />
                     </zip>
                   </target>
                 </configuration>

@@ -15,23 +15,12 @@ fi
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
 
-apt=(apt-get -q -o APT::Sandbox::User=root)
-if [[ $arch != "$(dpkg --print-architecture)" ]]; then
-  mkdir -p "$work"/lists/partial "$work"/cache/archives/partial
-  apt+=(-o "APT::Architecture=$arch" -o "APT::Architectures=$arch" -o "Dir::State::Lists=$work/lists"
-    -o "Dir::Cache=$work/cache" -o Dir::State::status=/dev/null)
-  "${apt[@]}" update
-fi
-mkdir "$work/debs" "$work/root"
 packages=(base-files bash coreutils grep libacl1 libattr1 libc6 libgcc-s1 libgmp10 libpcre2-8-0 libselinux1
   libstdc++6 libtinfo6 zlib1g)
 if $java; then
   packages+=(java-common openjdk-17-jre-headless)
 fi
-(cd "$work/debs" && "${apt[@]}" download "${packages[@]}")
-for deb in "$work"/debs/*.deb; do
-  dpkg-deb -x "$deb" "$work/root"
-done
+bash "$(dirname "$0")/debian-files.sh" "$arch" "$work/root" "${packages[@]}"
 ln -s bash "$work/root/bin/sh"
 # Java's trust store is generated at install time, so no package contains it
 if $java && [[ -e /etc/ssl/certs/java/cacerts ]]; then

@@ -9,7 +9,7 @@ nodes:
 address:
 listen: 0.0.0.0:3333
 data: /var/lib/otedama
-# The continuous backup, on another disk. The service may write only to this directory;
+# The continuous backup, on another disk. The service may write only below /mnt/backup;
 # see docs/guides/operating.md#as-a-service in /opt/otedama.
 #   sudo install -d -o otedama -g otedama -m 700 /mnt/backup/otedama
 # After a lost disk, run this before you start the service: sudo -u otedama otedama restore

@@ -3,7 +3,7 @@
 <project name="otedama-runtime" xmlns:if="ant:if">
   <dirname property="here" file="${ant.file.otedama-runtime}" />
   <property name="home" location="${root}/opt/otedama" />
-  <property name="programs" value="bin/otedama runtime/bin/* runtime/lib/jspawnhelper" />
+  <property name="programs" value="bin/otedama bin/otedama-pool runtime/bin/* runtime/lib/jspawnhelper" />
   <condition property="own-libraries" value="**/Linux/x86_64/*.so **/linux-x86?64/*.so **/*_epoll_x86_64.so">
     <os name="Linux" arch="amd64" />
   </condition>
@@ -21,7 +21,7 @@
     <mkdir dir="${home}/plugins" />
     <copy file="${here}/../../../LICENSE" todir="${home}" />
     <copy file="${here}/dump.options" todir="${home}/cds" />
-    <chmod file="${home}/bin/otedama" perm="755" />
+    <chmod dir="${home}/bin" excludes="*.cmd" perm="755" />
   </target>
 
   <!-- The runnable jar has native libraries for many platforms, and the runtime is for one. -->

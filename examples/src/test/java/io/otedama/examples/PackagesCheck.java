@@ -93,6 +93,10 @@ class PackagesCheck {
     private void unpackDebianPackage() throws Exception {
         run("dpkg-deb", "-x", TARGET.resolve("otedama-pool.deb").toString(), root.toString());
         Files.createDirectories(inRoot(DATA));
+        for (String template : List.of("debian/pool.yaml", "otedama/jvm.options")) { // As postinst does.
+            Path file = inRoot("/opt/otedama/examples/packaging/" + template);
+            Files.copy(file, inRoot("/etc/otedama").resolve(file.getFileName()));
+        }
         environment.put("JAVA_HOME", "/usr"); // As the unit sets it.
     }
 
@@ -125,7 +129,7 @@ class PackagesCheck {
                     .contains("check: ok");
             Map<String, String> settings = Map.of("OTEDAMA_PAYOUT", FirstAccountScheme.NAME, "JAVA_OPTS", LOG_CLASSES);
             try (PoolProcess pool = start(List.of(SCRIPT, "run", "--config", "pool.yaml"), settings)) {
-                mineAShare(SCRIPT, pool);
+                mineAShare(SCRIPT + "-pool", pool);
                 stop(pool);
                 assertThat(pool.err()).doesNotContain(CREATING_ARCHIVE, "WARNING");
             }
@@ -215,6 +219,24 @@ class PackagesCheck {
             }
         }
         assertClassesCameFromTheArchive();
+    }
+
+    @Test
+    void theImageHasRandomX() throws Exception {
+        user = unpackImage("otedama-pool-image.tar").get("User").asText();
+        Files.writeString(inRoot(DATA + "/Load.java"), """
+                import io.otedama.monero.randomx.RandomX;
+
+                class Load {
+                    public static void main(String[] args) {
+                        new RandomX(RandomX.SYSTEM_LIBRARY, RandomX.Mode.LIGHT).close();
+                        System.out.println("loaded");
+                    }
+                }
+                """);
+
+        assertThat(succeed("/opt/otedama/runtime/bin/java", "-cp", "/opt/otedama/otedama-pool.jar", "Load.java"))
+                .contains("loaded");
     }
 
     @Test

@@ -156,7 +156,7 @@ class StartScriptIT {
     /** Scripts read a command's standard output, as JSON for example. */
     @Test
     void jvmWarningsDoNotGoToStandardOutput() throws Exception {
-        try (PoolProcess java = script(DISTRIBUTION.resolve("bin/otedama"), "-XX:+UseLargePages -version")) {
+        try (PoolProcess java = script(DISTRIBUTION.resolve("bin/otedama-pool"), "-XX:+UseLargePages -version")) {
             assertThat(java.awaitExit()).as(java.err()).isZero();
             assertThat(java.out()).isEmpty();
         }

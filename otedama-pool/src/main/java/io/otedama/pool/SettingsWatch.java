@@ -6,6 +6,7 @@ import io.otedama.health.HealthCode;
 import io.otedama.internal.Log;
 import io.otedama.operation.Operation;
 import io.otedama.pool.check.StartCheck;
+import io.otedama.pool.input.EnvironmentText;
 import io.otedama.pool.settings.PoolOptions;
 import io.otedama.spi.ComponentHealth;
 import java.util.List;
@@ -110,7 +111,10 @@ final class SettingsWatch {
             // Loading registers chain definitions, which must not change under the running pool.
             Chains.isolated(() -> {
                 if (running.hasFileChanged()) {
-                    isUndecided = !StartCheck.requireForEdit(options.load(), running.settings(), options::written);
+                    isUndecided = !StartCheck.requireForEdit(
+                            options.load(new EnvironmentText(ServiceSecrets.withEnvironment()::get)),
+                            running.settings(),
+                            options::written);
                 } else if (running.haveInputFilesChanged()) {
                     running.requireInputFiles();
                     StartCheck.requireFiles(options.load(), options::written);

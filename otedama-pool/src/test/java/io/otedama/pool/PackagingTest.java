@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
@@ -71,7 +72,8 @@ class PackagingTest {
         String directory =
                 Files.readString(FILES.resolve("debian/pool.yaml")).replaceFirst("(?s).*#   to: (\\S+).*", "$1");
 
-        assertThat(Files.readAllLines(FILES.resolve("otedama.service"))).contains("ReadWritePaths=-" + directory);
+        assertThat(Files.readAllLines(FILES.resolve("otedama.service")))
+                .contains("ReadWritePaths=-" + Path.of(directory).getParent());
     }
 
     @Test
@@ -101,6 +103,8 @@ class PackagingTest {
 
         assertThat(command.start().inputReader(StandardCharsets.UTF_8).lines())
                 .containsExactly("p$x `id` #=\\", "single \\ \"q\"", "double \" $ \\n", "given", "last");
+        assertThat(new TreeMap<>(ServiceSecrets.parse(Files.readAllLines(directory.resolve("secrets")))).values())
+                .containsExactly("p$x `id` #=\\", "single \\ \"q\"", "double \" $ \\n", "of the file", "last");
     }
 
     @Test
@@ -128,24 +132,29 @@ class PackagingTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"/opt/otedama/bin/otedama run, reload", "/usr/bin/java -jar otedama-pool.jar run, try-restart"})
-    void packageUpgradeReloadsOnlyAServiceThatRunsTheStartScript(
-            String serviceCommand, String action, @TempDir Path directory) throws Exception {
+    @CsvSource({
+        "/opt/otedama/bin/otedama run,            RUNTIME_DIRECTORY=/run, true,  reload",
+        "/opt/otedama/bin/otedama run,            HOME=/,                 true,  reload try-restart",
+        "/opt/otedama/bin/otedama run,            HOME=/,                 false, reload",
+        "/usr/bin/java -jar otedama-pool.jar run, HOME=/,                 true,  try-restart"
+    })
+    void packageUpgradeRestartsOnlyAServiceOfAnOlderUnit(
+            String serviceCommand, String environment, boolean passesCheck, String actions, @TempDir Path directory)
+            throws Exception {
         Files.writeString(directory.resolve("cmdline"), ("/opt/otedama/serve " + serviceCommand).replace(' ', '\0'));
-        String stubs = """
-                getent() { :; }; install() { :; }; chgrp() { :; }
-                systemctl() { if [ "$1" = show ]; then echo .; else echo "$@"; fi; }
-                """;
-        String script = Files.readString(FILES.resolve("debian/control/postinst"))
-                .replaceAll("/opt/otedama/\\S+ -+version", "true")
-                .replace("/run/systemd/system", directory.toString())
+        Files.writeString(directory.resolve("environ"), environment);
+        String functions = Files.readString(FILES.resolve("debian/control/postinst"))
+                .replace("/var/lib/otedama", directory.toString())
                 .replace("/proc", directory.toString());
-        Process upgrade = new ProcessBuilder("sh", "-c", stubs + script, "postinst", "configure", "0.0.1")
-                .redirectErrorStream(true)
-                .start();
+        String call = """
+                runuser() { %s; }
+                systemctl() { if [ "$1" = show ]; then echo .; else echo "$1"; fi; }
+                replace_running_pool 0.0.1
+                """.formatted(passesCheck);
 
-        assertThat(upgrade.inputReader(StandardCharsets.UTF_8).lines())
-                .containsExactly("daemon-reload", "try-restart otedama-signer@*.service", action + " otedama");
+        Process upgrade = new ProcessBuilder("sh", "-c", functions + call).start();
+
+        assertThat(upgrade.inputReader(StandardCharsets.UTF_8).lines()).containsExactly(actions.split(" "));
     }
 
     @Test
@@ -304,11 +313,33 @@ class PackagingTest {
         }
     }
 
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void reloadUnderSystemdGivesTheNewPoolTheEnvironmentOfTheReloadCommand(@TempDir Path directory) throws Exception {
+        Path seen = Files.createFile(directory.resolve("seen"));
+        Process service = serve("echo \"$OLD|$NEW\" >>seen; exec sleep 600 5>reload-serving-$$.lock", directory);
+        try {
+            await().until(() -> Files.size(seen) > 0);
+            String pid = String.valueOf(service.pid());
+            try (PoolProcess reload = PoolProcess.startProgram(
+                    List.of("sh", FILES.resolve("serve").toString(), "--reload", pid),
+                    Map.of("MAINPID", pid, "RUNTIME_DIRECTORY", directory.toString(), "NEW", "it's $x\n\"y\""))) {
+                assertThat(reload.awaitExit()).as(reload.err()).isZero();
+            }
+            assertThat(seen).hasContent("removed|\n|it's $x\n\"y\"");
+        } finally {
+            service.descendants().forEach(ProcessHandle::destroyForcibly);
+            service.destroyForcibly();
+        }
+    }
+
     private static Process serve(String poolScript, Path directory) throws IOException {
         // Otherwise a build that ignores SIGHUP, as under nohup, would pass that on to the script.
         return new ProcessBuilder(
                         "env",
                         "--default-signal=HUP",
+                        "RUNTIME_DIRECTORY=" + directory,
+                        "OLD=removed",
                         "sh",
                         FILES.resolve("serve").toString(),
                         "sh",
