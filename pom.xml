@@ -1167,6 +1167,16 @@
         <failsafe.failIfNoSpecifiedTests>false</failsafe.failIfNoSpecifiedTests>
       </properties>
     </profile>
+    <!-- the Debian package under dpkg and systemd: ./mvnw -Pdeb,debian-test verify -pl examples -am -->
+    <profile>
+      <id>debian-test</id>
+      <properties>
+        <groups>debian</groups>
+        <tags.excluded />
+        <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
+        <failsafe.failIfNoSpecifiedTests>false</failsafe.failIfNoSpecifiedTests>
+      </properties>
+    </profile>
 
     <profile>
       <!-- the artifacts published with the jars; otedama-bom configures their signing and destination -->

@@ -46,6 +46,7 @@ public final class Tags {
     // Each of these is what one profile selects. They take no test out of a tier.
 
     public static final String ALL_COINS = "all-coins";
+    public static final String DEBIAN = "debian";
     public static final String FOREIGN_POOL = "foreign-pool";
     public static final String FRESH_SEEDS = "fresh-seeds";
     public static final String GROWTH = "growth";
