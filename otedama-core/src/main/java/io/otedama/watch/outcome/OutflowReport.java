@@ -24,10 +24,16 @@ final class OutflowReport {
     static Finding finding(CheckedCoin coin, Outflows outflows) {
         OutsideSend oldest = outflows.unexplained().get(0);
         String booking = outflows.bookable() == 0
-                ? ". The pool's own accounts cannot bear it. To end this report: "
-                : ". To book it: " + booking(oldest, outflows).coin(coin.chain())
+                ? ". To end this report: "
+                : ". To book " + (outflows.bookable() < oldest.unbooked() ? "their part as withdrawn" : "it") + ": "
+                        + booking(oldest, outflows).coin(coin.chain())
                         + ". If it is booked already, or the coins belonged to no account: ";
+        // The remedy of a shortfall may take the place of this finding's.
+        String excess = outflows.bookable() < oldest.unbooked()
+                ? ". If it went to cold storage or to the pool's next wallet, change only the settings. It exceeds the pool's own accounts"
+                : "";
         String detail = describe(coin, outflows.unexplained())
+                + excess
                 + booking
                 + PAYOUT_IGNORE
                         .command(oldest.txid())
