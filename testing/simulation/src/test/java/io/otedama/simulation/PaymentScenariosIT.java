@@ -34,6 +34,18 @@ class PaymentScenariosIT extends FixedScenarios {
     }
 
     @Test
+    void theOperatorConsolidatesAndWithdrawsBehindASigner() {
+        Result result = simulate(
+                1,
+                "walletRoutine=true,signer=true,signerFromHour=0,scheme=pplns,direct=false,miners=2",
+                "40:consolidation,40:restart,46:booked-consolidation,52:withdrawal,52:kill,88:unbooked-withdrawal,89:restart");
+
+        assertThat(String.join("\n", result.notes()))
+                .contains("the operator consolidates", "the operator runs ledger withdraw")
+                .doesNotContain("leaves the wallet alone");
+    }
+
+    @Test
     void perSharePoolNoticesEmptiedWalletAndMissingVolume() {
         Result result = simulate(3, "scheme=fpps,miners=2", "30:empty-volume,50:emptied-wallet");
 

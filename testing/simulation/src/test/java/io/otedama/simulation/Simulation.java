@@ -26,6 +26,7 @@ import io.otedama.simulation.feature.PayoutSchemes;
 import io.otedama.simulation.feature.ReducedCredits;
 import io.otedama.simulation.feature.Trials;
 import io.otedama.simulation.feature.Upstreams;
+import io.otedama.simulation.feature.WalletRoutine;
 import io.otedama.simulation.feature.WrongClock;
 import io.otedama.simulation.regions.Regions;
 import io.otedama.simulation.restore.RestoreProcedure;
@@ -107,6 +108,7 @@ final class Simulation {
                 new Backups(),
                 new RestoreProcedure(),
                 new ContinuousBackups(),
+                new WalletRoutine(),
                 new Monitoring(),
                 new Trials(),
                 new Regions(),

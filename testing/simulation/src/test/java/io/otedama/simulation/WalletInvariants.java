@@ -45,7 +45,7 @@ final class WalletInvariants {
         long settled = world.oracle().destinations(coin).settled().entrySet().stream()
                 .mapToLong(total -> settledInLedger(coin, total.getKey(), total.getValue()))
                 .sum();
-        long gone = coin.stolen() + world.oracle().reorganisedRewardsInLedger(coin);
+        long gone = coin.stolen() + coin.withdrawn() + world.oracle().reorganisedRewardsInLedger(coin);
         long unexplained = held + gone - booked - settled - world.outsideFunds(coin);
         if (unexplained != 0) {
             throw new Violation(

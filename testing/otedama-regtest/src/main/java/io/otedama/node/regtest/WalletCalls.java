@@ -116,6 +116,7 @@ final class WalletCalls {
         }
         found.addBlockInfo(out, state);
         out.put("txid", txid.toString());
+        out.put("time", out.path("blocktime").asLong(state.nowSeconds()));
         addConflicts(out, found);
         List<ObjectNode> details = new ArrayList<>();
         addHistoryEntries(details, found);

@@ -184,8 +184,9 @@ public final class Funds implements Feature {
 
     /** Books a theft against the settled coins, then the fees. The operator makes up for whatever they cannot bear. */
     private void bookOutflow(Issue issue) {
-        if (Issue.of(world.host().health()).stream()
-                .anyMatch(other -> other.component().matches("(blocks|payments).*"))) {
+        if (WalletRoutine.namesTransaction(issue)
+                || Issue.of(world.host().health()).stream()
+                        .anyMatch(other -> other.component().matches("(blocks|payments).*"))) {
             return;
         }
         Coin coin = world.coinOf(issue);

@@ -164,7 +164,8 @@ final class SignerInvariants {
             case POOL_OFFLINE -> isRecent(poolDownStep);
             case UNDIVIDED -> isRecent(poolDownStep) || isRecent(outageStep) || isRecent(uncreditedStep);
             case UNSIGNED_SEND ->
-                coin.thefts().stream().map(String::valueOf).anyMatch(notice.message()::contains)
+                coin.operatorSends().stream().map(String::valueOf).anyMatch(notice.message()::contains)
+                        || coin.thefts().stream().map(String::valueOf).anyMatch(notice.message()::contains)
                         || (world.excuses().covers(DEEP_REORGANISATION)
                                 && host.earlierSends().stream().anyMatch(notice.message()::contains));
         };

@@ -50,6 +50,11 @@ public interface Coin extends ObservedChain, AutoCloseable {
         return 0;
     }
 
+    /** Returns what the operator's withdrawals in the best chain have taken, with their transaction fees. */
+    default long withdrawn() {
+        return 0;
+    }
+
     /** Returns whether a coinbase, as ISO 8859-1 text, commits to a block on the tip of this merge-mined chain. */
     default boolean isMergeMinedBy(String coinbase) {
         return false;

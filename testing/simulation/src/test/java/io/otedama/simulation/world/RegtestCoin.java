@@ -36,6 +36,10 @@ import java.util.stream.Stream;
 
 /** A Bitcoin-like coin on the validating regtest chain, which the pool reaches over JSON-RPC. */
 public final class RegtestCoin implements Coin {
+    /** The fee of each transaction that the operator sends from the pool's wallet. */
+    public static final long OPERATOR_FEE = 20_000;
+
+    private static final int MAX_OPERATOR_INPUTS = 50;
     private static final long OUTSIDE_FEE = 10_000;
     private static final long THEFT_FEE = 200_000;
     private static final int VERSION = 0x20000000;
@@ -60,6 +64,9 @@ public final class RegtestCoin implements Coin {
 
     private int builtBlocks;
     private final List<Hash256> thefts = new ArrayList<>();
+
+    /** The operator's transactions, each with the base units of it that are the operator's to book. */
+    private final Map<Hash256, Long> operatorSends = new HashMap<>();
 
     public RegtestCoin(Network network, Schedule schedule, RegtestChainBuilder builder) {
         this.network = network;
@@ -301,15 +308,63 @@ public final class RegtestCoin implements Coin {
         List<TxInput> inputs = new ArrayList<>();
         long amount = -THEFT_FEE;
         for (JsonNode utxo : daemon.callForJson("listunspent")) {
-            OutPoint outPoint = new OutPoint(
-                    Hash256.ofDisplay(utxo.path("txid").asText()),
-                    utxo.path("vout").asInt());
-            inputs.add(new TxInput(outPoint, new byte[0], TxInput.FINAL_SEQUENCE, List.of()));
+            inputs.add(spending(utxo));
             amount += toBaseUnits(utxo.path("amount"));
         }
         if (amount > THEFT_FEE) {
             daemon.call("sendrawtransaction", Hex.encode(theft(inputs, amount).toBytes()));
         }
+    }
+
+    /** Spends the wallet's confirmed UTXOs on a withdrawal, unless that is 0, and one new UTXO. Empty if they do not suffice. */
+    public Optional<Hash256> spendAsOperator(long withdrawal) {
+        List<JsonNode> utxos = daemon.callForJson("listunspent")
+                .valueStream()
+                .limit(MAX_OPERATOR_INPUTS)
+                .toList();
+        long rest = utxos.stream()
+                        .mapToLong(utxo -> toBaseUnits(utxo.path("amount")))
+                        .sum()
+                - withdrawal
+                - OPERATOR_FEE;
+        if (rest < OPERATOR_FEE) {
+            return Optional.empty();
+        }
+        List<TxOutput> outputs = Stream.of(
+                        new TxOutput(
+                                rest, Address.parse(newWalletAddress(), network).script()),
+                        new TxOutput(withdrawal, scriptOf("the operator")))
+                .filter(output -> output.value() > 0)
+                .toList();
+        RegtestTransaction transaction =
+                signed(utxos.stream().map(RegtestCoin::spending).toList(), outputs);
+        daemon.call("sendrawtransaction", Hex.encode(transaction.toBytes()));
+        operatorSends.put(transaction.txid(), withdrawal == 0 ? 0 : withdrawal + OPERATOR_FEE);
+        return Optional.of(transaction.txid());
+    }
+
+    private static TxInput spending(JsonNode utxo) {
+        OutPoint outPoint = new OutPoint(
+                Hash256.ofDisplay(utxo.path("txid").asText()), utxo.path("vout").asInt());
+        return new TxInput(outPoint, new byte[0], TxInput.FINAL_SEQUENCE, List.of());
+    }
+
+    /** Counts the fee of a consolidation as {@link #withdrawn}. */
+    public void onFeeBooked(Hash256 consolidation) {
+        operatorSends.put(consolidation, OPERATOR_FEE);
+    }
+
+    /** Returns the transactions of {@link #spendAsOperator}. */
+    public List<Hash256> operatorSends() {
+        return List.copyOf(operatorSends.keySet());
+    }
+
+    @Override
+    public long withdrawn() {
+        return bestChain()
+                .flatMap(block -> block.transactions().stream())
+                .mapToLong(transaction -> operatorSends.getOrDefault(transaction.txid(), 0L))
+                .sum();
     }
 
     private RegtestTransaction theft(List<TxInput> inputs, long amount) {
@@ -395,7 +450,8 @@ public final class RegtestCoin implements Coin {
                 .map(input -> input.previous().txid())
                 .toList();
         return mempool.stream()
-                .filter(transaction -> !parents.contains(transaction.txid()))
+                .filter(transaction ->
+                        !parents.contains(transaction.txid()) && !operatorSends.containsKey(transaction.txid()))
                 .filter(transaction ->
                         transaction.inputs().stream().allMatch(input -> isSigned(input) && valueOf(input) > 0));
     }
