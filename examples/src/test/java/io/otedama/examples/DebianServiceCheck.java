@@ -92,7 +92,7 @@ class DebianServiceCheck {
         host.run("sudo dpkg --force-confold -i /srv/released.deb; " + INSTALL); // A rollback, and another upgrade.
         host.run("sudo apt-get purge -y otedama-pool");
 
-        assertThat(host.run("ls -A /etc/otedama; sudo tail -1 /etc/otedama/pool.yaml"))
+        assertThat(host.run("ls -A -I '*.dpkg-dist' /etc/otedama; sudo tail -1 /etc/otedama/pool.yaml"))
                 .isEqualTo("pool.yaml\n# mine");
     }
 
