@@ -81,7 +81,9 @@ class SecondMainPoolTest extends RegionFixture {
         giveWallet(main);
         main.restore(backup);
 
-        rig.await("the payment", () -> pay(main).openPayments() == 1);
+        // A run gets as far as the hold for the sheet only once the servers have had the time to report a second pool.
+        rig.await("the hold for the sheet", () -> pay(main).reason().contains("sheet of this old copy"));
+        assertThat(main.ledger().payments().hold()).isEmpty();
     }
 
     private void earn(String miner) throws InterruptedException {
