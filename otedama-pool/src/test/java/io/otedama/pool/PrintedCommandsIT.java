@@ -418,6 +418,7 @@ class PrintedCommandsIT {
         return PLACEHOLDER
                 .matcher(line.replace("--csv FILE", "--csv new.csv").replace("--edits FILE", "--edits edits.csv"))
                 .replaceAll(found -> samples.getOrDefault(found.group(), found.group()))
+                .replace("--from VALUE --reference", "--from pool:fee --reference")
                 .replace("--reference VALUE", "--reference sample" + line.hashCode())
                 .replace(
                         "--data VALUE",
