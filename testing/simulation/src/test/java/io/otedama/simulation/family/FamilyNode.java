@@ -6,6 +6,7 @@ import io.otedama.chain.Network;
 import io.otedama.chain.Puzzle;
 import io.otedama.error.NodeException;
 import io.otedama.examples.toy.ToyInternals;
+import io.otedama.health.HealthCode;
 import io.otedama.internal.Threads;
 import io.otedama.simulation.time.SimulatedTime;
 import io.otedama.simulation.world.Headers;
@@ -148,7 +149,7 @@ final class FamilyNode implements CoinNode, TemplateSource, BlockSubmitter, Chai
         return coin.isReachable()
                 ? ComponentHealth.up(name(), "at height " + chain.height())
                 : ComponentHealth.down(name(), coin.url() + " does not respond")
-                        .because("the daemon is unreachable", "Start the coin daemon.");
+                        .dueTo(HealthCode.NODE_NO_TEMPLATES, "Start the coin daemon.");
     }
 
     @Override

@@ -45,9 +45,11 @@ public final class Cluster implements Feature {
     private static void loseRegion(World world, ClusterHost cluster) {
         if (!world.choices().isChosen("continuousBackup")
                 || cluster.hasOutage()
-                || !world.isReachable(world.coin())
+                || !world.coins().stream().allMatch(world::isReachable)
+                || isWalletDown(world)
                 || !world.fleet().hasWorkingSource()) {
-            world.note("skipped because there is no continuous backup, or a node or the source of work is down");
+            world.note(
+                    "skipped because there is no continuous backup, or a node, a wallet or the source of work is down");
             return;
         }
         cluster.loseRegion(() -> {
