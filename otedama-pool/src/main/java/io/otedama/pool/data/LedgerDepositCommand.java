@@ -26,7 +26,7 @@ public final class LedgerDepositCommand extends BookingCommand<Deposit.Report> {
             paramLabel = "AMOUNT",
             required = true,
             description = "The amount." + WrittenAmount.HELP)
-    private @Nullable WrittenAmount amount;
+    private WrittenAmount amount = WrittenAmount.ofBaseUnits(0);
 
     @Option(
             names = "--reference",
@@ -40,7 +40,7 @@ public final class LedgerDepositCommand extends BookingCommand<Deposit.Report> {
 
     @Override
     protected OperatorAction<Deposit.Report> action(Network chain) {
-        long units = Objects.requireNonNull(amount).on(chain, "--amount");
+        long units = amount.on(chain, "--amount");
         return new DepositAction(new Deposit(to, units, reason(), reference));
     }
 

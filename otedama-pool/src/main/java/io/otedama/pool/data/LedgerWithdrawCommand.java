@@ -32,7 +32,7 @@ public final class LedgerWithdrawCommand extends BookingCommand<Withdrawal.Repor
             paramLabel = "AMOUNT",
             required = true,
             description = "The amount, including the transaction fee." + WrittenAmount.HELP)
-    private @Nullable WrittenAmount amount;
+    private WrittenAmount amount = WrittenAmount.ofBaseUnits(0);
 
     @Option(
             names = "--reference",
@@ -46,7 +46,7 @@ public final class LedgerWithdrawCommand extends BookingCommand<Withdrawal.Repor
 
     @Override
     protected OperatorAction<Withdrawal.Report> action(Network chain) {
-        long units = Objects.requireNonNull(amount).on(chain, "--amount");
+        long units = amount.on(chain, "--amount");
         return new WithdrawalAction(new Withdrawal(from, units, reason(), reference));
     }
 

@@ -306,7 +306,7 @@ public final class Section {
 
     /** Reads a {@link WrittenAmount} as base units; {@code defaultValue} if the key is absent or invalid. */
     public long amount(String name, long defaultValue) {
-        String text = strings.text(key(name), raw(name), "an amount, default " + defaultValue);
+        String text = strings.text(key(name), raw(name), "a whole number, default " + defaultValue);
         Long units = text == null ? null : attempt(name, () -> toBaseUnits(name, WrittenAmount.parse(text, key(name))));
         return units == null ? defaultValue : units;
     }

@@ -25,6 +25,10 @@ public record WrittenAmount(BigDecimal number, String unit) {
             "Write coins with their ticker, such as 0.5 BTC, or base units in digits alone";
     private static final Pattern SATOSHIS = Pattern.compile("(?i)sat(oshi)?s?");
 
+    public static WrittenAmount ofBaseUnits(long baseUnits) {
+        return new WrittenAmount(BigDecimal.valueOf(baseUnits), "");
+    }
+
     /** @throws ConfigurationException under {@code key} */
     public static WrittenAmount parse(String text, String key) {
         try {
@@ -37,7 +41,7 @@ public record WrittenAmount(BigDecimal number, String unit) {
     private static WrittenAmount parse(String text) {
         Long baseUnits = WrittenNumber.parseInteger(text);
         if (baseUnits != null) {
-            return new WrittenAmount(BigDecimal.valueOf(baseUnits), "");
+            return ofBaseUnits(baseUnits);
         }
         WrittenValue value = WrittenValue.parse(text, false, "0.5 BTC");
         WrittenAmount amount = new WrittenAmount(value.number(), value.unit());

@@ -10,7 +10,6 @@ import io.otedama.pool.input.Problems;
 import io.otedama.pool.input.Section;
 import io.otedama.pool.input.WrittenAmount;
 import io.otedama.pool.input.YamlFile;
-import java.math.BigDecimal;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -110,7 +109,7 @@ public record SignerSettings(
         if (limit <= 0) {
             root.addProblem(DAILY_LIMIT, "is " + limit + ", so no transaction fee could be paid", remedy);
         }
-        return root.amountsWithUnit().getOrDefault(DAILY_LIMIT, new WrittenAmount(BigDecimal.valueOf(limit), ""));
+        return root.amountsWithUnit().getOrDefault(DAILY_LIMIT, WrittenAmount.ofBaseUnits(limit));
     }
 
     /** @throws io.otedama.error.ConfigurationException if the limit is written in another coin */

@@ -9,9 +9,7 @@ import io.otedama.pool.input.WrittenAmount;
 import io.otedama.spi.JournalSource;
 import io.otedama.spi.LedgerStore;
 import java.util.List;
-import java.util.Objects;
 import java.util.Set;
-import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -32,7 +30,7 @@ final class AccountSettleCommand extends AccountActionCommand<Settlement> {
             paramLabel = "AMOUNT",
             required = true,
             description = "The total ever settled for this account and coin." + WrittenAmount.HELP)
-    private @Nullable WrittenAmount total;
+    private WrittenAmount total = WrittenAmount.ofBaseUnits(0);
 
     AccountSettleCommand() {
         super(Settlement.class);
@@ -58,7 +56,7 @@ final class AccountSettleCommand extends AccountActionCommand<Settlement> {
 
     @Override
     protected OperatorAction<Settlement> action(Network chain) {
-        return new SettlementAction(name, Objects.requireNonNull(total).on(chain, "--total"));
+        return new SettlementAction(name, total.on(chain, "--total"));
     }
 
     @Override
