@@ -29,7 +29,8 @@ import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.time.Duration;
 import java.util.List;
-import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests open payments from a wallet that is no longer configured after a restart. */
 class UnfollowedPaymentsTest {
@@ -57,21 +58,23 @@ class UnfollowedPaymentsTest {
         return journal;
     }
 
-    @Test
-    void poolWithoutWalletReportsOpenPaymentsAndDegradesAfterMempoolExpiry() {
+    @ParameterizedTest
+    @CsvSource({"false, DEGRADED", "true, UP"})
+    void openPaymentsDegradeAtOnceOrWithManualPaymentsAfterMempoolExpiry(boolean paysManually, Status atFirst) {
         String namecoinAddress = Address.ofScript(Hex.decode("76a914" + "11".repeat(20) + "88ac"), NAMECOIN)
                 .orElseThrow()
                 .canonical();
         try (Pool pool = PlainPool.builder(new FakeNode(FakeNode.HARD_BITS), new FakeFrontEnd())
                 .clock(clock)
+                .manualPayments(paysManually)
                 .journal(payments())
                 .payout(PayoutTerms.of("prop"))
                 .merge(MergedCoin.of(NAMECOIN, new FakeMergedNode(1, FakeNode.HARD_BITS), namecoinAddress))
                 .build()) {
             pool.start();
-            assertPayments(pool, Status.UP);
+            assertPayments(pool, atFirst);
             clock.advance(Duration.ofDays(13));
-            assertPayments(pool, Status.UP);
+            assertPayments(pool, atFirst);
             clock.advance(Duration.ofDays(2));
             assertPayments(pool, Status.DEGRADED);
         }
