@@ -22,10 +22,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Two cluster nodes, each with its own daemon. The short {@code startTimeout} shortens every wait. */
+/** Two cluster nodes, each with its own daemon. */
 @Tag(Tags.PROCESS)
 @Timeout(600)
 class StandbyReadinessIT {
+    private static final String HANDOVER_SECONDS = "otedama.handoverSeconds";
+    private static final int RPC_IN_WARMUP = -28;
+
     private final RegtestChain chain = RegtestChain.builder().build();
     private RegtestServer leadersDaemon = RegtestServer.start(chain);
     private RegtestServer daemon = RegtestServer.start(chain);
@@ -38,11 +41,11 @@ class StandbyReadinessIT {
     private BackupHost follower;
 
     private void startCluster(boolean votes) throws Exception {
+        System.setProperty(HANDOVER_SECONDS, "8");
         String settings = """
                 address: %s
                 payout: pplns
                 difficulty: 0.000001
-                startTimeout: 8
                 wallet: %s
                 %snodes: %%s
                 replica: {members: [a@127.0.0.1:%d, b@127.0.0.1:%d], name: %%s}
@@ -63,6 +66,7 @@ class StandbyReadinessIT {
 
     @AfterEach
     void stopCluster() {
+        System.clearProperty(HANDOVER_SECONDS);
         Stream.of(follower, leader, leadersDaemon, daemon, wallet).forEach(SafeClose::close);
     }
 
@@ -109,13 +113,15 @@ class StandbyReadinessIT {
         startCluster(true);
         int height = chain.height();
         daemon.close();
-        leadersDaemon.close();
+        // It still supplies templates, so the miner has work for as long as it needs.
+        leadersDaemon.failCalls("submitblock", 10_000, RPC_IN_WARMUP, "Loading block index");
         wallet.close();
         String miner = "bcrt1qw508d6qejxtdg4y5r3zarvary0c5xw7kygt080";
         try (TestMiner rig = new TestMiner(leader.stratumPort(), ProofOfWorks.of(chain.network()), miner, "x")) {
             rig.start();
             await().until(() -> rig.accepted() > 0);
         }
+        leadersDaemon.close();
         daemon = startAgain(daemon);
 
         await().until(() -> follower.pool().out().contains("replica: b leads"));

@@ -17,7 +17,9 @@ record OutageLimits(long handoverSeconds) {
 
     static OutageLimits of(PoolSettings settings) {
         long startTimeout = settings.engine().startTimeout().toSeconds();
-        return new OutageLimits(Math.max(CHECKS_PER_HANDOVER, Math.min(startTimeout, MAX_HANDOVER_SECONDS)));
+        // Tests shorten these waits without limiting the pool's start.
+        long seconds = Long.getLong("otedama.handoverSeconds", startTimeout);
+        return new OutageLimits(Math.max(CHECKS_PER_HANDOVER, Math.min(seconds, MAX_HANDOVER_SECONDS)));
     }
 
     Duration daemonInterval() {

@@ -7,6 +7,7 @@ import io.otedama.account.Account;
 import io.otedama.account.Payout;
 import io.otedama.testkit.Tags;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
@@ -49,12 +50,22 @@ class ChangedAddressIT extends SignerFixture {
     }
 
     private void followHealth(String code, int commands, String... named) {
-        pool.payouts().refresh().join();
-        String detail = awaitTrouble(code).detail();
-        List<String> printed =
-                COMMAND.matcher(detail).results().map(match -> match.group(1)).toList();
-        assertThat(detail).contains(named);
-        assertThat(printed).hasSize(commands);
+        List<String> printed = new ArrayList<>();
+        await().untilAsserted(() -> {
+            pool.payouts().refresh().join();
+            String detail = pool.health().troubles().stream()
+                    .filter(issue -> code.equals(issue.code()))
+                    .map(issue -> issue.detail())
+                    .findFirst()
+                    .orElse("");
+            List<String> found = COMMAND.matcher(detail)
+                    .results()
+                    .map(match -> match.group(1))
+                    .toList();
+            assertThat(detail).as(code).contains(named);
+            assertThat(found).hasSize(commands);
+            printed.addAll(found);
+        });
         printed.forEach(this::command);
         printed.forEach(this::command);
     }
