@@ -44,7 +44,6 @@ final class RpcMethods {
     }
 
     Response respond(byte[] body) {
-        alerts.onRequest();
         ObjectNode response =
                 JSON.objectNode().putNull("result").putNull("error").putNull("id");
         try {
@@ -64,11 +63,15 @@ final class RpcMethods {
             }
         } catch (RpcException e) {
             response.putObject("error").put("code", e.code()).put("message", e.nodeMessage());
+            if (e.isTransient()) {
+                alerts.onPoolSeen();
+            }
         } catch (ForbiddenException e) {
             return new Response(HttpStatus.SC_FORBIDDEN, String.valueOf(e.getMessage()));
         } catch (RuntimeException | OutOfMemoryError e) {
             // The pool would take an RPC error for the daemon's verdict on its request.
             alerts.onFailure(e);
+            alerts.onPoolSeen();
             return new Response(HttpStatus.SC_SERVICE_UNAVAILABLE, String.valueOf(e.getMessage()));
         }
         return new Response(HttpStatus.SC_INTERNAL_SERVER_ERROR, response.toString());
@@ -77,6 +80,7 @@ final class RpcMethods {
     private JsonNode execute(String method, List<JsonNode> params) {
         return switch (method) {
             case "getsignerinfo" -> overview();
+            case "getwalletinfo" -> walletInfo();
             case "getallowances" -> guard.whenCurrent(policy -> allowances(policy, params.get(0)));
             case "dividereward" -> divide(params.get(0).asText(), params.get(1));
             case "signrawtransactionwithwallet", "signrawtransaction" ->
@@ -97,12 +101,22 @@ final class RpcMethods {
         return result;
     }
 
+    /** Repeats the income addresses, so that a check need not call {@code getsignerinfo} and pass for a running pool. */
+    private JsonNode walletInfo() {
+        JsonNode info = withoutHiddenFields(daemon.call("getwalletinfo"));
+        if (info instanceof ObjectNode object) {
+            addIncome(object);
+        }
+        return info;
+    }
+
     private JsonNode overview() {
+        alerts.onPoolSeen();
         WalletGuard.Overview overview = guard.overview();
         ObjectNode result = JSON.objectNode()
                 .put("changeaddress", guard.changeAddress().toString())
                 .put("budget", overview.budget());
-        config.income().stream().map(Address::canonical).forEach(result.putArray("income")::add);
+        addIncome(result);
         list(overview.undivided(), result.putArray("rewards"));
         list(overview.dividedBeforeOpening(), result.putArray("beforeopening"));
         ArrayNode anchors = result.putArray("anchors");
@@ -110,6 +124,10 @@ final class RpcMethods {
             anchors.addObject().put("txid", anchor.txid().toString()).put("vout", anchor.index());
         }
         return result;
+    }
+
+    private void addIncome(ObjectNode result) {
+        config.income().stream().map(Address::canonical).forEach(result.putArray("income")::add);
     }
 
     private static void list(List<Reward> rewards, ArrayNode array) {

@@ -68,7 +68,11 @@ final class SignerAlerts {
                         + ". If it was still running for hours after that, the file is an old copy: stop the signer.");
     }
 
-    synchronized void onRequest() {
+    /**
+     * Call this for the request that begins each payout round, which a standby's checks do not make. While the node is down or
+     * starting, a pool does not get that far, so any request counts.
+     */
+    synchronized void onPoolSeen() {
         poolSeenNs = clock.nanoTime();
     }
 

@@ -82,6 +82,31 @@ class SignerAlertsTest {
     }
 
     @Test
+    void checksOfAStandbyDoNotStandInForThePool() {
+        pass(59);
+        wallet.call("getsignerinfo");
+        pass(59);
+        assertThat(messages(Kind.POOL_OFFLINE)).isEmpty();
+
+        wallet.call("listunspent", 1, 9_999_999, List.of(), false);
+        String income = wallet.call("getwalletinfo").path("income").toString();
+        pass(1);
+
+        assertThat(messages(Kind.POOL_OFFLINE)).hasSize(1);
+        assertThat(income).contains(wallet.income.canonical());
+    }
+
+    @Test
+    void poolThatWaitsForTheSignersNodeIsNotOffline() {
+        pass(59);
+        wallet.server.failCalls("getblockhash", 1, -28, "Loading block index");
+        assertThatThrownBy(() -> wallet.call("getblockhash", 0)).hasMessageContaining("Loading");
+        pass(59);
+
+        assertThat(messages(Kind.POOL_OFFLINE)).isEmpty();
+    }
+
+    @Test
     void dailyReportHasThatDaysTotals() {
         wallet.pay(wallet.utxos.get(0), wallet.stranger(1), 101_000_000);
         wallet.mine(6);

@@ -168,7 +168,11 @@ final class WalletCheck {
     /** Compares without case, and without the prefix that a CashAddr may have. */
     private static boolean isSignerIncome(JsonRpcClient client, String address) {
         UnaryOperator<String> bare = text -> text.substring(text.indexOf(':') + 1);
-        return StreamSupport.stream(client.ask("getsignerinfo").path("income").spliterator(), false)
+        JsonNode info = client.ask("getwalletinfo");
+        if (!info.has("income")) { // Only for an older signer, because this call reports that the pool is running.
+            info = client.ask("getsignerinfo");
+        }
+        return StreamSupport.stream(info.path("income").spliterator(), false)
                 .anyMatch(listed -> bare.apply(listed.asText()).equalsIgnoreCase(bare.apply(address)));
     }
 
