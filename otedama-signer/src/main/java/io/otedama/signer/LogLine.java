@@ -37,8 +37,17 @@ record LogLine(String checksum, Instant time, Event event) {
         return checksum(previousChecksum, content) + " " + content;
     }
 
+    /** An intact line has an event that this version does not know. The message is its name. */
+    static final class UnknownEventException extends Exception {
+        private static final long serialVersionUID = 1L;
+
+        UnknownEventException(String name) {
+            super(name);
+        }
+    }
+
     /** Returns empty if the line is damaged. */
-    static Optional<LogLine> parse(String previousChecksum, String text) throws IOException {
+    static Optional<LogLine> parse(String previousChecksum, String text) throws IOException, UnknownEventException {
         String[] fields = text.split(" ", 4);
         if (fields.length == 4
                 && fields[0].equals(checksum(previousChecksum, text.substring(fields[0].length() + 1)))) {
@@ -48,6 +57,7 @@ record LogLine(String checksum, Instant time, Event event) {
                     return Optional.of(new LogLine(fields[0], Instant.parse(fields[1]), event));
                 }
             }
+            throw new UnknownEventException(fields[2]);
         }
         return Optional.empty();
     }

@@ -185,8 +185,7 @@ final class SignerLog {
     private void applyLine(byte[] bytes) throws IOException {
         String text = new String(bytes, UTF_8);
         if (lines > 0) {
-            LogLine line =
-                    LogLine.parse(checksum, text).orElseThrow(() -> unusable("is damaged in line " + (lines + 1)));
+            LogLine line = parse(text);
             if (policy == null && line.event() instanceof Event.Created origin) {
                 policy = new SignerPolicy(origin);
             } else {
@@ -203,6 +202,17 @@ final class SignerLog {
         lines++;
         lastLineBytes = bytes.length + 1L;
         endBytes += lastLineBytes;
+    }
+
+    private LogLine parse(String text) throws IOException {
+        try {
+            return LogLine.parse(checksum, text).orElseThrow(() -> unusable("is damaged in line " + (lines + 1)));
+        } catch (LogLine.UnknownEventException e) {
+            throw new PoolException(
+                    file + " was written by a newer version: line " + (lines + 1) + " has the event " + e.getMessage()
+                            + ". Nothing is signed. Keep the file, and restart the signer with that version",
+                    e);
+        }
     }
 
     /** Makes an event durable, and then applies it as a restart would. Only inside {@link #locked}. */

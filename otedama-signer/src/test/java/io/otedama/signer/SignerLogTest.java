@@ -21,6 +21,7 @@ import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.zip.CRC32C;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -150,6 +151,19 @@ class SignerLogTest {
             assertThat(Signer.status(wallet.config).allowances()).containsOnly(entry(eve.toString(), 5L));
         }
         assertThat(wallet.file()).content().endsWith("0badc0de");
+    }
+
+    @Test
+    void unknownEventWithAValidChecksumAsksForTheNewerVersion() throws IOException {
+        List<String> lines = Files.readAllLines(wallet.init().file());
+        String content = "2027-01-05T10:00:00Z Future {}";
+        CRC32C crc = new CRC32C();
+        crc.update((lines.get(lines.size() - 1).substring(0, 8) + content).getBytes(StandardCharsets.UTF_8));
+        Files.writeString(wallet.file(), "%08x %s\n".formatted(crc.getValue(), content), StandardOpenOption.APPEND);
+
+        assertThatThrownBy(() -> Signer.status(wallet.config))
+                .hasMessageContainingAll("newer version", "line 4", "Future")
+                .hasMessageNotContainingAny("damaged", "signer init");
     }
 
     @Test
