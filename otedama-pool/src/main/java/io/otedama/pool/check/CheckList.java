@@ -97,7 +97,7 @@ final class CheckList {
         PoolSettings settings = checkRegion(written).effectiveSettings();
         StartCheck start = new StartCheck(settings, problems, hints);
         Network network = start.ofAnyNode(maySync(settings));
-        start.checkWalletsAndMergedCoins(network);
+        start.checkWalletsAndMergedCoins(network, true);
         checkUpstreams(settings, network);
         return problems.list();
     }

@@ -32,7 +32,7 @@ public record ClusterNodeCheck(PoolSettings settings, UnaryOperator<String> keyN
     public void requireWallets(@Nullable Network chain, boolean isThorough) {
         Problems problems = new Problems(keyNames);
         if (isThorough) {
-            new StartCheck(settings, problems, new Problems(keyNames)).checkWalletsAndMergedCoins(chain);
+            new StartCheck(settings, problems, new Problems(keyNames)).checkWalletsAndMergedCoins(chain, false);
             problems.throwIfAny();
         }
         // Those checks pass a wallet that is still loading.

@@ -1,5 +1,6 @@
 package io.otedama.pool.check;
 
+import io.otedama.error.ConfigProblem;
 import io.otedama.error.ConfigurationException;
 import io.otedama.error.NodeException;
 import io.otedama.internal.ChainIds;
@@ -18,6 +19,7 @@ import io.otedama.pool.input.Problems;
 import io.otedama.pool.settings.MergedSettings;
 import io.otedama.pool.settings.PayingWallet;
 import io.otedama.spi.MergedWork;
+import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -40,13 +42,29 @@ final class MergedCheck {
         this.hints = hints;
     }
 
-    void check() {
-        for (NodeEndpoint endpoint : coin.nodes()) {
-            checkNode(endpoint);
+    /** @param needsEveryNode false if one usable node is enough */
+    void check(boolean needsEveryNode) {
+        if (needsEveryNode) {
+            coin.nodes().forEach(this::checkNode);
+        } else {
+            checkAnyNode();
         }
         if (coin.wallet() != null) {
             checkWallet(coin.wallet());
         }
+    }
+
+    private void checkAnyNode() {
+        List<ConfigProblem> failures = new ArrayList<>();
+        for (NodeEndpoint endpoint : coin.nodes()) {
+            Problems ofNode = new Problems(key -> key);
+            new MergedCheck(coin, ofNode, hints).checkNode(endpoint);
+            if (ofNode.isEmpty()) {
+                return;
+            }
+            failures.addAll(ofNode.list());
+        }
+        failures.forEach(p -> problems.add(p.key(), p.problem(), p.remedy()));
     }
 
     private void checkWallet(PayingWallet wallet) {

@@ -201,7 +201,7 @@ public final class StartCheck {
         AmountsCheck amounts = new AmountsCheck(settings, hints);
         amounts.checkReserve(network, coin::nextSubsidy);
         if (includesWallets) {
-            checkWalletsAndMergedCoins(network);
+            checkWalletsAndMergedCoins(network, true);
         }
         checkMissingWallets();
         checkInheritedSilence();
@@ -210,9 +210,9 @@ public final class StartCheck {
         amounts.checkUnits(network);
     }
 
-    void checkWalletsAndMergedCoins(@Nullable Network network) {
+    void checkWalletsAndMergedCoins(@Nullable Network network, boolean needsEveryNode) {
         coin.checkWallet(network);
-        settings.merged().forEach(merged -> new MergedCheck(merged, problems, hints).check());
+        settings.merged().forEach(merged -> new MergedCheck(merged, problems, hints).check(needsEveryNode));
     }
 
     /**

@@ -1,14 +1,17 @@
 package io.otedama.pool.check;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 
 import io.otedama.chain.Network;
 import io.otedama.node.regtest.RegtestChain;
 import io.otedama.node.regtest.RegtestServer;
+import io.otedama.pool.settings.PoolOptions;
 import io.otedama.pool.testkit.CommandRun;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -49,6 +52,26 @@ class MergedCheckTest {
                 directory.resolve("pool.yaml"),
                 "nodes: " + parent.url() + "\naddress: " + PARENT_ADDRESS + "\nlisten: 127.0.0.1:0\n" + extraYaml);
         return CommandRun.of("check", "--config", file.toString());
+    }
+
+    @Test
+    void clusterNodeNeedsOnlyOneDaemonOfAMergedCoin() throws IOException {
+        String unusable = child.url().replace(child.password(), "wrong");
+
+        for (String nodes : List.of(parent.url() + "', '" + child.url(), child.url() + "', '" + parent.url())) {
+            assertThat(check("merged:\n" + mergedEntry("namecoin-regtest", "['" + nodes + "']"))
+                            .exitCode())
+                    .isNotZero();
+            assertThatCode(this::checkClusterNode).doesNotThrowAnyException();
+        }
+        assertThat(check("merged:\n" + mergedEntry("namecoin-regtest", unusable))
+                        .exitCode())
+                .isNotZero();
+        assertThatCode(this::checkClusterNode).hasMessageContaining("merged[0]");
+    }
+
+    private void checkClusterNode() {
+        new ClusterNodeCheck(PoolOptions.ofFile(directory.resolve("pool.yaml")).load(), key -> key).requireServices();
     }
 
     @Test
