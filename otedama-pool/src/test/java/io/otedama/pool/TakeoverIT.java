@@ -1,6 +1,7 @@
 package io.otedama.pool;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
@@ -127,6 +128,20 @@ class TakeoverIT {
         awaitHealth("RESTORE_OPEN");
         standby.stop();
         standby.launchThread().awaitPort(); // Its settings still have the old members, and no vote.
+    }
+
+    @Test
+    @Tag(Tags.LONG)
+    void aLeaderThatReturnsDuringTheServiceChecksIsNoticed() throws Exception {
+        startCluster("");
+        standby.stop();
+        leader.stop();
+        PoolSettings settings =
+                PoolOptions.ofFile(Path.of(standby.data() + ".yaml")).load();
+        Runnable slowCheck = () -> assertThatCode(leader::startThread).doesNotThrowAnyException();
+
+        assertThatThrownBy(() -> Takeover.ofStoppedNode(settings, false, slowCheck))
+                .hasMessageContaining("a is its leader");
     }
 
     /** A supervisor would otherwise restart the node until the cluster's next maintenance, and then take the pool away. */

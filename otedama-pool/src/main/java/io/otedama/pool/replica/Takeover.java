@@ -160,6 +160,9 @@ public final class Takeover {
                             ? "this node already founds a cluster at its next start. Start it"
                             : "this node has not finished joining its cluster. Restore a backup instead");
         }
+        // This can take long enough for a leader to return, so it runs first. It is reported last, because it suggests
+        // --force.
+        Optional<PoolException> serviceFailure = failureOf(serviceCheck);
         // Both checks wait for silence, so they run together.
         FutureTask<Boolean> target = new FutureTask<>(this::checkTarget, true);
         Threads.of("otedama-takeover-check", target).start();
@@ -169,7 +172,9 @@ public final class Takeover {
                 throw new AliveException(objection.get(), null);
             }
             var unused = target.get();
-            requireServices(serviceCheck);
+            if (serviceFailure.isPresent()) {
+                throw serviceFailure.get();
+            }
         } catch (ExecutionException e) {
             throw e.getCause() instanceof PoolException known
                     ? known
@@ -182,14 +187,15 @@ public final class Takeover {
         }
     }
 
-    private static void requireServices(Runnable serviceCheck) {
+    private static Optional<PoolException> failureOf(Runnable serviceCheck) {
         try {
             serviceCheck.run();
+            return Optional.empty();
         } catch (PoolException e) {
-            throw new PoolException(
+            return Optional.of(new PoolException(
                     "this node could not run the pool, so nothing was changed. Repair the following and repeat the"
                             + " command, or add --force to take over without it: " + e.getMessage(),
-                    e);
+                    e));
         }
     }
 

@@ -226,8 +226,10 @@ public final class ClusterNode implements AutoCloseable {
                 var unusedOrder = nextOrder.thenRun(interrupter);
                 leaderJournal = replica.awaitLeadership();
                 // A pool that can mine at its upstreams starts at once, and hands over later.
+                // A handover that is reported as failed may still have ended this leadership.
                 while (!settings.upstreams().canStartWithoutNodes()
-                        && newHandover().declineElection(readiness::lacksDaemon)) {
+                        && (newHandover().declineElection(readiness::lacksDaemon)
+                                || leaderJournal.ended().isDone())) {
                     leaderJournal = replica.awaitLeadership();
                 }
             }
