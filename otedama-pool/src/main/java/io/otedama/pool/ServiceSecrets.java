@@ -11,22 +11,27 @@ import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Lets the running service check settings that refer to a secret which was added after its start. */
+/** Lets the running service check settings that refer to a secret which was added or changed after its start. */
 final class ServiceSecrets {
     private static final Path FILE = Path.of("/etc/otedama/secrets");
     private static final Pattern ASSIGNMENT = Pattern.compile("(\\w+)\\s*=\\s*(.*)");
 
     private ServiceSecrets() {}
 
-    /** Returns this process's variables, and those that a reload would add. */
+    /** Returns this process's variables, with the secrets that a reload would read. */
     static Map<String, String> withEnvironment() {
         try {
-            Map<String, String> variables = parse(ServiceUser.isCurrent() ? Files.readAllLines(FILE) : List.of());
-            variables.putAll(System.getenv());
-            return variables;
+            return merge(ServiceUser.isCurrent() ? Files.readAllLines(FILE) : List.of(), System.getenv());
         } catch (IOException e) {
             return System.getenv(); // The file is optional, and may be root's alone.
         }
+    }
+
+    /** The file wins under the unit, which has a runtime directory. In a shell, the package's wrapper lets the caller's variables win. */
+    static Map<String, String> merge(List<String> lines, Map<String, String> environment) {
+        Map<String, String> variables = new HashMap<>(environment);
+        parse(lines).forEach(environment.containsKey("RUNTIME_DIRECTORY") ? variables::put : variables::putIfAbsent);
+        return variables;
     }
 
     /** Follows systemd's rules for values of one line, like the package's wrapper. */

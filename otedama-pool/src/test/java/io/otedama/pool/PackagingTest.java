@@ -157,6 +157,48 @@ class PackagingTest {
         assertThat(upgrade.inputReader(StandardCharsets.UTF_8).lines()).containsExactly(actions.split(" "));
     }
 
+    /** dpkg records {@code newconffile} for a package that was unpacked, but never configured. */
+    @ParameterizedTest
+    @ValueSource(strings = {"d41d8cd98f00b204e9800998ecf8427e", "newconffile", "newconffile obsolete"})
+    void packageDisownsTheSettingsWhateverTheirRecordedHash(String hash, @TempDir Path directory) throws IOException {
+        String script = Files.readString(FILES.resolve("debian/control/preinst"))
+                .replace("/var/lib/otedama-pool", directory.toString())
+                .replace("dpkg-query", "query")
+                .replace("dpkg-divert", "echo");
+        String query = "query() { echo ' /etc/otedama/pool.yaml " + hash + "'; }\n";
+
+        Process preinst = new ProcessBuilder("sh", "-c", query + script, "preinst", "upgrade").start();
+
+        assertThat(preinst.inputReader(StandardCharsets.UTF_8).lines())
+                .singleElement()
+                .asString()
+                .endsWith("--add /etc/otedama/pool.yaml");
+    }
+
+    @Test
+    void packageWithAnUnusableRuntimeLeavesNoDiversion() throws Exception {
+        String script = Files.readString(FILES.resolve("debian/control/postinst"))
+                .replace("/opt/otedama/runtime/bin/java", "false")
+                .replace("dpkg-divert", "echo");
+
+        // Without a PATH, the script cannot change this host.
+        Process postinst = new ProcessBuilder("sh", "-c", "PATH=/dev/null\n" + script, "postinst", "configure").start();
+
+        assertThat(postinst.inputReader(StandardCharsets.UTF_8).lines())
+                .hasSize(2)
+                .allMatch(line -> line.contains("--remove"));
+        assertThat(postinst.waitFor()).isOne();
+    }
+
+    @Test
+    void changedSecretReplacesTheVariableOnlyUnderTheService() {
+        List<String> file = List.of("A=new", "B=added");
+
+        assertThat(ServiceSecrets.merge(file, Map.of("A", "old", "C", "kept", "RUNTIME_DIRECTORY", "/run/otedama")))
+                .containsAllEntriesOf(Map.of("A", "new", "B", "added", "C", "kept"));
+        assertThat(ServiceSecrets.merge(file, Map.of("A", "given"))).isEqualTo(Map.of("A", "given", "B", "added"));
+    }
+
     @Test
     void composeFileRequiresASafeDaemonVersionAndAllowsDockerNetworks() throws IOException {
         Path chain = FILES.resolve("../../otedama-core/src/main/resources/io/otedama/chain/litecoin.txt");
