@@ -77,8 +77,9 @@ public final class InitCommand extends PoolCommand implements ReadingCommand {
     @Option(
             names = "--mode",
             paramLabel = "MODE",
-            description = "Who gets a block's reward: solo (its finder; default), own (always --address), shared"
-                    + " (all miners, by recent work) or hosting (named customers, from what --upstream pays).")
+            description = "Who gets a block's reward: solo (its finder), own (always --address), shared"
+                    + " (all miners, by recent work) or hosting (named customers, from what --upstream pays)."
+                    + " Default: solo, or shared with --scheme.")
     private @Nullable String mode;
 
     @Option(
