@@ -290,7 +290,7 @@ public final class Reconciliations {
 
     private void openGap(RecordView record) {
         RestoreGap next = RestoreGap.open(state, record.epochMillis(), gap);
-        restoredSchemes.onRestored(record.sequence(), next);
+        restoredSchemes.onRestored(record.sequence(), next, awaitsFirstSheet);
         if (gap != null && gap.isApproved() && !gap.isReopened()) {
             earlier.add(gap.replacedBy(next));
         }

@@ -49,12 +49,16 @@ final class RestoredSchemes {
         this.state = state;
     }
 
-    void onRestored(long recordSequence, RestoreGap gap) {
+    /** @param hasOpenSheet whether the backup still awaited the first sheet of an earlier restore */
+    void onRestored(long recordSequence, RestoreGap gap, boolean hasOpenSheet) {
         if (!state.rules.tracksRoutine()) {
             return;
         }
         sequence = recordSequence;
-        knownHeight = highestKnownBlock(gap);
+        // This restore's sheet divides the earlier one's lost rewards too, by this backup's weights.
+        if (!hasOpenSheet || lostBlocks > 0) {
+            knownHeight = highestKnownBlock(gap);
+        }
         lostBlocks = 0;
         scores = state.schemes.scores();
         Map<Long, byte[]> open = state.schemes.rounds();

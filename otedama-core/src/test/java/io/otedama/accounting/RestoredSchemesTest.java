@@ -252,6 +252,23 @@ class RestoredSchemesTest {
         assertPayable(Map.of("oldest", 1_200_000, "alice", 0, "bob", 1_200_000));
     }
 
+    /** The second sheet divides that block's reward by the second backup's round. */
+    @Test
+    void aSecondRestoreCountsTheLostBlockOfASheetThatWasOpen() {
+        start("prop");
+        mine("alice", 1);
+        restore();
+        mine("bob", 1);
+        block(1, Status.MATURE);
+        mine("carol", 1);
+        restore();
+        mine("dave", 1);
+        approve(1, "carol");
+        block(2, Status.MATURE);
+
+        assertPayable(Map.of("alice", 600_000, "bob", 600_000, "carol", 1_200_000, "dave", 1_200_000));
+    }
+
     @Test
     void eachLostBlockChangesOnlyTheBackupsScoresOnce() {
         start("halving");
