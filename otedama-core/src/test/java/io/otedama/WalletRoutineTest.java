@@ -2,9 +2,14 @@ package io.otedama;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
 import io.otedama.account.Account;
 import io.otedama.account.Payout;
 import io.otedama.accounting.Accounting;
+import io.otedama.accounting.OutsideSend;
 import io.otedama.chain.Address;
 import io.otedama.chain.Hash256;
 import io.otedama.chain.Hex;
@@ -24,13 +29,16 @@ import io.otedama.testkit.FakeWallet;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.slf4j.LoggerFactory;
 
 /** The operator uses the wallet of a whole pool. It holds 10 BTC: 6 of a named account, and 4 of fees. */
 class WalletRoutineTest {
@@ -47,8 +55,24 @@ class WalletRoutineTest {
     private FakeWallet wallet = new FakeWallet();
     private PaymentPolicy policy = PaymentPolicy.defaults().withSchedule(PaymentPolicy.ON_REQUEST, Duration.ofHours(1));
 
+    private final Logger logger = (Logger) LoggerFactory.getLogger("io.otedama.payment.repair");
+    private final ListAppender<ILoggingEvent> log = new ListAppender<>();
+
+    @BeforeEach
+    void captureWarnings() {
+        log.start();
+        logger.setLevel(Level.WARN);
+        logger.addAppender(log);
+    }
+
+    private String warnings() {
+        return List.copyOf(log.list).toString();
+    }
+
     @AfterEach
     void replaysAndCloses() {
+        logger.detachAppender(log);
+        logger.setLevel(null);
         try (rig;
                 Accounting replayed = new Accounting(rig.journal)) {
             long fees = fees();
@@ -123,6 +147,10 @@ class WalletRoutineTest {
 
     private void book(long amount) {
         treasury().withdraw(new Withdrawal("pool:fee", amount, "mine"));
+    }
+
+    private void book(long amount, Hash256 txid) {
+        treasury().withdraw(new Withdrawal("pool:fee", amount, "mine", txid.toString()));
     }
 
     private void runPrintedBooking(String detail) {
@@ -321,6 +349,7 @@ class WalletRoutineTest {
         Hash256 bumped = wallet.bumpFee(first, 500);
         start();
         assertReported(bumped);
+        assertThat(warnings()).contains("0.000005 BTC left the wallet");
 
         runPrintedBooking(fundsDetail());
 
@@ -426,6 +455,216 @@ class WalletRoutineTest {
         assertQuiet();
 
         assertThat(fees()).isEqualTo(3 * COIN - 3 * FEE);
+    }
+
+    @Test
+    void aNamedBookingIsNotSpentOnAConsolidation() {
+        openWithSurplus();
+        consolidate(50_000);
+        wallet.mine(1);
+        assertQuiet();
+
+        book(10_000 + FEE, send(10_000));
+
+        assertQuiet();
+        assertThat(fees()).isEqualTo(4 * COIN - 60_000 - FEE);
+    }
+
+    @Test
+    void aNamedBookingIsNotSpentOnAnotherOutflowOfThatAmount() {
+        openWithSurplus();
+        Hash256 unbooked = send(COIN);
+        wallet.mine(1);
+        book(COIN + FEE, send(COIN));
+
+        assertReported(unbooked);
+    }
+
+    @Test
+    void aNamedBookingFollowsAFeeBump() {
+        openWithSurplus();
+        Hash256 first = consolidate(FEE);
+        book(FEE, first);
+        wallet.bumpFee(first, 500);
+
+        assertQuiet();
+        assertThat(fees()).isEqualTo(4 * COIN - FEE - 500);
+    }
+
+    @Test
+    void aReferenceMayOnlyLookLikeATxid() {
+        openWithSurplus();
+        send(COIN);
+        book(COIN + FEE, Hash256.ofDisplay("ab".repeat(32)));
+
+        assertQuiet();
+    }
+
+    @Test
+    void thePrintedBookingOfAGapIsNotSpentOnAConsolidation() {
+        open();
+        consolidate(50_000);
+        assertQuiet();
+        wallet = new FakeWallet();
+        wallet.fund(10 * COIN - 50_000 - FEE);
+        start();
+        assertThat(issuesIn(6)).containsExactly(OUTFLOW);
+
+        runPrintedBooking(fundsDetail());
+
+        assertQuiet();
+    }
+
+    @Test
+    void thePrintedReferenceIsUnused() {
+        openWithSurplus();
+        Hash256 txid = send(COIN);
+        book(COIN + FEE, txid);
+        assertQuiet();
+        wallet.reorgOut(txid, false);
+        assertQuiet();
+        wallet.payLessFee(to(OUTSIDE, COIN + FEE), FEE);
+        wallet.fund(1);
+        assertQuiet();
+        wallet.broadcast(wallet.find(txid).orElseThrow().raw(), txid);
+        assertReported(txid);
+
+        runPrintedBooking(fundsDetail());
+
+        assertQuiet();
+    }
+
+    @Test
+    void theBookedFeeOfAMoveToColdStorageIsChargedOnce() {
+        open();
+        Hash256 txid = send(3 * COIN);
+        book(FEE, txid);
+        assertReported(txid);
+        policy = policy.withColdStorage(3 * COIN);
+        start();
+
+        assertQuiet();
+        assertThat(fees()).isEqualTo(4 * COIN - FEE);
+    }
+
+    @Test
+    void anOutflowDuringTheStopForAnUpgradeIsLogged() {
+        rig.journal.bootFormat = RELEASED_FORMAT;
+        wallet.fund(10 * COIN);
+        start();
+        rig.credit(ALICE, COIN);
+        rig.close();
+        Hash256 txid = send(COIN);
+        rig.journal.bootFormat = BootRecord.newestFormat();
+        start();
+
+        assertQuiet();
+        assertThat(warnings()).contains(txid.toString(), "secure the wallet");
+    }
+
+    @Test
+    void anOutflowAfterAnUpgradeIsReportedEvenIfItIsInTheFirstListing() {
+        rig.journal.bootFormat = RELEASED_FORMAT;
+        wallet.fund(10 * COIN);
+        start();
+        rig.credit(ALICE, COIN);
+        wallet.lag = "rescanning";
+        rig.journal.bootFormat = BootRecord.newestFormat();
+        start();
+        rig.clock.advance(Duration.ofMinutes(1));
+        Hash256 txid = send(COIN);
+        wallet.lag = null;
+
+        assertReported(txid);
+    }
+
+    @Test
+    void aConsolidationDuringARollingUpgradeIsNotLoggedAsATheft() {
+        rig.journal.bootFormat = RELEASED_FORMAT;
+        openWithSurplus();
+        consolidate(FEE);
+        assertQuiet();
+        assertThat(warnings()).doesNotContain("secure the wallet");
+
+        runPrintedBooking(warnings());
+
+        assertThat(fees()).isEqualTo(4 * COIN - FEE);
+    }
+
+    @Test
+    void aSendToAMinerIsReportedWhilePayoutsAreHeld() {
+        openWithSurplus();
+        treasury().holdPayouts("audit");
+        Hash256 txid = wallet.spendAll(FEE, to(ALICE, COIN));
+        assertThat(issuesIn(6)).contains("PAYMENTS_UNBOOKED");
+        assertThat(payouts().status().reason()).contains("audit", txid.toString());
+
+        treasury().bookPayment(txid, Map.of("alice", COIN), 0);
+
+        assertThat(issuesIn(1)).doesNotContain("PAYMENTS_UNBOOKED");
+        assertThat(payouts().status().state()).isEqualTo(State.HELD);
+    }
+
+    @Test
+    void anOutflowIsReportedAgainAfterAStartWithAWalletThatLacksIt() {
+        openWithSurplus();
+        Hash256 txid = send(COIN);
+        assertReported(txid);
+        FakeWallet original = wallet;
+        wallet = new FakeWallet();
+        wallet.fund(110 * COIN);
+        start();
+        assertQuiet();
+        wallet = original;
+        start();
+
+        assertReported(txid);
+    }
+
+    @Test
+    void anOutflowStaysExplainedWhenItsManualPaymentIsForgotten() {
+        openWithSurplus();
+        Hash256 txid = wallet.spendAll(FEE, to(ALICE, COIN), to(OUTSIDE, COIN));
+        treasury().bookPayment(txid, Map.of("alice", COIN), 0);
+        book(COIN + FEE, txid);
+        assertQuiet();
+
+        // The ledger forgets it only after 10,000 further payees, so this checks the verdict that outlasts it.
+        List<OutsideSend> sends = rig.pool
+                .coins()
+                .get(0)
+                .accounting()
+                .gate()
+                .ask(ledger -> ledger.outsideSends().sends());
+        assertThat(sends).extracting(OutsideSend::kind).containsExactly(OutsideSend.Kind.DISMISSED);
+    }
+
+    @Test
+    void whatAnotherWalletsInputPaysForHasNotLeft() {
+        open();
+        wallet.spendAll(-5 * COIN, to(OUTSIDE, 2 * COIN));
+        wallet.mine(1);
+        assertQuiet();
+        assertThat(fees()).isEqualTo(4 * COIN);
+
+        assertReported(wallet.spendAll(-COIN, to(OUTSIDE, 3 * COIN)));
+        assertThat(fundsDetail()).contains("2.00000000 BTC left");
+    }
+
+    @Test
+    void aSmallWalletHasATenthOfTheBudgetForFees() {
+        open();
+        for (int i = 0; i < 9; i++) {
+            consolidate(policy.maxFee() / 100);
+            wallet.mine(1);
+        }
+        Hash256 last = consolidate(policy.maxFee() / 200);
+        assertQuiet();
+        wallet.bumpFee(last, policy.maxFee() / 200);
+        wallet.mine(1);
+        assertQuiet();
+
+        assertReported(consolidate(FEE));
     }
 
     @Test

@@ -18,9 +18,21 @@ import java.util.regex.Pattern;
 public record OpenBooking(long sequence, long epochMillis, long amount, Hash256 txid, boolean isColdStorage) {
     private static final Pattern TXID = Pattern.compile("\\b\\p{XDigit}{64}\\b");
 
+    private static final String GAP_PREFIX = "outflow-";
+    private static final Pattern GAP = Pattern.compile(GAP_PREFIX + "\\d+");
+
+    /** The id of no transaction. A gap is what remains after the fees of transfers, so its booking must not refund one. */
+    private static final Hash256 GAP_TXID = Hash256.ofDisplay("ff".repeat(32));
+
+    /** Returns the reference that books a gap between the totals of ledger and wallet. */
+    public static String gapReference(long withdrawnSoFar) {
+        return GAP_PREFIX + withdrawnSoFar;
+    }
+
     public static OpenBooking of(WithdrawalRecord withdrawal) {
         Matcher named = TXID.matcher(withdrawal.reference());
-        Hash256 txid = named.find() ? Hash256.ofDisplay(named.group()) : Hash256.ZERO;
+        Hash256 unnamed = GAP.matcher(withdrawal.reference()).matches() ? GAP_TXID : Hash256.ZERO;
+        Hash256 txid = named.find() ? Hash256.ofDisplay(named.group()) : unnamed;
         return new OpenBooking(withdrawal.sequence(), withdrawal.epochMillis(), withdrawal.amount(), txid, false);
     }
 

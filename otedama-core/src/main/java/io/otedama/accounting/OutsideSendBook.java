@@ -14,6 +14,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * Keeps the wallet transactions that are none of the pool's payments, and the operator's bookings that have yet to be matched with
@@ -135,7 +137,9 @@ public final class OutsideSendBook {
     /** Returns the transactions, oldest first. What {@code payout paid} has recorded of an outflow counts as booked. */
     public List<OutsideSend> sends() {
         Map<Hash256, Map<Integer, Long>> manual =
-                sends.values().stream().anyMatch(OutsideSend::isUnexplained) ? state.payments.paidByHand() : Map.of();
+                sends.values().stream().anyMatch(send -> !send.isTransfer() && send.unbooked() > 0)
+                        ? state.payments.paidByHand()
+                        : Map.of();
         return sends.values().stream()
                 .map(send -> withManualPayments(send, manual.getOrDefault(send.txid(), Map.of())))
                 .toList();
@@ -152,6 +156,15 @@ public final class OutsideSendBook {
     /** Returns the outflows that wait for the operator, oldest first. */
     public List<OutsideSend> unexplained() {
         return sends().stream().filter(OutsideSend::isUnexplained).toList();
+    }
+
+    /** Returns the outflows that are explained only for as long as the ledger remembers their manual payments. */
+    public List<Hash256> explainedByManualPayments() {
+        Set<Hash256> open = unexplained().stream().map(OutsideSend::txid).collect(Collectors.toSet());
+        return sends.values().stream()
+                .filter(send -> send.isUnexplained() && !open.contains(send.txid()))
+                .map(OutsideSend::txid)
+                .toList();
     }
 
     /** Returns the open bookings, oldest first. */

@@ -1,6 +1,7 @@
 package io.otedama.funds;
 
 import io.otedama.accounting.Accounting;
+import io.otedama.accounting.CorrectionReferences;
 import io.otedama.accounting.OutsideSend;
 import io.otedama.chain.Hash256;
 import io.otedama.ledger.AccountTable;
@@ -17,13 +18,15 @@ import java.util.stream.IntStream;
  * @param suspectedPayment a transaction that is not classified, because it may be a payment that the journal lacks
  * @param account the pool's account from which the oldest outflow can be booked
  * @param bookable how much of that outflow the account can bear
+ * @param reference the reference for that booking
  */
 public record Outflows(
         List<OutsideSend> unexplained,
         boolean isOverdue,
         Optional<Hash256> suspectedPayment,
         String account,
-        long bookable) {
+        long bookable,
+        String reference) {
 
     static Outflows of(Accounting accounting, long nowMillis, Optional<Hash256> suspectedPayment) {
         List<OutsideSend> open = accounting.outsideSends().unexplained();
@@ -42,6 +45,23 @@ public record Outflows(
                 account == AccountTable.CHAIN
                         ? AccountTable.SETTLED
                         : accounting.accounts().name(account),
-                Math.min(amount, Withdrawable.bookable(accounting, account)));
+                Math.min(amount, Withdrawable.bookable(accounting, account)),
+                open.isEmpty() ? "" : nextReference(accounting, open.get(0)));
+    }
+
+    /** It changes only once its booking is matched, so a repeated command books nothing and the next one is accepted. */
+    private static String nextReference(Accounting accounting, OutsideSend send) {
+        String first = send.txid() + (send.booked() == 0 ? "" : "-" + send.booked());
+        String reference = first;
+        for (int attempt = 2; isSpent(accounting, reference); attempt++) {
+            reference = first + "-" + attempt;
+        }
+        return reference;
+    }
+
+    private static boolean isSpent(Accounting accounting, String reference) {
+        CorrectionReferences.Use use = accounting.correctionReferences().find(reference);
+        return use != null
+                && accounting.outsideSends().bookings().stream().noneMatch(open -> open.sequence() == use.sequence());
     }
 }

@@ -132,7 +132,8 @@ final class PayoutRounds {
             broadcastCheck.reservedUtxos().unlockLeftovers();
             Optional<Occurrence> conflict = settlement.settle();
             paymentProblems = settlement.problems().stream().reduce(Occurrence::and);
-            Optional<Occurrence> hold = operatorHold.describe().or(() -> conflict);
+            Optional<Occurrence> hold =
+                    operatorHold.describe().map(this::withUnrecordedSends).or(() -> conflict);
             stuck = paymentProblems;
             hold.ifPresent(this::setHeld);
             Optional<Occurrence> problem = hold.isPresent()
@@ -248,6 +249,22 @@ final class PayoutRounds {
             setHeld(hold);
             return Optional.of(hold);
         }
+    }
+
+    /** A pause can last for days, and must not hide that the wallet has paid a miner's address. */
+    private Occurrence withUnrecordedSends(Occurrence hold) {
+        if (hold.obstacle() == Obstacle.OPERATOR
+                && broadcastCheck.comparison().sends().isDecisionOverdue()
+                && !ledger.isUnreconciled()) {
+            try {
+                broadcastCheck.comparison().checkForPending();
+            } catch (PaymentsHeldException e) {
+                return e.obstacle().withDetail(join(hold.detail(), String.valueOf(e.getMessage())));
+            } catch (PoolException e) {
+                return hold; // The funds check reports a wallet that cannot be read.
+            }
+        }
+        return hold;
     }
 
     /** See {@link PayoutRun#lacksSigningKeys}. */

@@ -204,6 +204,12 @@ public interface Wallet {
         return 0;
     }
 
+    /** Returns the base units by which a transaction's outputs exceed this wallet's inputs to it. */
+    @Internal
+    default long fundedByOthers(Hash256 txid) {
+        return 0;
+    }
+
     /** Returns the transactions that {@code sentSince} omits because all their outputs are change, while one of those is unspent. */
     @Internal
     default List<WalletSend> unlistedTransfers() {

@@ -623,6 +623,14 @@ public final class FakeWallet implements Wallet {
     }
 
     @Override
+    public synchronized long fundedByOthers(Hash256 txid) {
+        return find(txid)
+                .filter(found -> !found.inputs().isEmpty() && utxos.keySet().containsAll(found.inputs()))
+                .map(found -> Math.max(0, -found.fee()))
+                .orElse(0L);
+    }
+
+    @Override
     public synchronized OptionalLong amountSent(Hash256 txid) {
         return amountsSent.containsKey(txid) ? OptionalLong.of(amountsSent.get(txid)) : OptionalLong.empty();
     }

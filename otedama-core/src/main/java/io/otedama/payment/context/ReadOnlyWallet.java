@@ -23,6 +23,7 @@ final class ReadOnlyWallet implements InvocationHandler {
             "conflicts",
             "estimateFee",
             "find",
+            "fundedByOthers",
             "funds",
             "fundsWithout",
             "health",

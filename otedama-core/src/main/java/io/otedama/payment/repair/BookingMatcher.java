@@ -25,6 +25,7 @@ public final class BookingMatcher {
     private static final Duration ANY_AMOUNT = Duration.ofDays(1);
 
     private final Set<Hash256> known;
+    private final BiPredicate<OpenBooking, OutsideSend> mayMean;
     private final List<OutsideSend> sends;
     private final List<OpenBooking> bookings;
     private final List<Match> matches = new ArrayList<>();
@@ -35,8 +36,13 @@ public final class BookingMatcher {
      */
     public record Match(OutsideSend send, OpenBooking booking, long amount) {}
 
-    private BookingMatcher(List<OutsideSend> all, List<OpenBooking> open) {
-        known = all.stream().map(OutsideSend::txid).collect(Collectors.toSet());
+    private BookingMatcher(
+            List<OutsideSend> all, List<OpenBooking> open, BiPredicate<OpenBooking, OutsideSend> mayMean) {
+        this.mayMean = mayMean;
+        known = all.stream()
+                .filter(send -> !send.isRemoved())
+                .map(OutsideSend::txid)
+                .collect(Collectors.toSet());
         sends = new ArrayList<>(all);
         sends.removeIf(send -> send.unbooked() == 0);
         sends.sort(Comparator.comparing(send -> !send.isUnexplained()));
@@ -45,7 +51,13 @@ public final class BookingMatcher {
 
     /** Returns the matches between transactions and bookings, both of which are given oldest first. */
     public static List<Match> match(List<OutsideSend> sends, List<OpenBooking> bookings) {
-        BookingMatcher matcher = new BookingMatcher(sends, bookings);
+        return match(sends, bookings, (booking, send) -> false);
+    }
+
+    /** @param mayMean whether a booking that names an unknown transaction may stand for this one instead of waiting for that */
+    static List<Match> match(
+            List<OutsideSend> sends, List<OpenBooking> bookings, BiPredicate<OpenBooking, OutsideSend> mayMean) {
+        BookingMatcher matcher = new BookingMatcher(sends, bookings, mayMean);
         matcher.apply(BookingMatcher::names);
         matcher.apply((booking, send) -> booking.amount() == send.unbooked() && isInTime(booking, send, SAME_AMOUNT));
         matcher.apply(BookingMatcher::fits);
@@ -59,14 +71,23 @@ public final class BookingMatcher {
             for (int s = 0; s < sends.size(); s++) {
                 OpenBooking booking = bookings.get(b);
                 OutsideSend send = sends.get(s);
-                long amount = Math.min(booking.amount(), send.unbooked() - (booking.isColdStorage() ? send.fee() : 0));
-                if (amount > 0 && rule.test(booking, send)) {
+                long amount = Math.min(booking.amount(), booking.isColdStorage() ? storable(send) : send.unbooked());
+                if (amount > 0 && rule.test(booking, send) && (!namesUnknown(booking) || mayMean.test(booking, send))) {
                     matches.add(new Match(send, booking, amount));
                     bookings.set(b, booking.less(amount));
                     sends.set(s, send.plusBooked(amount));
                 }
             }
         }
+    }
+
+    /** Cold storage never explains a fee, but the fee may be booked already. */
+    private static long storable(OutsideSend send) {
+        return send.unbooked() <= send.fee() ? 0 : Math.min(send.sent(), send.unbooked());
+    }
+
+    private boolean namesUnknown(OpenBooking booking) {
+        return !booking.txid().equals(Hash256.ZERO) && !known.contains(booking.txid());
     }
 
     static boolean names(OpenBooking booking, OutsideSend send) {
@@ -83,9 +104,7 @@ public final class BookingMatcher {
 
     /** A booking that names an unknown transaction waits for that. */
     private boolean mayCoverOutflow(OpenBooking booking, OutsideSend send) {
-        return send.isUnexplained()
-                && isInTime(booking, send, ANY_AMOUNT)
-                && (booking.txid().equals(Hash256.ZERO) || known.contains(booking.txid()));
+        return send.isUnexplained() && isInTime(booking, send, ANY_AMOUNT) && !namesUnknown(booking);
     }
 
     /** A booking of more than the recent fees is for a withdrawal that is still to come. */

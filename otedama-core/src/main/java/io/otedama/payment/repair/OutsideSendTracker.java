@@ -48,10 +48,10 @@ final class OutsideSendTracker {
         if (!isListed
                 && found.filter(own -> own.fee() > 0).isEmpty()
                 && wallet.sentBy(txid).isEmpty()) {
-            // A former wallet sent it, usually to this one. The comparison of the totals shows whether the coins
-            // arrived.
+            // Another wallet sent it, usually to this one, and the totals show whether the coins arrived.
+            // It counts again if that wallet returns, or this one learns of it.
             if (send.isUnexplained()) {
-                classifier.record(Kind.DISMISSED, txid);
+                classifier.record(Kind.REMOVED, txid);
             }
             return;
         }

@@ -7,10 +7,12 @@ import io.otedama.accounting.OutsideSend;
 import io.otedama.chain.CoinUnit;
 import io.otedama.chain.Hash256;
 import io.otedama.internal.Log;
+import io.otedama.operation.Operation;
 import io.otedama.payment.context.PaymentContext;
 import io.otedama.payment.context.PaymentLedger;
 import io.otedama.payment.repair.BookingMatcher.Match;
 import io.otedama.spi.PaymentOutput;
+import io.otedama.spi.TransactionState.Status;
 import io.otedama.spi.TxOutPoint;
 import io.otedama.spi.Wallet;
 import io.otedama.spi.WalletSend;
@@ -117,13 +119,13 @@ final class SendClassifier {
     /** Journals the verdict on a transaction that pays no miner, or none beyond its manual bookings. */
     void classify(WalletSend send) {
         if (!ledger.query(Accounting::tracksRoutine)) {
-            logOutflow(measure(send));
+            logUntracked(send);
             return;
         }
-        List<OutsideSend> earlier = sends();
-        if (earlier.stream().anyMatch(known -> known.txid().equals(send.txid()))) {
+        if (sends().stream().anyMatch(known -> known.txid().equals(send.txid()))) {
             return;
         }
+        removeReplacedBy(send.txid());
         OutsideSend measured = measure(send);
         // An older transaction only uses up its booking, which could otherwise hide a new one.
         boolean isOld = predatesBook(send);
@@ -131,10 +133,12 @@ final class SendClassifier {
                 && bookings().stream()
                         .noneMatch(booking ->
                                 BookingMatcher.names(booking, measured) || BookingMatcher.fits(booking, measured))) {
+            if (measured.sent() > 0 || send.payeesUnknown()) {
+                logOutflow(measured);
+            }
             return;
         }
-        boolean isTransfer =
-                !isOld && measured.sent() == 0 && !send.payeesUnknown() && hasOrdinaryFee(measured, earlier);
+        boolean isTransfer = !isOld && isTransfer(send, measured);
         record(isTransfer ? Kind.TRANSFER : Kind.OUTFLOW, measured);
         matchBookings();
         if (isTransfer) {
@@ -148,6 +152,24 @@ final class SendClassifier {
         }
     }
 
+    private boolean isTransfer(WalletSend send, OutsideSend measured) {
+        return measured.sent() == 0 && !send.payeesUnknown() && hasOrdinaryFee(measured);
+    }
+
+    /** Frees the bookings of a transaction's earlier versions, and their part of the budget for fees. */
+    private void removeReplacedBy(Hash256 txid) {
+        List<OutsideSend> earlier = sends();
+        List<Hash256> rivals = earlier.isEmpty() ? List.of() : wallet.conflicts(txid);
+        for (OutsideSend send : earlier) {
+            if (!send.isRemoved() && rivals.contains(send.txid())) {
+                Status status = wallet.state(send.txid(), inputs(send.txid())).status();
+                if (status != Status.CONFIRMED && status != Status.IN_MEMPOOL) {
+                    record(Kind.REMOVED, send.txid());
+                }
+            }
+        }
+    }
+
     /**
      * The operator may have booked what the wallet sent before an upgrade. A transaction that is older than the last payment and
      * appears only now is from the past of another wallet. A time in the future was taken from a wrong clock.
@@ -156,7 +178,8 @@ final class SendClassifier {
         long now = now();
         boolean isFirstListing = !hasSeenWholeWallet;
         return ledger.query(accounting -> (isFirstListing
-                        && accounting.outsideSends().isFirstRunAfterUpgrade())
+                        && accounting.outsideSends().isFirstRunAfterUpgrade()
+                        && send.epochMillis() <= accounting.outsideSends().sinceMillis())
                 || Stream.of(
                                 accounting.outsideSends().sinceMillis(),
                                 accounting.payments().lastMillis())
@@ -166,17 +189,18 @@ final class SendClassifier {
     /** Returns the transaction as an outflow that nothing explains yet. */
     OutsideSend measure(WalletSend send) {
         Hash256 txid = send.txid();
-        long sent = send.payeesUnknown()
+        long paid = send.payeesUnknown()
                 ? wallet.amountSent(txid).orElse(0)
                 : send.outputs().stream().mapToLong(PaymentOutput::amount).sum() + wallet.sentWithoutAddress(txid);
+        long sent = Math.max(0, paid - wallet.fundedByOthers(txid));
         long fee = Math.max(0, wallet.find(txid).map(WalletTransaction::fee).orElse(0L));
         return new OutsideSend(
                 txid, Math.min(send.epochMillis(), now()), now(), sent, fee, OutsideSend.Kind.OUTFLOW, 0, false);
     }
 
-    private boolean hasOrdinaryFee(OutsideSend send, List<OutsideSend> earlier) {
+    private boolean hasOrdinaryFee(OutsideSend send) {
         return wallet.find(send.txid())
-                .map(transaction -> fees.isOrdinary(transaction, earlier, now()))
+                .map(transaction -> fees.isOrdinary(transaction, sends(), now(), () -> wallet.funds() + send.sent()))
                 .orElse(true);
     }
 
@@ -197,10 +221,19 @@ final class SendClassifier {
             return false;
         }
         OutsideSend measured = measure(send);
-        return bookings.stream().anyMatch(booking -> BookingMatcher.fits(booking, measured))
+        return bookings.stream()
+                        .anyMatch(booking -> BookingMatcher.fits(booking, measured) && mayMean(booking, measured))
                 || earlier.stream()
                         .filter(known -> known.sent() == measured.sent())
                         .anyMatch(known -> !Collections.disjoint(inputs(known.txid()), inputs(send.txid())));
+    }
+
+    /** A reference may name a version from before a fee bump, or only look like a txid. */
+    private boolean mayMean(OpenBooking booking, OutsideSend send) {
+        return booking.txid().equals(Hash256.ZERO)
+                || BookingMatcher.names(booking, send)
+                || wallet.conflicts(send.txid()).contains(booking.txid())
+                || (!send.isTransfer() && wallet.find(booking.txid()).isEmpty());
     }
 
     private List<TxOutPoint> inputs(Hash256 txid) {
@@ -224,16 +257,17 @@ final class SendClassifier {
 
     /** Journals which transactions the open bookings stand for. An outflow that cold storage explains becomes a transfer. */
     void matchBookings() {
-        for (Match match : BookingMatcher.match(sends(), bookings())) {
+        for (Match match : BookingMatcher.match(sends(), bookings(), this::mayMean)) {
             OutsideSend send = match.send();
             write(WalletSendRecord.matched(
                     now(), send.txid(), match.amount(), match.booking().sequence()));
-            if (match.booking().isColdStorage()
-                    && send.unbooked() - match.amount() == send.fee()
-                    && hasOrdinaryFee(send, sends())) {
+            long rest = send.unbooked() - match.amount();
+            if (match.booking().isColdStorage() && rest > 0 && rest <= send.fee() && hasOrdinaryFee(send)) {
                 record(Kind.TRANSFER, send);
             }
         }
+        ledger.query(accounting -> accounting.outsideSends().explainedByManualPayments())
+                .forEach(txid -> record(Kind.DISMISSED, txid));
     }
 
     List<OutsideSend> sends() {
@@ -256,10 +290,27 @@ final class SendClassifier {
         ledger.writeDurably(record, "the classification of transaction " + record.txid());
     }
 
+    private void logUntracked(WalletSend send) {
+        OutsideSend measured = measure(send);
+        if (!isTransfer(send, measured)) {
+            logOutflow(measured);
+        } else if (measured.fee() > 0) {
+            LOG.warn(
+                    "Transaction {} is a transfer within the wallet. A cluster node runs an older version, so book its fee, unless you have: {}",
+                    send.txid(),
+                    Operation.LEDGER_WITHDRAW
+                            .command()
+                            .with("--amount", measured.fee())
+                            .with("--reason", "transfer-fee")
+                            .with("--reference", send.txid())
+                            .coin(ledger.network()));
+        }
+    }
+
     private void logOutflow(OutsideSend send) {
         LOG.warn(
                 "{} left the wallet in transaction {}, which the pool did not make. If you did not send it, secure the wallet",
-                format(send.total()),
+                format(send.unbooked()),
                 send.txid());
     }
 

@@ -2,6 +2,7 @@ package io.otedama.watch.outcome;
 
 import static io.otedama.operation.Operation.LEDGER_WITHDRAW;
 
+import io.otedama.accounting.OpenBooking;
 import io.otedama.funds.FundsReading;
 import io.otedama.funds.Liabilities;
 import io.otedama.operation.PrintedCommand;
@@ -89,7 +90,7 @@ final class FundsGap {
         PrintedCommand booking = LEDGER_WITHDRAW
                 .command()
                 .with("--amount", gap.atStake())
-                .with("--reference", "outflow-" + owed.withdrawn())
+                .with("--reference", OpenBooking.gapReference(owed.withdrawn()))
                 .coin(coin.chain());
         return new Finding(gap.problem(), gap.detail() + ". To book it: " + booking, gap.atStake(), Map.of(), true);
     }

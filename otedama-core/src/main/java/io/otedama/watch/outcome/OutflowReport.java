@@ -26,7 +26,7 @@ final class OutflowReport {
         String booking = outflows.bookable() == 0
                 ? ". To end this report: "
                 : ". To book " + (outflows.bookable() < oldest.unbooked() ? "their part as withdrawn" : "it") + ": "
-                        + booking(oldest, outflows).coin(coin.chain())
+                        + booking(outflows).coin(coin.chain())
                         + ". If it is booked already, or the coins belonged to no account: ";
         // The remedy of a shortfall may take the place of this finding's.
         String excess = outflows.bookable() < oldest.unbooked()
@@ -44,14 +44,13 @@ final class OutflowReport {
         return new Finding(Problem.OUTFLOW_UNEXPLAINED, detail, total, Map.of(), true);
     }
 
-    /** The reference changes with each booked part, so a repeated command books nothing and the next one is accepted. */
-    private static PrintedCommand booking(OutsideSend send, Outflows outflows) {
+    private static PrintedCommand booking(Outflows outflows) {
         return LEDGER_WITHDRAW
                 .command()
                 .with("--amount", outflows.bookable())
                 .with("--reason", "outflow")
                 .with("--from", outflows.account())
-                .with("--reference", send.txid() + (send.booked() == 0 ? "" : "-" + send.booked()));
+                .with("--reference", outflows.reference());
     }
 
     private static String describe(CheckedCoin coin, List<OutsideSend> sends) {

@@ -254,6 +254,12 @@ public final class CoreWallet implements Wallet, AutoCloseable {
 
     @Internal
     @Override
+    public long fundedByOthers(Hash256 txid) {
+        return execute(() -> history.fundedByOthers(txid));
+    }
+
+    @Internal
+    @Override
     public long sentWithoutAddress(Hash256 txid) {
         return execute(() -> history.sentWithoutAddress(txid));
     }

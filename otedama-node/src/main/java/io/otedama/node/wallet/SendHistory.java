@@ -86,9 +86,22 @@ final class SendHistory {
                 outputs.add(new PaymentOutput(rpc.bytes("decoderawtransaction", script), amount));
             }
         });
-        JsonNode fee = walletTx.path("fee");
-        long feePaid = fee.isNumber() ? Math.abs(rpc.units("gettransaction", fee)) : 0;
+        long feePaid = Math.max(0, -outputsLessOwnInputs(walletTx));
         return new WalletTransaction(txid, rpc.bytes("gettransaction", walletTx.path("hex")), inputs, outputs, feePaid);
+    }
+
+    long fundedByOthers(Hash256 txid) {
+        return Math.max(
+                0,
+                rpc.find(txid)
+                        .flatMap(walletTx -> WalletRpc.tryDecode(() -> outputsLessOwnInputs(walletTx)))
+                        .orElse(0L));
+    }
+
+    /** The daemon calls this the fee. It is negative unless another wallet has added inputs. */
+    private long outputsLessOwnInputs(JsonNode walletTx) {
+        JsonNode fee = walletTx.path("fee");
+        return fee.isNumber() ? rpc.units("gettransaction", fee) : 0;
     }
 
     /**

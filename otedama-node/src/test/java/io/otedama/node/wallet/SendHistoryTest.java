@@ -200,6 +200,16 @@ class SendHistoryTest {
     }
 
     @Test
+    void anotherWalletsInputIsNotAFee() {
+        Hash256 txid = Hash256.ofDisplay("ab".repeat(32));
+        node.fault("gettransaction", request -> FakeNode.reply(request, 200, Map.of("hex", "02", "fee", 5), null));
+        node.fault("decoderawtransaction", request -> FakeNode.reply(request, 200, Map.of("vin", List.of()), null));
+
+        assertThat(history.find(txid).orElseThrow().fee()).isZero();
+        assertThat(history.fundedByOthers(txid)).isEqualTo(500_000_000);
+    }
+
+    @Test
     void undecodableUtxoIsSkipped() {
         List<Map<String, Object>> utxos = List.of(
                 Map.of("txid", "ab".repeat(32), "vout", 0),
