@@ -307,6 +307,13 @@ public final class Section {
     /** Reads a {@link WrittenAmount} as base units; {@code defaultValue} if the key is absent or invalid. */
     public long amount(String name, long defaultValue) {
         String text = strings.text(key(name), raw(name), "a whole number, default " + defaultValue);
+        if (text != null && text.chars().noneMatch(Character::isDigit)) {
+            addProblem(
+                    name,
+                    "is not a whole number",
+                    "Write base units in digits alone, such as " + defaultValue + ", or coins with their ticker");
+            return defaultValue;
+        }
         Long units = text == null ? null : attempt(name, () -> toBaseUnits(name, WrittenAmount.parse(text, key(name))));
         return units == null ? defaultValue : units;
     }

@@ -32,7 +32,7 @@ public final class SettingsProbe {
     private static final String KNOWN_KEYS_PREFIX = "Known here: ";
     private static final Pattern WITH_DEFAULT = Pattern.compile(
             "Write (?:(?:seconds|base units) in )?(?<how>digits alone, such as|BURST/PER_SECOND, default)"
-                    + " (?<unset>[^\\s,]+)(?:, or a duration .*)?");
+                    + " (?<unset>[^\\s,]+)(?:, or .*)?");
 
     /** Every setting that another key may depend on. It has no node, because each read would open a client for it. */
     private static final Map<String, Object> BASE_SETTINGS = Map.of(
