@@ -41,7 +41,7 @@ final class DebianHost implements AutoCloseable {
                         == 0);
         succeeded(asRoot(NO_INPUT, """
                 useradd --create-home ann
-                chmod 700 /home/ann
+                chmod 700 ~ann
                 echo 'ann ALL=(ALL) NOPASSWD: ALL' >/etc/sudoers.d/ann
                 """, ""));
         assertThat(run("ls /sys/class/net")).isEqualTo("lo");
@@ -70,7 +70,7 @@ final class DebianHost implements AutoCloseable {
     }
 
     Result attempt(String script) throws Exception {
-        return asRoot(NO_INPUT, "cd /home/ann; runuser -u ann -- sh -ec \"$0\"", script);
+        return asRoot(NO_INPUT, "cd ~ann; runuser -u ann -- sh -ec \"$0\"", script);
     }
 
     /** Repeats a script until it succeeds. */

@@ -141,7 +141,7 @@ class DebianServiceCheck {
     private void relativePathsMeanTheCallersDirectory() throws Exception {
         host.run("sudo install -d -o otedama /srv/copies");
         String plainJava = "sudo -u otedama /opt/otedama/runtime/bin/java -jar /opt/otedama/otedama-pool.jar ";
-        assertFails(OTEDAMA + "backup backups", "/home/ann/backups");
+        assertFails(OTEDAMA + "backup backups", "/ann/backups");
         assertFails(OTEDAMA + "backup /srv/copies --key backup.key", "backup.key");
         assertFails(plainJava + "backup /srv/copies --key backup.key --data /var/lib/otedama", "relative path");
 
