@@ -195,7 +195,8 @@ class DebianServiceCheck {
     }
 
     private void profileRecordsTheService() throws Exception {
-        assertThat(host.run("cd /tmp; " + OTEDAMA + "profile --seconds 1")).contains("recording: /tmp/otedama-");
+        assertThat(host.run("cd /var/tmp; " + OTEDAMA + "profile --seconds 1"))
+                .contains("recording: /var/tmp/otedama-");
         assertThat(host.run("sudo journalctl -u otedama")).doesNotContain("Full thread dump");
     }
 

@@ -300,7 +300,7 @@ class SlimPoolIT {
                     .contains("sv2: needs ", "http: needs ", "sessionStore: needs ")
                     .contains("chronicle-map", "--add-opens=java.base/sun.nio.ch=", "--add-exports=jdk.compiler/");
             assertThat(application.ask(startCommand("pool", List.of("payments.threshold=0.5", "cookie=x"))))
-                    .contains("payments.threshold: is not a whole number", "cookie: is not a setting");
+                    .contains("payments.threshold: '0.5' is not a whole number", "cookie: is not a setting");
             Path store = Files.createFile(
                     Files.createDirectory(directory.resolve("earlier")).resolve("store.db"));
             assertThat(application.ask(startCommand("earlier", List.of())))

@@ -9,6 +9,7 @@ import io.otedama.operator.CorrectionAction;
 import io.otedama.operator.OperatorAction;
 import io.otedama.pool.console.TextTable;
 import io.otedama.pool.data.text.AlreadyPaidText;
+import io.otedama.pool.input.AmountOption;
 import io.otedama.pool.input.WrittenAmount;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -40,7 +41,7 @@ public final class LedgerCorrectCommand extends BookingCommand<CorrectionReport>
 
     @Option(
             names = "--amount",
-            converter = WrittenAmount.Converter.class,
+            converter = AmountOption.class,
             paramLabel = "AMOUNT",
             description = "The amount; by default, the whole transferable balance." + WrittenAmount.HELP)
     private @Nullable WrittenAmount amount;

@@ -5,6 +5,7 @@ import io.otedama.Withdrawal;
 import io.otedama.chain.Network;
 import io.otedama.operator.DepositAction;
 import io.otedama.operator.OperatorAction;
+import io.otedama.pool.input.AmountOption;
 import io.otedama.pool.input.WrittenAmount;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -22,7 +23,7 @@ public final class LedgerDepositCommand extends BookingCommand<Deposit.Report> {
 
     @Option(
             names = "--amount",
-            converter = WrittenAmount.Converter.class,
+            converter = AmountOption.class,
             paramLabel = "AMOUNT",
             required = true,
             description = "The amount." + WrittenAmount.HELP)

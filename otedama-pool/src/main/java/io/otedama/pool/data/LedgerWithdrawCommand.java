@@ -7,6 +7,7 @@ import io.otedama.chain.Network;
 import io.otedama.funds.Withdrawable;
 import io.otedama.operator.OperatorAction;
 import io.otedama.operator.WithdrawalAction;
+import io.otedama.pool.input.AmountOption;
 import io.otedama.pool.input.WrittenAmount;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -28,7 +29,7 @@ public final class LedgerWithdrawCommand extends BookingCommand<Withdrawal.Repor
 
     @Option(
             names = "--amount",
-            converter = WrittenAmount.Converter.class,
+            converter = AmountOption.class,
             paramLabel = "AMOUNT",
             required = true,
             description = "The amount, including the transaction fee." + WrittenAmount.HELP)

@@ -2,14 +2,11 @@ package io.otedama.pool.input;
 
 import io.otedama.chain.CoinUnit;
 import io.otedama.chain.Network;
-import io.otedama.error.ConfigProblem;
 import io.otedama.error.ConfigurationException;
 import io.otedama.gateway.csv.WrittenValue;
 import java.math.BigDecimal;
 import java.util.Optional;
 import java.util.regex.Pattern;
-import picocli.CommandLine.ITypeConverter;
-import picocli.CommandLine.TypeConversionException;
 
 /**
  * An amount in a setting or an option: {@code 0.5 BTC}, {@code 5000 sat}, or base units without a unit. It keeps its unit,
@@ -38,7 +35,7 @@ public record WrittenAmount(BigDecimal number, String unit) {
         }
     }
 
-    private static WrittenAmount parse(String text) {
+    static WrittenAmount parse(String text) {
         Long baseUnits = WrittenNumber.parseInteger(text);
         if (baseUnits != null) {
             return ofBaseUnits(baseUnits);
@@ -120,18 +117,5 @@ public record WrittenAmount(BigDecimal number, String unit) {
     @Override
     public String toString() {
         return (number.toPlainString() + " " + unit).strip();
-    }
-
-    /** Reads an option. */
-    public static final class Converter implements ITypeConverter<WrittenAmount> {
-        @Override
-        public WrittenAmount convert(String text) {
-            try {
-                return parse(text);
-            } catch (ConfigurationException e) {
-                ConfigProblem problem = e.problems().get(0);
-                throw new TypeConversionException(problem.problem() + ". " + problem.remedy());
-            }
-        }
     }
 }

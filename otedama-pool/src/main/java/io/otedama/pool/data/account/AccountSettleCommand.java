@@ -5,6 +5,7 @@ import io.otedama.chain.Network;
 import io.otedama.offline.AccountSetup;
 import io.otedama.operator.OperatorAction;
 import io.otedama.operator.SettlementAction;
+import io.otedama.pool.input.AmountOption;
 import io.otedama.pool.input.WrittenAmount;
 import io.otedama.spi.JournalSource;
 import io.otedama.spi.LedgerStore;
@@ -26,7 +27,7 @@ final class AccountSettleCommand extends AccountActionCommand<Settlement> {
 
     @Option(
             names = "--total",
-            converter = WrittenAmount.Converter.class,
+            converter = AmountOption.class,
             paramLabel = "AMOUNT",
             required = true,
             description = "The total ever settled for this account and coin." + WrittenAmount.HELP)

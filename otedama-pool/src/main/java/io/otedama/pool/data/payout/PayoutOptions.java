@@ -4,6 +4,7 @@ import io.otedama.OfflineCoin;
 import io.otedama.chain.Network;
 import io.otedama.error.ConfigProblem;
 import io.otedama.payment.PaymentPolicy;
+import io.otedama.pool.input.AmountOption;
 import io.otedama.pool.input.Problems;
 import io.otedama.pool.input.WrittenAmount;
 import io.otedama.pool.settings.PoolLocation;
@@ -29,14 +30,14 @@ final class PayoutOptions {
 
     @Option(
             names = "--threshold",
-            converter = WrittenAmount.Converter.class,
+            converter = AmountOption.class,
             paramLabel = "AMOUNT",
             description = "Minimum payout; by default, payments.threshold of the settings." + WrittenAmount.HELP)
     private @Nullable WrittenAmount threshold;
 
     @Option(
             names = "--thresholds",
-            converter = {UseDefaultConverter.class, WrittenAmount.Converter.class},
+            converter = {UseDefaultConverter.class, AmountOption.class},
             paramLabel = "ADDRESS=AMOUNT",
             description = "Minimum payout of one miner; repeatable. Replaces payments.thresholds of the settings.")
     private Map<String, WrittenAmount> thresholds = Map.of();
