@@ -160,13 +160,16 @@ class SimultaneousFailuresIT {
         assertThat(code).isNotEmpty();
         assertThat(issue.path("sinceAt").asLong()).isPositive();
 
+        // Only the operator learns the path of the settings.
+        String config = "--config " + directory.resolve("a.yaml");
+        String fullRemedy = remedy.replace("--config FILE", config);
         JsonNode notification = issueWithCause(cause, notifications(accepting, "component-down"));
         assertThat(notification.path("code").asText()).isEqualTo(code);
-        assertThat(notification.path("remedy").asText()).isEqualTo(remedy);
-        assertThat(notification.path("text").asText()).startsWith(cause + ". " + remedy);
+        assertThat(notification.path("remedy").asText()).isEqualTo(fullRemedy);
+        assertThat(notification.path("text").asText()).startsWith(cause + ". " + fullRemedy);
         assertThat(get("/metrics")).contains("cause=\"" + cause + '"', "remedy=\"" + remedy + '"');
         assertThat(alerts()).anyMatch(summary -> summary.endsWith(cause + " (" + code + "). " + remedy));
-        assertThat(text(page, "#troubles")).contains(cause + ". " + remedy);
+        assertThat(text(page, "#troubles")).contains(cause + ". " + fullRemedy);
     }
 
     private void assertEachIssueListedOnce() throws Exception {
