@@ -49,7 +49,7 @@ export function watchHealth(node, onState) {
   const key = (issue) => [issue.component, issue.code, issue.cause].join("\n"); // A plug-in may have one code for several causes.
   const render = (health) => {
     // The API sends details only to an operator's credential, so their presence selects the operator's view.
-    const issues = token() ? (health.troubles ?? []).map((issue) => ({ ...issue, detail: details.get(key(issue)) })).filter((issue) => issue.detail) : [];
+    const issues = token() ? (health.troubles ?? []).map((issue) => ({ ...issue, detail: "", ...details.get(key(issue)) })).filter((issue) => issue.detail) : [];
     const notices = issues.length > 0 ? [] : health.notices ?? [];
     onState(stateLabel(health));
     redraw(issueList, [issues, notices], () => [issues.map((issue) => operatorIssue(issue)), notices.map(minerNotice)]);
@@ -58,7 +58,7 @@ export function watchHealth(node, onState) {
     refreshAlarms();
     try {
       const health = await get(HEALTH_PATH);
-      details = new Map((health.troubles ?? []).map((issue) => [key(issue), issue.detail]));
+      details = new Map((health.troubles ?? []).map((issue) => [key(issue), { detail: issue.detail, remedy: issue.remedy }]));
       render(health);
     } catch (problem) {
       if (problem.isTemporary) {
@@ -73,7 +73,7 @@ export function watchHealth(node, onState) {
     show(pool) {
       lastUpdateAt = Date.now();
       const newIssues = token() ? (pool.troubles ?? []).filter((issue) => !details.has(key(issue))) : [];
-      newIssues.forEach((issue) => details.set(key(issue), ""));
+      newIssues.forEach((issue) => details.set(key(issue), {}));
       render(pool);
       if (!token()) {
         refreshAlarms(); // Clears them, without a request.

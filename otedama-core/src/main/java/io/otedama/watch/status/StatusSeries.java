@@ -4,6 +4,7 @@ import io.otedama.PoolHealth;
 import io.otedama.RegionStatus;
 import io.otedama.Trouble;
 import io.otedama.internal.Calls;
+import io.otedama.operation.PrintedCommand;
 import io.otedama.spi.ComponentHealth;
 import io.otedama.spi.MetricsSink.Series;
 import io.otedama.spi.TrialStatus;
@@ -102,7 +103,7 @@ public final class StatusSeries {
                         lowerCase(issue.component()),
                         issue.code(),
                         issue.cause(),
-                        issue.remedy()));
+                        PrintedCommand.withoutPaths(issue.remedy())));
         if (issues.isEmpty()) {
             add(TROUBLE, 0, "", "", "", "");
         }
