@@ -13,6 +13,7 @@ import io.otedama.signer.policy.SignerPolicy;
 import io.otedama.spi.PoolClock;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
@@ -62,6 +63,7 @@ public final class Signer implements AutoCloseable {
                     new DecisionMark(daemon, config.network()).set(origin.id(), 0);
                     return origin;
                 });
+                Files.deleteIfExists(config.data().resolve(AlertState.FILE));
                 applyLimit(log, config);
             }
         } catch (IOException e) {
@@ -109,7 +111,7 @@ public final class Signer implements AutoCloseable {
                 "the reference must have 1 to " + MAX_REFERENCE_LENGTH + " characters");
         PoolClock clock = PoolClock.system();
         try (WalletDaemon daemon = new WalletDaemon(config)) {
-            SignerAlerts alerts = new SignerAlerts(config.network(), clock, notice -> {});
+            SignerAlerts alerts = new SignerAlerts(config, clock, notice -> {});
             return new WalletGuard(config, daemon, openLog(config, clock), clock, alerts).command(decision);
         }
     }
@@ -118,7 +120,7 @@ public final class Signer implements AutoCloseable {
      * Starts to serve the pool, even if the wallet is unreachable at the moment.
      *
      * @param tls must trust only the pool's key
-     * @param notices must not block; each notice has been logged already
+     * @param notices must store a notice before it returns, but not wait for a recipient; each has been logged already
      */
     public static Signer start(
             SignerConfig config,
@@ -133,7 +135,7 @@ public final class Signer implements AutoCloseable {
         Signer signer;
         try {
             applyLimit(log, config);
-            SignerAlerts alerts = new SignerAlerts(config.network(), clock, notices);
+            SignerAlerts alerts = new SignerAlerts(config, clock, notices);
             WalletGuard guard = new WalletGuard(config, daemon, log, clock, alerts);
             RpcMethods methods = new RpcMethods(guard, daemon, config, alerts);
             signer = new Signer(runLock, daemon, alerts, guard, new SignerServer(listen, tls, methods::respond));
@@ -187,9 +189,7 @@ public final class Signer implements AutoCloseable {
         try {
             alerts.onRewardsDue(guard.rewardsDue());
         } catch (RuntimeException | OutOfMemoryError e) { // Either would end the schedule.
-            if (!watch.isShutdown()) {
-                alerts.onFailure(e);
-            }
+            alerts.onFailure(e);
         }
         alerts.onTick();
     }
@@ -200,6 +200,7 @@ public final class Signer implements AutoCloseable {
 
     @Override
     public void close() {
+        alerts.onStopping();
         watch.shutdown();
         daemon.close();
         server.close();

@@ -14,51 +14,73 @@ import io.otedama.signer.policy.OverBudgetException;
 import io.otedama.signer.policy.Reward;
 import io.otedama.signer.policy.Spend;
 import io.otedama.spi.PoolClock;
+import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
-/** Decides what the operator is notified of, and how often. It has no influence on what is signed. Thread-safe. */
+/**
+ * Decides what the operator is notified of, and how often. It has no influence on what is signed. A notice is handed over before
+ * it is stored as reported, so a crash in between repeats it and never loses it. Thread-safe.
+ */
 final class SignerAlerts {
     private static final Log LOG = Log.of(SignerAlerts.class);
-    private static final long HOUR_NS = TimeUnit.HOURS.toNanos(1);
-    private static final long DAY_NS = TimeUnit.DAYS.toNanos(1);
-    private static final int MAX_SUBJECTS = 200_000;
+    private static final long HOUR_MS = TimeUnit.HOURS.toMillis(1);
+
+    /** During a longer stop, the pool or the node may have been back unseen. */
+    private static final long MAX_RESTART_MS = TimeUnit.MINUTES.toMillis(5);
+
     private static final int MAX_NAMED = 10;
+    private static final int MAX_LOGGED_FAILURES = 1_000;
 
     private final Network network;
     private final PoolClock clock;
     private final Consumer<SignerNotice> notices;
+    private final Path file;
+    private final AlertState state;
+    private final long startNs;
+    private final long startMillis;
 
-    /** When each subject was last reported. The kinds are kept apart, because the pool chooses those of refusals. */
-    private final Map<Kind, Map<String, Long>> reportedNs = new EnumMap<>(Kind.class);
+    /** Each run logs why it cannot sign, even if an earlier one has sent the notice. */
+    private final Set<String> loggedFailures = RecentMap.set(MAX_LOGGED_FAILURES);
 
-    private Map<String, Long> dueSinceNs = Map.of();
-    private long poolSeenNs;
-    private long walletSeenNs;
-    private long dayStartNs;
-    private Day day = new Day();
+    private boolean hasWorked;
+    private boolean isStopping;
+    private boolean isUnsaved;
 
-    private static final class Day {
-        int rewards;
-        long divided;
-        long sent;
-        long charged;
-    }
-
-    SignerAlerts(Network network, PoolClock clock, Consumer<SignerNotice> notices) {
-        this.network = network;
+    SignerAlerts(SignerConfig config, PoolClock clock, Consumer<SignerNotice> notices) {
+        this.network = config.network();
         this.clock = clock;
         this.notices = notices;
-        dayStartNs = clock.nanoTime();
-        poolSeenNs = dayStartNs;
-        walletSeenNs = dayStartNs;
+        file = config.data().resolve(AlertState.FILE);
+        state = AlertState.read(file);
+        startNs = clock.nanoTime();
+        startMillis = state.runMillis;
+        if (clock.epochMillis() - state.savedEpochMillis > MAX_RESTART_MS) {
+            state.poolSeenMillis = restartedUnlessOverdue(state.poolSeenMillis);
+            state.walletSeenMillis = restartedUnlessOverdue(state.walletSeenMillis);
+        }
+    }
+
+    private long restartedUnlessOverdue(long seenMillis) {
+        return startMillis - seenMillis >= HOUR_MS ? seenMillis : startMillis;
+    }
+
+    private long nowMillis() {
+        return startMillis + TimeUnit.NANOSECONDS.toMillis(clock.nanoTime() - startNs);
+    }
+
+    /** Stopping interrupts the requests in progress, which is no failure. */
+    synchronized void onStopping() {
+        isStopping = true;
+        save();
     }
 
     /** A host that was restored as a whole cannot know that, but its operator can tell from the time. */
@@ -74,30 +96,32 @@ final class SignerAlerts {
      * starting, a pool does not get that far, so any request counts.
      */
     synchronized void onPoolSeen() {
-        poolSeenNs = clock.nanoTime();
+        state.poolSeenMillis = nowMillis();
     }
 
     synchronized void onDivided(long amount) {
-        day.rewards++;
-        day.divided = Amounts.addCapped(day.divided, amount);
+        state.day.rewards++;
+        state.day.divided = Amounts.addCapped(state.day.divided, amount);
+        save();
     }
 
     synchronized void onSettled(Spend spend, long charged) {
-        day.sent = Amounts.addCapped(day.sent, Amounts.total(spend.payees()));
-        day.charged = Amounts.addCapped(day.charged, charged);
+        state.day.sent = Amounts.addCapped(state.day.sent, Amounts.total(spend.payees()));
+        state.day.charged = Amounts.addCapped(state.day.charged, charged);
+        save();
     }
 
     synchronized void onRefused(OverBudgetException refusal) {
         String message = "A payment was refused: " + refusal.getMessage();
         if (refusal.isForFees()) {
-            sendDaily(
+            sendIfDue(
                     Kind.REFUSED,
                     "fees",
                     message + ". See " + SIGNER_STATUS.command() + ", and wait or raise dailyLimit.");
             return;
         }
         List<String> payees = refusal.payees().entrySet().stream()
-                .filter(payee -> isFirstToday(Kind.REFUSED, payee.getKey()))
+                .filter(payee -> markReported(Kind.REFUSED, payee.getKey()))
                 .map(payee -> PolicyKeys.describe(payee.getKey(), network) + "=" + payee.getValue())
                 .toList();
         if (!payees.isEmpty()) {
@@ -127,7 +151,7 @@ final class SignerAlerts {
                     ? "coins to itself for an unusually high or frequent fee of " + feeText
                     : coins(Amounts.total(outside)) + " to " + list(payees) + " for a fee of " + feeText;
         }
-        sendDaily(
+        sendIfDue(
                 Kind.UNSIGNED_SEND,
                 txid,
                 "The wallet has sent " + sent + " in transaction " + txid
@@ -137,29 +161,37 @@ final class SignerAlerts {
 
     /** A node may restart, so its failure is reported only if it lasts. */
     synchronized void onFailure(Throwable failure) {
+        if (isStopping) {
+            return;
+        }
         String message = "The signer cannot sign: " + failure.getMessage();
-        if (!(failure instanceof NodeException)) {
-            sendDaily(Kind.FAILING, message, message);
-        } else if (clock.nanoTime() - walletSeenNs >= HOUR_NS) {
-            sendDaily(Kind.FAILING, "wallet " + walletSeenNs, message);
-        } else if (isFirstToday(Kind.FAILING, "outage " + walletSeenNs)) {
+        boolean isOutage = failure instanceof NodeException;
+        String subject = isOutage ? "wallet " + state.walletSeenMillis : message;
+        if ((!isOutage || nowMillis() - state.walletSeenMillis >= HOUR_MS) && markReported(Kind.FAILING, subject)) {
+            send(Kind.FAILING, message);
+        } else if (loggedFailures.add(subject)) {
             LOG.warn("{}", message);
         }
+        loggedFailures.add(subject);
     }
 
     synchronized void onRewardsDue(List<Reward> rewards) {
-        long now = clock.nanoTime();
-        walletSeenNs = now;
-        Map<String, Long> sinceNs = new HashMap<>();
+        if (!hasWorked) { // The restart has ended the earlier failures, so one that returns is new.
+            state.reportedMillis.remove(Kind.FAILING);
+            hasWorked = true;
+        }
+        long now = nowMillis();
+        state.walletSeenMillis = now;
+        Map<String, Long> sinceMillis = new HashMap<>();
         List<String> overdue = new ArrayList<>();
         for (Reward reward : rewards) {
-            long since = dueSinceNs.getOrDefault(reward.id(), now);
-            sinceNs.put(reward.id(), since);
-            if (now - since >= HOUR_NS && isFirstToday(Kind.UNDIVIDED, reward.id())) {
+            long since = state.dueSinceMillis.getOrDefault(reward.id(), now);
+            sinceMillis.put(reward.id(), since);
+            if (now - since >= HOUR_MS && markReported(Kind.UNDIVIDED, reward.id())) {
                 overdue.add(reward.id() + " (" + coins(reward.amount()) + ")");
             }
         }
-        dueSinceNs = sinceNs;
+        state.dueSinceMillis = sinceMillis;
         if (!overdue.isEmpty()) {
             send(
                     Kind.UNDIVIDED,
@@ -169,43 +201,57 @@ final class SignerAlerts {
     }
 
     synchronized void onTick() {
-        long now = clock.nanoTime();
-        if (now - poolSeenNs >= HOUR_NS) {
-            sendDaily(
+        long now = nowMillis();
+        if (now - state.poolSeenMillis >= HOUR_MS) {
+            sendIfDue(
                     Kind.POOL_OFFLINE,
-                    "pool " + poolSeenNs,
+                    "pool " + state.poolSeenMillis,
                     "The pool has not contacted the signer for an hour. Check that it runs, and still mines to this wallet.");
         }
-        if (now - dayStartNs >= DAY_NS) {
+        AlertState.Day ended = state.day;
+        if (now - ended.startMillis >= AlertState.DAY_MS) {
+            state.day = new AlertState.Day();
+            state.day.startMillis = now;
             send(
                     Kind.DAILY_REPORT,
-                    "In the last day, the pool divided " + coins(day.divided) + " from " + day.rewards
-                            + " reward(s), and the wallet sent " + coins(day.sent)
-                            + ". Fees and payments beyond allowances used " + coins(day.charged) + " of the budget.");
-            dayStartNs = now;
-            day = new Day();
+                    "In the last day, the pool divided " + coins(ended.divided) + " from " + ended.rewards
+                            + " reward(s), and the wallet sent " + coins(ended.sent)
+                            + ". Fees and payments beyond allowances used " + coins(ended.charged) + " of the budget.");
         }
+        save();
     }
 
-    private void sendDaily(Kind kind, String subject, String message) {
-        if (isFirstToday(kind, subject)) {
+    private void sendIfDue(Kind kind, String subject, String message) {
+        if (markReported(kind, subject)) {
             send(kind, message);
         }
     }
 
-    private boolean isFirstToday(Kind kind, String subject) {
-        Map<String, Long> reported = reportedNs.computeIfAbsent(kind, unused -> RecentMap.byAge(MAX_SUBJECTS));
-        Long last = reported.get(subject);
-        boolean isFirst = last == null || clock.nanoTime() - last >= DAY_NS;
-        if (isFirst) {
-            reported.put(subject, clock.nanoTime());
-        }
-        return isFirst;
+    private boolean markReported(Kind kind, String subject) {
+        return state.markReported(kind, subject, nowMillis());
     }
 
     private void send(Kind kind, String message) {
         (kind == Kind.STARTED || kind == Kind.DAILY_REPORT ? LOG.atInfo() : LOG.atWarn()).log("{}", message);
         notices.accept(new SignerNotice(kind, message));
+        save();
+    }
+
+    private void save() {
+        state.runMillis = nowMillis();
+        state.savedEpochMillis = clock.epochMillis();
+        try {
+            state.write(file);
+            isUnsaved = false;
+        } catch (IOException e) {
+            if (!isUnsaved) {
+                LOG.warn(
+                        "Cannot write {}, so a restart may repeat notifications. Check its permissions and disk space: {}",
+                        file,
+                        e.toString());
+            }
+            isUnsaved = true;
+        }
     }
 
     private static String list(List<String> items) {

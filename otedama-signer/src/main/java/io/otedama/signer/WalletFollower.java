@@ -132,9 +132,13 @@ final class WalletFollower {
             if (!transaction.isFinal()) {
                 recentPayments.add(spend);
             }
+            // The wallet's own bumpfee is routine, but whoever has the keys could also turn the change into a fee.
+            if (send.fee().orElse(0) > Math.max(spend.fee(), policy.dailyLimit())) {
+                unsignedSends.report(send);
+            }
         } else if (unsignedSends.isTransfer(send)) {
             spend = withinAllowances(spend);
-        } else if (!policy.recognises(spend)) {
+        } else if (!policy.hasEverSigned(spend)) {
             unsignedSends.report(send);
         }
         if (transaction.isFinal()) {

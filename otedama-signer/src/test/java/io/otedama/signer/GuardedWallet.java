@@ -85,7 +85,7 @@ final class GuardedWallet implements AutoCloseable {
     }
 
     void restart() {
-        alerts = new SignerAlerts(config.network(), clock, notices::add);
+        alerts = new SignerAlerts(config, clock, notices::add);
         guard = new WalletGuard(config, daemon, new SignerLog(config.data(), clock), clock, alerts);
         methods = new RpcMethods(guard, daemon, config, alerts);
     }

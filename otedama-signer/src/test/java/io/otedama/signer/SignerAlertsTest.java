@@ -3,9 +3,13 @@ package io.otedama.signer;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.otedama.chain.Hex;
 import io.otedama.error.NodeException;
 import io.otedama.signer.SignerNotice.Kind;
+import io.otedama.signer.UnsignedTransaction.Output;
 import io.otedama.signer.policy.Reward;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -13,6 +17,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class SignerAlertsTest {
     private GuardedWallet wallet;
@@ -129,6 +135,130 @@ class SignerAlertsTest {
         wallet.alerts.onFailure(new NodeException("down"));
         wallet.alerts.onFailure(new NodeException("still down"));
         assertThat(messages(Kind.FAILING)).hasSize(1);
+    }
+
+    @Test
+    void unsignedSendIsReportedOnceWhateverRestartsAndTimePassUntilItIsFinal() {
+        wallet.sendManually(wallet.utxos.get(0), wallet.stranger(2));
+        for (int block = 0; block < 7; block++) {
+            wallet.mine(1);
+            pass(12 * 60);
+            wallet.restart();
+        }
+
+        assertThat(messages(Kind.UNSIGNED_SEND)).hasSize(1);
+    }
+
+    @Test
+    void restartsNeitherRepeatNorPostponeALastingAlarm() {
+        wallet.findBlock();
+        wallet.mine(6);
+        pass(0);
+        for (int minutes : new int[] {40, 20, 0, 60, 60}) {
+            wallet.restart();
+            refuse(2);
+            pass(minutes);
+
+            assertThat(messages(Kind.REFUSED)).hasSize(1);
+            assertThat(messages(Kind.UNDIVIDED)).hasSize(minutes == 40 ? 0 : 1);
+            assertThat(messages(Kind.POOL_OFFLINE)).hasSize(minutes == 40 ? 0 : 1);
+        }
+    }
+
+    @Test
+    void nodeOutageIsReportedOnceAcrossRestarts() {
+        for (int i = 0; i < 5; i++) {
+            wallet.clock.advance(Duration.ofMinutes(40));
+            wallet.alerts.onFailure(new NodeException("down"));
+            wallet.alerts.onTick();
+            wallet.restart();
+        }
+
+        assertThat(messages(Kind.FAILING)).hasSize(1);
+    }
+
+    @Test
+    void failureIsReportedAgainOnlyIfARestartHadEndedIt() {
+        for (int i = 0; i < 2; i++) {
+            wallet.alerts.onFailure(new IllegalStateException("outdated"));
+            wallet.restart();
+        }
+        assertThat(messages(Kind.FAILING)).hasSize(1);
+
+        pass(1);
+        wallet.alerts.onFailure(new IllegalStateException("outdated"));
+        assertThat(messages(Kind.FAILING)).hasSize(2);
+    }
+
+    @Test
+    void dailyReportSurvivesARestart() {
+        pass(23 * 60);
+        wallet.restart();
+        pass(60);
+        wallet.restart();
+        pass(1);
+
+        assertThat(messages(Kind.DAILY_REPORT)).singleElement().asString().contains("from 1 reward");
+    }
+
+    @Test
+    void poolMayHaveReturnedWhileTheSignerWasDown() {
+        pass(59);
+        wallet.clock.advance(Duration.ofHours(5));
+        wallet.restart();
+        pass(59);
+        assertThat(wallet.notices).isEmpty();
+
+        pass(1);
+        wallet.clock.advance(Duration.ofHours(5));
+        wallet.restart();
+        pass(60);
+        assertThat(messages(Kind.POOL_OFFLINE)).hasSize(1);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "null", "{}", "{\"runMillis\":"})
+    void unusableAlertFileSilencesNothing(String content) throws IOException {
+        Files.writeString(wallet.config.data().resolve("alerts.json"), content);
+        Files.createDirectories(wallet.config.data().resolve("alerts.json.part/prevents-writing"));
+        wallet.restart();
+        refuse(2);
+        refuse(2);
+
+        assertThat(messages(Kind.REFUSED)).hasSize(1);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void foreignSpendOfASignedInputIsReported(boolean isSignatureClosed) {
+        List<Output> outputs = List.of(
+                new Output(PolicyKeys.script(wallet.stranger(1)), 1_000),
+                new Output(PolicyKeys.script(wallet.guard.changeAddress()), 2 * wallet.reward() - 11_000));
+        wallet.call("signrawtransactionwithwallet", Transactions.unsigned(wallet.utxos.subList(0, 2), outputs));
+        if (isSignatureClosed) {
+            wallet.pay(wallet.utxos.get(1), wallet.stranger(1), 1_000);
+            wallet.mine(6);
+            assertThat(wallet.status().openAnchors()).isEmpty();
+        }
+
+        String txid = wallet.sendManually(wallet.utxos.get(0), wallet.stranger(2));
+        wallet.mine(1);
+        pass(1);
+
+        assertThat(messages(Kind.UNSIGNED_SEND)).singleElement().asString().contains(txid);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1})
+    void foreignFeeBumpIsReportedOnlyBeyondTheDailyLimit(int excess) {
+        wallet.sign(wallet.utxos.get(0), wallet.stranger(1), 1_000);
+        byte[] version = Hex.decode(
+                wallet.payment(wallet.utxos.get(0), wallet.stranger(1), 1_000, GuardedWallet.LIMIT + excess));
+        wallet.daemon.call("sendrawtransaction", wallet.daemon.sign("signrawtransactionwithwallet", version), 0);
+        wallet.mine(1);
+        pass(1);
+
+        assertThat(messages(Kind.UNSIGNED_SEND)).hasSize(excess);
     }
 
     private void refuse(int payee) {

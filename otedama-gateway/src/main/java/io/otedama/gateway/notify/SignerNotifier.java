@@ -10,7 +10,7 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * Delivers a signer's notifications through the pool's channels, with the same batching and retries. Thread-safe; adding
- * a notification never waits for the disk or a recipient.
+ * a notification waits for the disk, because the signer does not report it again after a crash, but never for a recipient.
  */
 @Internal
 public final class SignerNotifier implements AutoCloseable {
@@ -53,6 +53,7 @@ public final class SignerNotifier implements AutoCloseable {
         // The ID is derived from the facts, so the text is one of them.
         outbox.add(List.of(
                 new Notification(kind, System.currentTimeMillis(), text, Map.of("chain", chain, "text", text))));
+        outbox.saveChanges();
     }
 
     @Override

@@ -53,6 +53,7 @@ public final class SignerPolicy {
     private final Map<String, Long> allowances = new HashMap<>();
     private final Set<Spend> open = new LinkedHashSet<>();
     private final Set<String> allAnchors = new HashSet<>();
+    private final Set<String> signatureDigests = new HashSet<>();
     private final Set<String> appliedTxids = new HashSet<>();
     private final Map<String, Reward> undivided = new LinkedHashMap<>();
     private final Map<String, Event.Divided> maturing = new LinkedHashMap<>();
@@ -105,7 +106,15 @@ public final class SignerPolicy {
     }
 
     private static String digest(Map<String, Long> amounts) {
-        return Hex.encode(Sha256.of(new TreeMap<>(amounts).toString().getBytes(StandardCharsets.UTF_8)));
+        return sha256(new TreeMap<>(amounts).toString());
+    }
+
+    private static String digest(Spend spend) {
+        return sha256(spend.inputs() + digest(spend.payees()));
+    }
+
+    private static String sha256(String text) {
+        return Hex.encode(Sha256.of(text.getBytes(StandardCharsets.UTF_8)));
     }
 
     /**
@@ -245,6 +254,7 @@ public final class SignerPolicy {
         } else if (event instanceof Event.Signed signed) {
             open.add(signed.spend());
             allAnchors.add(signed.spend().anchor());
+            signatureDigests.add(digest(signed.spend()));
         } else if (event instanceof Event.Allowed allowed) {
             allowedByReference.put(allowed.reference(), allowed);
             Optional.ofNullable(allowed.from()).ifPresent(old -> lowerAllowance(old, Amounts.total(allowed.amounts())));
@@ -382,6 +392,11 @@ public final class SignerPolicy {
     public boolean hasSigned(Spend spend) {
         return open.stream()
                 .anyMatch(signature -> signature.equals(new Spend(spend.inputs(), spend.payees(), signature.fee())));
+    }
+
+    /** Like {@link #hasSigned}, but includes the closed signatures, which a deep reorganisation can still confirm. */
+    public boolean hasEverSigned(Spend spend) {
+        return signatureDigests.contains(digest(spend));
     }
 
     /** Returns whether a transaction spends an anchor that was ever signed. */

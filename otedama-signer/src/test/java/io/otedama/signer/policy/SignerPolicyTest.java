@@ -273,6 +273,9 @@ class SignerPolicyTest {
         assertThat(policy.signedBeyond(List.of(paid))).containsOnly(entry("bob", 50L));
         policy.apply(new Event.Settled("tx", paid));
         assertThat(policy.paidFromBudget("alice")).isEqualTo(30);
+        assertThat(policy.hasEverSigned(spend("a", 0, Map.of("bob", 50L)))).isTrue();
+        assertThat(policy.hasEverSigned(spend("a", 2, Map.of("bob", 51L)))).isFalse();
+        assertThat(policy.hasEverSigned(spend("a b", 1, paid.payees()))).isFalse();
     }
 
     @Test
