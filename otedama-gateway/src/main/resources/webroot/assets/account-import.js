@@ -36,10 +36,10 @@ function describeBalances(balances) {
     repeated > 0 && "Skipped " + count(repeated, "opening balance") + " that an earlier import has credited.");
 }
 
-function totals({ created, changed, unchanged, openingBalances, warnings }) {
+function totals(context, { created, changed, unchanged, openingBalances, warnings }) {
   return [
     h("p", null, h("strong", null, count(created, "new account") + ", " + integer(changed) + " changed"), ", " + integer(unchanged) + " unchanged."),
-    describeBalances(openingBalances),
+    describeBalances({ ...openingBalances, symbol: context.coin(openingBalances.ticker)?.symbol }),
     warnings.map((warning) => h("p", { class: "trouble" }, withFullStop(sanitize(warning))))];
 }
 
@@ -53,7 +53,7 @@ function describe(context, report) {
   table.load();
   const unlisted = report.created + report.changed - changes.length;
   return [
-    totals(report),
+    totals(context, report),
     addressChanges > 0 && h("p", { class: "trouble" }, "The payout addresses of " + count(addressChanges, "account") + " change. These are listed first."),
     table.node,
     unlisted > 0 && h("p", null, "And " + integer(unlisted) + " more.")];
@@ -98,7 +98,7 @@ export function importButton(context, refresh) {
         return { request, summary: describe(context, await post(PATH, { ...request, dryRun: true }, TIMEOUT_MS).catch(showProblems)) };
       },
       run: (request) => post(PATH, request, TIMEOUT_MS).finally(refresh),
-      result: (report) => [h("p", null, h("strong", null, "Imported.")), totals(report)],
+      result: (report) => [h("p", null, h("strong", null, "Imported.")), totals(context, report)],
     };
   }, ACCOUNT_ACTION);
 }

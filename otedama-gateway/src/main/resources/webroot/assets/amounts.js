@@ -1,4 +1,4 @@
-// Every amount of money is parsed and formatted here. A coin is `{ticker, decimals}` as the API supplies it; an amount is base units, as a
+// Every amount of money is parsed and formatted here. A coin is `{ticker, decimals, symbol}` as the API supplies it; an amount is base units, as a
 // number or, above 2^53, as a string of digits. Floating point never touches either.
 
 const NONE = "–";
@@ -37,6 +37,11 @@ export function isPositive(value) {
   return toBaseUnits(value) > 0n;
 }
 
+/** The unit of amounts, which for eCash is not the ticker. */
+export function symbolOf(coin) {
+  return coin.symbol ?? coin.ticker;
+}
+
 function format(value, coin, trimZeros) {
   const baseUnits = toBaseUnits(value);
   if (baseUnits === null || !coin) {
@@ -46,7 +51,7 @@ function format(value, coin, trimZeros) {
   const unitsPerCoin = 10n ** BigInt(coin.decimals);
   const digits = (unitsPerCoin + magnitude % unitsPerCoin).toString().slice(1);
   const fraction = trimZeros ? digits.replace(/0+$/, "") : digits;
-  return (baseUnits < 0n ? "−" : "") + (magnitude / unitsPerCoin).toLocaleString("en") + (fraction ? "." + fraction : "") + " " + coin.ticker;
+  return (baseUnits < 0n ? "−" : "") + (magnitude / unitsPerCoin).toLocaleString("en") + (fraction ? "." + fraction : "") + " " + symbolOf(coin);
 }
 
 /** With all decimal places, so that a column lines up: 12.50000000 LTC. */
@@ -75,11 +80,11 @@ export function parseDecimal(text, decimals) {
   return match && !THOUSANDS_OR_DECIMAL_COMMA.test(match) && fraction.length <= decimals ? BigInt(integerPart + fraction.padEnd(decimals, "0")) : null;
 }
 
-/** Removes the coin's own ticker from the end of input such as 1.5 BTC. */
+/** Removes the coin's own symbol from the end of input such as 1.5 BTC. */
 export function withoutTicker(text, coin) {
   const trimmed = text.trim();
-  const rest = trimmed.slice(0, -coin.ticker.length).trimEnd();
-  return /\d$/.test(rest) && trimmed.toUpperCase().endsWith(coin.ticker.toUpperCase()) ? rest : trimmed;
+  const rest = trimmed.slice(0, -symbolOf(coin).length).trimEnd();
+  return /\d$/.test(rest) && trimmed.toUpperCase().endsWith(symbolOf(coin).toUpperCase()) ? rest : trimmed;
 }
 
 /** Parses input such as 1.5 or 1.5 BTC into base units; null unless it is an unambiguous positive amount of this coin. */

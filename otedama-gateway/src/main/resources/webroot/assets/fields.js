@@ -1,6 +1,6 @@
 // The fields of a dialog's form. A field is `{name, node, read()}`; `read` returns its value, or throws an InvalidInput.
 // An optional field that was left empty reads as undefined, which omits it from a request.
-import { coinsAsInput, parseCoins, parseDecimal } from "./amounts.js";
+import { coinsAsInput, parseCoins, parseDecimal, symbolOf } from "./amounts.js";
 import { h, uniqueId } from "./dom.js";
 import { basisPointsAsInput, sanitize } from "./format.js";
 
@@ -109,7 +109,7 @@ export function requireCoins(text, coin) {
 
 /** Typed in coins; `value` and the result are base units. */
 export function amountField({ coin, label, value, ...options }) {
-  return textField({ ...options, label: label + " in " + sanitize(coin.ticker), value: coinsAsInput(value, coin), inputmode: "decimal", parse: (text) => requireCoins(text, coin) });
+  return textField({ ...options, label: label + " in " + sanitize(symbolOf(coin)), value: coinsAsInput(value, coin), inputmode: "decimal", parse: (text) => requireCoins(text, coin) });
 }
 
 /** Typed in percent; `value` and the result are basis points. */

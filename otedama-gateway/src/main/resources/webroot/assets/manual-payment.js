@@ -1,5 +1,5 @@
 // Records a transaction with which the operator has paid miners manually.
-import { amount, withoutTicker } from "./amounts.js";
+import { amount, symbolOf, withoutTicker } from "./amounts.js";
 import { actionButton } from "./ask.js";
 import { amountList, factList, withDryRun } from "./dry-run.js";
 import { amountField, linesField, requireCoins, textField } from "./fields.js";
@@ -20,7 +20,7 @@ export function manualPaymentButton(coin, hasWallet, refresh) {
     action: "Record the payment",
     fields: [
       textField({ name: "txid", label: "Transaction ID" }),
-      accountAmountsField({ name: "amounts", label: "Payments", coin, hint: "One per line: the account and the " + ticker + " that it received, such as alice=1.5 or alice,1.5." }),
+      accountAmountsField({ name: "amounts", label: "Payments", coin, hint: "One per line: the account and the " + sanitize(symbolOf(coin)) + " that it received, such as alice=1.5 or alice,1.5." }),
       amountField({ name: "deductedFee", label: "Transaction fee", coin, optional: true, hint: "Only if the miners bear it." })],
     ...withDryRun(coinPath("admin/payout/paid", coin), { describe, refresh }),
   }));

@@ -63,7 +63,7 @@ function coinPanels(context, fetchMore, render) {
   const fetchState = async (balances) => {
     const coin = context.coin(balances.ticker);
     // Omits the coin's live figures, which would redraw the buttons while the operator uses them.
-    return { balances, coin: coin && { ticker: coin.ticker, decimals: coin.decimals, merged: coin.merged, explorer: coin.explorer }, ...await fetchMore(balances, coin) };
+    return { balances, coin: coin && { ticker: coin.ticker, decimals: coin.decimals, symbol: coin.symbol, merged: coin.merged, explorer: coin.explorer }, ...await fetchMore(balances, coin) };
   };
   // Returns nothing, so that a dialog does not wait for it.
   const refresh = () => {

@@ -1,5 +1,5 @@
 // The console's report: each customer's earnings, commission, payments, balances and uptime in a period.
-import { amount, coins, isPositive } from "./amounts.js";
+import { amount, coins, isPositive, symbolOf } from "./amounts.js";
 import { download, get, hasScope, query } from "./api.js";
 import { debounce, fill, h } from "./dom.js";
 import { count, encode, NONE, percent, safeName, sanitize, shortHash, withFullStop } from "./format.js";
@@ -78,7 +78,7 @@ function reportPanels(context, { coin, from, to }) {
   const save = () => download(query(path, { format: "csv" }), ["report", coin?.ticker, from, to].join("-") + ".csv", TIMEOUT_MS).catch((problem) => context.showError(problem));
   table.load();
   return [summary,
-    sectionWithControls("Customers (" + sanitize(coin?.ticker) + ")", h("button", { type: "button", id: "report-csv", click: save }, "Download CSV"),
+    sectionWithControls("Customers (" + sanitize(coin && symbolOf(coin)) + ")", h("button", { type: "button", id: "report-csv", click: save }, "Download CSV"),
       h("div", { class: "toolbar" }, h("label", { for: input.id }, "Search"), input), table.node,
       h("p", { class: "quiet" }, "Opening + net + adjustments − payments = closing. Earnings count when the upstream pool has paid or the block has matured. "
         + "Uptime is the percentage of quarter-hours in which a worker had a share accepted, counting each worker from its first share until it is dismissed or has been offline for a week.")),

@@ -1,5 +1,5 @@
 // The rewards in the wallet whose blocks the ledger lacks, and the dialog that shares one of them.
-import { amount } from "./amounts.js";
+import { amount, symbolOf } from "./amounts.js";
 import { actionButton } from "./ask.js";
 import { h } from "./dom.js";
 import { amountList, factList, withDryRun } from "./dry-run.js";
@@ -30,7 +30,7 @@ function shareButton(rewards, coin, refresh) {
     fields: [
       selectField({ name: "block", label: "Rewards", choices: rewards.length > 1 ? [[undefined, "All unassigned rewards"], ...choices] : choices }),
       selectField({ name: "method", label: "Method", choices: METHODS }),
-      accountAmountsField({ name: "amounts", label: "List", coin, optional: true, hint: "One per line: the account and its credit in " + sanitize(coin.ticker) + ", such as alice=1.5. The rest goes to pool:fee." }),
+      accountAmountsField({ name: "amounts", label: "List", coin, optional: true, hint: "One per line: the account and its credit in " + sanitize(symbolOf(coin)) + ", such as alice=1.5. The rest goes to pool:fee." }),
       reasonField()],
     ...withDryRun(coinPath("admin/ledger/share", coin), { describe, refresh }),
   }));

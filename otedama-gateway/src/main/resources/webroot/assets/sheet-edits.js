@@ -1,5 +1,5 @@
 // The dialogs that edit a reconciliation sheet. Each one recomputes the sheet, and books nothing.
-import { amount, coinsAsInput, parseDecimal, withoutTicker } from "./amounts.js";
+import { amount, coinsAsInput, parseDecimal, symbolOf, withoutTicker } from "./amounts.js";
 import { actionButton } from "./ask.js";
 import { h } from "./dom.js";
 import { amountField, rowsField, selectField, textField } from "./fields.js";
@@ -22,7 +22,7 @@ function cellField({ coin, label, value, isSigned, ...options }) {
     return isNegative ? -magnitude : magnitude;
   };
   // A phone's decimal keypad has no minus sign.
-  return textField({ ...options, label: label + " in " + sanitize(coin.ticker), value: coinsAsInput(value, coin).replace("−", "-"), optional: true, inputmode: isSigned ? null : "decimal", parse });
+  return textField({ ...options, label: label + " in " + sanitize(symbolOf(coin)), value: coinsAsInput(value, coin).replace("−", "-"), optional: true, inputmode: isSigned ? null : "decimal", parse });
 }
 
 /** Edits `row`, or adds an account if it is null. */

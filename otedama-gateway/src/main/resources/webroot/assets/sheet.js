@@ -1,5 +1,5 @@
 // Shows a reconciliation sheet, and asks for its approval.
-import { amount, coins, isPositive, sum, toBaseUnits } from "./amounts.js";
+import { amount, coins, isPositive, sum, symbolOf, toBaseUnits } from "./amounts.js";
 import { actionButton } from "./ask.js";
 import { fill, h, uniqueId } from "./dom.js";
 import { factList } from "./dry-run.js";
@@ -29,7 +29,7 @@ export function sheetPanel(context, coin, draft) {
     sheetList(context, "Accounts", accountColumns(coin, draft), ({ rows }) => rows, ({ account }) => account),
     sheetList(context, "Your edits", editColumns(draft), () => describeEdits(draft.edits, coin))];
   const recompute = h("button", { type: "button", "data-sheet": "recompute", click: () => draft.recompute() }, "Recompute");
-  const panel = section(sanitize(coin.ticker) + " reconciliation", h("div", { class: "column sheet" }, head, lists.map((list) => list.node), totals, buttons));
+  const panel = section(sanitize(symbolOf(coin)) + " reconciliation", h("div", { class: "column sheet" }, head, lists.map((list) => list.node), totals, buttons));
   const node = h("div", { class: "column" });
   const show = () => {
     const { sheet } = draft;

@@ -25,9 +25,52 @@ public record CoinUnit(int decimals) {
 
     /** Returns the unit of the {@linkplain Network#known known} coin with this ticker, or Bitcoin's if there is none. */
     public static CoinUnit ofTicker(String ticker) {
-        return of(Network.known().stream()
+        return of(chainOf(ticker));
+    }
+
+    private static Optional<Network> chainOf(String ticker) {
+        return Network.known().stream()
                 .filter(chain -> chain.rules().ticker().equals(ticker))
-                .findFirst());
+                .findFirst();
+    }
+
+    /**
+     * Returns what follows an amount in the {@linkplain #ofTicker unit of this ticker}. That is the ticker, unless the coin's
+     * wallets count in a smaller unit: 100,000,000 base units of eCash are a million XEC, or {@code 1 MXEC}.
+     */
+    @Internal
+    public static String symbolOf(String ticker) {
+        return ofTicker(ticker).symbol(ticker);
+    }
+
+    @Internal
+    public static String symbolOf(Network chain) {
+        return symbolOf(chain.rules().ticker());
+    }
+
+    /** Returns a text such as {@code 1 MXEC is 1000000 XEC}, unless the symbol is the ticker. */
+    @Internal
+    public static Optional<String> legendOf(String ticker) {
+        long factor = ofTicker(ticker).walletCoins(ticker);
+        return factor == 1 ? Optional.empty() : Optional.of("1 " + symbolOf(ticker) + " is " + factor + " " + ticker);
+    }
+
+    private String symbol(String ticker) {
+        long factor = walletCoins(ticker);
+        if (factor == 1) {
+            return ticker;
+        }
+        return (factor == 1_000_000 ? "M" : "x" + factor + " ") + ticker;
+    }
+
+    /** Returns how many coins a wallet shows for one of this unit. */
+    private long walletCoins(String ticker) {
+        return chainOf(ticker)
+                .filter(chain -> of(chain).equals(this))
+                .map(chain -> BigDecimal.TEN
+                        .pow(Math.max(0, decimals - chain.rules().decimals()))
+                        .longValueExact())
+                .orElse(1L);
     }
 
     /** Formats base units as coins with all decimals, such as {@code 50.00000000}. */
@@ -38,7 +81,7 @@ public record CoinUnit(int decimals) {
     /** Formats base units for a message, such as {@code 12.5 LTC}. */
     @Internal
     public String format(long baseUnits, String ticker) {
-        return BigDecimal.valueOf(baseUnits, decimals).stripTrailingZeros().toPlainString() + " " + ticker;
+        return BigDecimal.valueOf(baseUnits, decimals).stripTrailingZeros().toPlainString() + " " + symbol(ticker);
     }
 
     /**

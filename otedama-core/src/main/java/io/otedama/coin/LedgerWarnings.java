@@ -116,8 +116,9 @@ public final class LedgerWarnings {
         if (owed <= 0) {
             return null;
         }
-        String detail = "miners are owed " + Amount.toCoins(owed) + " " + coin.ticker() + ", and " + coin.chain()
-                + " is no longer merge-mined; " + LEDGER_SHOW.command().coin(coin.ticker()) + " has their balances";
+        String detail = "miners are owed " + Amount.toCoins(owed) + " " + CoinUnit.symbolOf(coin.ticker()) + ", and "
+                + coin.chain() + " is no longer merge-mined; "
+                + LEDGER_SHOW.command().coin(coin.ticker()) + " has their balances";
         String remedy = "Add the coin to 'merged' again until they are paid, or stop the pool and use "
                 + PAYOUT_RUN.command().coin(coin.ticker()) + " or "
                 + PAYOUT_PAID.command().coin(coin.ticker()) + ".";

@@ -46,7 +46,7 @@ public final class SuspendedTransfers {
                     .withRemedy(REMEDY);
         }
         String detail = HealthCode.TRANSFERS_SUSPENDED.cause() + "; "
-                + CoinUnit.of(chain).format(due.getSum()) + " " + chain.rules().ticker() + " is due to "
+                + CoinUnit.of(chain).format(due.getSum()) + " " + CoinUnit.symbolOf(chain) + " is due to "
                 + due.getCount() + " account(s)";
         return ComponentHealth.degraded(component, detail).dueTo(HealthCode.TRANSFERS_SUSPENDED, REMEDY);
     }

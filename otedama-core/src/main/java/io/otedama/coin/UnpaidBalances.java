@@ -156,8 +156,8 @@ final class UnpaidBalances implements AutoCloseable {
         if (payable < coin.payments().threshold()) {
             return null;
         }
-        String owed = "miners are owed " + CoinUnit.of(coin.chain()).format(payable) + " "
-                + coin.chain().rules().ticker();
+        String owed =
+                "miners are owed " + CoinUnit.of(coin.chain()).format(payable) + " " + CoinUnit.symbolOf(coin.chain());
         if (coin.manualPayments()) {
             return ComponentHealth.up(COMPONENT, owed + ", which the operator pays manually");
         }

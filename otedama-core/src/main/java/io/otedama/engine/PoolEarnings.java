@@ -232,6 +232,6 @@ final class PoolEarnings {
 
     private String formatAmount(long units) {
         return CoinUnit.of(coin.coin().chain()).format(units) + " "
-                + coin.coin().chain().rules().ticker();
+                + CoinUnit.symbolOf(coin.coin().chain());
     }
 }

@@ -76,10 +76,10 @@ public record SettlementAction(String account, long total) implements OperatorAc
             long maximum = total + plan.payable();
             throw new FieldConflictException(
                     "total",
-                    "a total of " + unit.format(total) + " " + ticker + " settles "
+                    "a total of " + unit.format(total) + " " + CoinUnit.symbolOf(ticker) + " settles "
                             + unit.format(plan.amount()) + " more, but " + account + " has only "
                             + unit.format(plan.payable() + plan.amount()) + " payable. Use a total of at most "
-                            + unit.format(maximum) + " " + ticker + " (" + maximum + " base units)"
+                            + unit.format(maximum) + " " + CoinUnit.symbolOf(ticker) + " (" + maximum + " base units)"
                             + ". If a restore has lost credits that you have settled, credit them again with a correction");
         }
         requireFinalCredits(ledger, plan);

@@ -81,7 +81,7 @@ final class BoundApproval {
 
     private String describe(String payee, long amount, long shown) {
         CoinUnit unit = CoinUnit.of(chain);
-        return payee + " would get " + unit.format(amount) + " " + chain.rules().ticker() + " instead of "
+        return payee + " would get " + unit.format(amount) + " " + CoinUnit.symbolOf(chain) + " instead of "
                 + (shown == 0 ? "nothing" : unit.format(shown));
     }
 

@@ -365,8 +365,8 @@ final class PayoutRounds {
     private String describeUnapproved() {
         Network chain = ledger.network();
         return unapproved
-                .map(plan -> "a payout of " + CoinUnit.of(chain).format(plan.total()) + " "
-                        + chain.rules().ticker() + " to " + plan.payees() + " account(s) is waiting for approval")
+                .map(plan -> "a payout of " + CoinUnit.of(chain).format(plan.total()) + " " + CoinUnit.symbolOf(chain)
+                        + " to " + plan.payees() + " account(s) is waiting for approval")
                 .orElse("");
     }
 

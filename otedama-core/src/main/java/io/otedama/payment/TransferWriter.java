@@ -107,7 +107,7 @@ final class TransferWriter {
                 .forEach(transfer -> LOG.info(
                         "returned an unpaid transfer of {} {} from {} to {}, which is on hold or has changed its addresses",
                         CoinUnit.of(ledger.network()).format(transfer.amount()),
-                        ticker,
+                        CoinUnit.symbolOf(ticker),
                         transfer.address(),
                         transfer.source().name()));
     }

@@ -85,7 +85,7 @@ final class Assumptions {
             BigDecimal coins = new BigDecimal(limit, new MathContext(3))
                     .movePointLeft(CoinUnit.of(network.chain()).decimals());
             notes.add("With halvings, this pool's shares will earn " + coins.toPlainString() + " "
-                    + network.chain().rules().ticker()
+                    + CoinUnit.symbolOf(network.chain())
                     + " of subsidy in all, at its mean hashrate and the period's lowest difficulty. That deposit covers the subsidy for"
                     + " all time even without a block; any transaction fees that the reserve pays come on top.");
         }

@@ -273,6 +273,15 @@ class AccountImportTest {
                 .satisfies(edit -> assertThat(edit.threshold()).isEqualTo(new OwnValue(1_000_000_000_000L)));
     }
 
+    @ParameterizedTest
+    @CsvSource({"0.5 MXEC, false", "0.50000000 XEC, true", "0.5, true"})
+    void anEcashAmountGetsAWarningUnlessItNamesItsUnit(String cell, boolean isWarned) {
+        AccountImport file = new AccountImport("file", ("name,threshold (XEC)\nalice," + cell).getBytes(UTF_8), "XEC");
+
+        assertThat(file.action().rows().get(0).edits().get(0).threshold()).isEqualTo(new OwnValue(50_000_000L));
+        assertThat(file.warnings().toString().contains("1 MXEC is 1000000 XEC")).isEqualTo(isWarned);
+    }
+
     @Test
     void aDryRunShowsWhatTheImportThenDoes() {
         imported("name,fee,pay to\nalice,1%,HERS\nbob,1%,HERS\ncarol,1%,HERS");

@@ -80,6 +80,10 @@ class DashboardAppearanceIT extends BrowserSession {
                                     + LTC + ")})).join('')"))
                     .isEqualTo("{\"v\":9007199254740993}{\"v\":50000000}{\"v\":150000000}{\"v\":200000000}"
                             + "{\"v\":null}".repeat(5));
+            String xec = "{ticker: 'XEC', decimals: 8, symbol: 'MXEC'}";
+            assertThat(page.formatted("['0.5', '0.5 MXEC', '5000 XEC'].map(v => a.amount(a.parseCoins(v, " + xec + "), "
+                            + xec + "))"))
+                    .isEqualTo(List.of("0.5 MXEC", "0.5 MXEC", "–"));
             assertThat(page.formatted("[1, 86400, 86400e4, 86400e9].map(seconds => f.odds(86400, seconds))"))
                     .isEqualTo(List.of("> 99.9%", "63.2%", "1 in 10,000", "1 in 1 billion"));
             assertThat(page.formatted(

@@ -228,7 +228,7 @@ public final class StartReport {
         PaymentPolicy policy = wallet.policy();
         Duration interval = policy.interval().isZero() ? policy.checkInterval() : policy.interval();
         String threshold = CoinUnit.of(Optional.ofNullable(chain)).format(policy.threshold()) + " "
-                + (chain == null ? "coins" : chain.rules().ticker());
+                + (chain == null ? "coins" : CoinUnit.symbolOf(chain));
         boolean hasSigner =
                 wallet instanceof PayingWallet paying && paying.endpoint().isSigner();
         return (hasSigner ? "through the signer at " : "from the wallet at ") + wallet.name() + ", minimum payout "

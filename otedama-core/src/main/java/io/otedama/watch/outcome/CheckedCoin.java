@@ -104,7 +104,7 @@ public record CheckedCoin(
 
     /** Formats base units as coins with the ticker. */
     String format(long baseUnits) {
-        return CoinUnit.of(chain).format(baseUnits) + " " + ticker();
+        return CoinUnit.of(chain).format(baseUnits) + " " + CoinUnit.symbolOf(ticker());
     }
 
     /** Returns the expected reward for this many hashes in base units, or 0 while no block is being mined. */

@@ -185,7 +185,7 @@ final class TrialResults {
             Rejection worst = rejections.get(0);
             String detail = rejections.stream().map(Rejection::detail).collect(Collectors.joining(". "))
                     + ". A block is worth " + CoinUnit.of(chain).format(worst.value()) + " "
-                    + chain.rules().ticker();
+                    + CoinUnit.symbolOf(chain);
             return worst.problem()
                     .explain(ComponentHealth.degraded(TrialBlocks.CHECK, detail))
                     .with(TrialBlocks.AT_STAKE, worst.value());

@@ -59,7 +59,7 @@ final class AlertTexts {
 
     static String payout(TransferRecord transfer, Network coin) {
         return time(transfer.epochMillis()) + ": " + CoinUnit.of(coin).format(transfer.total()) + " "
-                + coin.rules().ticker() + " to "
+                + CoinUnit.symbolOf(coin) + " to "
                 + String.join(", ", transfer.amounts().keySet());
     }
 

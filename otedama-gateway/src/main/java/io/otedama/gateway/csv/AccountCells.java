@@ -45,6 +45,11 @@ record AccountCells(boolean usesDecimalComma) {
         return CoinUnit.of(chainOf(ticker));
     }
 
+    static boolean endsIn(String text, String unit) {
+        int start = text.length() - unit.length();
+        return start > 0 && text.regionMatches(true, start, unit, 0, unit.length());
+    }
+
     static String name(String text) {
         if (REFORMATTED.matcher(text).matches()) {
             throw invalid(
@@ -115,7 +120,8 @@ record AccountCells(boolean usesDecimalComma) {
             throw invalid(
                     text,
                     "is not above zero",
-                    "Write an amount such as 0.005 " + ticker + ", or pool for the pool's threshold");
+                    "Write an amount such as 0.005 " + CoinUnit.symbolOf(ticker)
+                            + ", or pool for the pool's threshold");
         }
         return new OwnValue(amount);
     }
@@ -128,14 +134,16 @@ record AccountCells(boolean usesDecimalComma) {
     /** @param onDoubt null to reject a number that may be base units */
     private long amount(
             String text, String ticker, CoinUnit unit, boolean isCoinInHeading, @Nullable LongConsumer onDoubt) {
-        String example = "0.005 " + ticker;
-        int suffix = text.length() - ticker.length();
-        boolean hasTicker = suffix > 0 && text.regionMatches(true, suffix, ticker, 0, ticker.length());
+        String symbol = CoinUnit.symbolOf(ticker);
+        String example = "0.005 " + symbol;
+        String written = endsIn(text, symbol) ? symbol : ticker;
+        int suffix = text.length() - written.length();
+        boolean hasTicker = endsIn(text, written);
         WrittenValue value =
                 WrittenValue.parse(hasTicker ? text.substring(0, suffix) : text, usesDecimalComma, example);
         String remedy = "Write it in coins with the ticker, such as " + example;
         if (!value.unit().isEmpty()) {
-            throw invalid(text, "is not an amount in " + ticker, remedy);
+            throw invalid(text, "is not an amount in " + symbol, remedy);
         }
         boolean isDoubtful = !hasTicker && mayBeBaseUnits(value.number(), ticker, isCoinInHeading);
         if (isDoubtful && onDoubt == null) {

@@ -61,7 +61,9 @@ public final class AccountExport {
                     AccountNotation.addresses(account.payout(ticker).payTo()));
             cells.put(
                     AccountField.THRESHOLD.heading(ticker),
-                    threshold == null ? AccountNotation.POOL : unit.format(threshold) + " " + ticker);
+                    threshold == null
+                            ? AccountNotation.POOL
+                            : unit.format(threshold) + " " + CoinUnit.symbolOf(ticker));
         });
         return cells;
     }

@@ -21,6 +21,8 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -61,6 +63,10 @@ public final class AccountImport {
     private final List<String> ignoredHeadings = new ArrayList<>();
     private final List<String> doubtfulThresholds = new ArrayList<>();
     private final String ledgerTicker;
+
+    /** The tickers of the amounts that lack their symbol. */
+    private final Set<String> withoutSymbol = new TreeSet<>();
+
     private final AccountCells cells;
     private final List<ImportAccountsAction.Row> rows;
 
@@ -168,6 +174,11 @@ public final class AccountImport {
 
     /** Describes the result of the {@link #action}. */
     public ImportSummary summary(ImportAccountsAction.Report report) {
+        return ImportSummary.of(report, warnings());
+    }
+
+    /** Returns what may be a mistake in the file. */
+    public List<String> warnings() {
         List<String> warnings = new ArrayList<>();
         if (!ignoredHeadings.isEmpty()) {
             warnings.add("These columns are ignored: " + Details.list(ignoredHeadings, ignoredHeadings.size()));
@@ -177,7 +188,14 @@ public final class AccountImport {
                     + Details.list(doubtfulThresholds, doubtfulThresholds.size())
                     + ". If you meant base units, convert them to coins. A ticker in the cell avoids this warning");
         }
-        return ImportSummary.of(report, warnings);
+        for (String ticker : withoutSymbol) {
+            String symbol = CoinUnit.symbolOf(ticker);
+            CoinUnit.legendOf(ticker)
+                    .ifPresent(legend -> warnings.add(
+                            "Amounts are read as " + symbol + ", even if the file says " + ticker + ", and " + legend
+                                    + ". Check them. " + symbol + " in each cell avoids this warning"));
+        }
+        return warnings;
     }
 
     /** Returns the action whose report lists up to {@link #MAX_LISTED} changes. */
@@ -259,6 +277,7 @@ public final class AccountImport {
         }
 
         private long openingBalance(String text) {
+            noteSymbol(text, ledgerTicker);
             return cells.amount(
                     text,
                     ledgerTicker,
@@ -266,14 +285,21 @@ public final class AccountImport {
                     !headingUnit(AccountField.OPENING_BALANCE, ledgerTicker).isEmpty());
         }
 
+        private void noteSymbol(String text, String ticker) {
+            if (!text.equalsIgnoreCase(AccountNotation.POOL) && !AccountCells.endsIn(text, CoinUnit.symbolOf(ticker))) {
+                withoutSymbol.add(ticker);
+            }
+        }
+
         private OwnValue threshold(String text, String ticker, CoinUnit unit) {
+            noteSymbol(text, ticker);
             return cells.threshold(
                     text,
                     ticker,
                     unit,
                     !headingUnit(AccountField.THRESHOLD, ticker).isEmpty(),
-                    amount -> doubtfulThresholds.add(
-                            unit.format(amount) + " " + ticker + " (" + amount + " base units) in line " + row.line()));
+                    amount -> doubtfulThresholds.add(unit.format(amount) + " " + CoinUnit.symbolOf(ticker) + " ("
+                            + amount + " base units) in line " + row.line()));
         }
 
         /** The settings that all coins share are part of the primary coin's edit. */

@@ -78,7 +78,8 @@ public record ImportSummary(
             Setting balance = new Setting(
                     AccountField.OPENING_BALANCE.heading(balanceTicker),
                     null,
-                    units.apply(balanceTicker).format(change.openingBalance()) + " " + balanceTicker);
+                    units.apply(balanceTicker).format(change.openingBalance()) + " "
+                            + CoinUnit.symbolOf(balanceTicker));
             settings = Stream.concat(settings.stream(), Stream.of(balance)).toList();
         }
         Map<String, Long> delays = new TreeMap<>();

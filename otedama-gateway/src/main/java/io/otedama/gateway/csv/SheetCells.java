@@ -56,7 +56,7 @@ record SheetCells(CoinUnit unit, String ticker, boolean usesDecimalComma) {
             throw invalid(
                     text,
                     "is too large, or has more than " + unit.decimals() + " decimals",
-                    "Write it in " + ticker + ", and round the result of a formula with ROUND");
+                    "Write it in " + CoinUnit.symbolOf(ticker) + ", and round the result of a formula with ROUND");
         }
     }
 
@@ -70,8 +70,8 @@ record SheetCells(CoinUnit unit, String ticker, boolean usesDecimalComma) {
 
     private BigDecimal coins(String text, boolean withDecimalComma) {
         WrittenValue value = WrittenValue.parse(text, withDecimalComma, "0.25");
-        if (!value.unit().isEmpty() && !value.unit().equalsIgnoreCase(ticker)) {
-            throw invalid(text, "is not an amount in " + ticker, "Write it in coins, such as 0.25");
+        if (!value.unit().isEmpty() && !WrittenValue.namesCoins(value.unit(), ticker)) {
+            throw invalid(text, "is not an amount in " + CoinUnit.symbolOf(ticker), "Write it in coins, such as 0.25");
         }
         return value.number();
     }

@@ -60,7 +60,7 @@ public final class SheetExport {
                 .text(
                         SheetColumn.NOTE,
                         "Sheet " + sheet.number() + " for " + time(sheet.fromMillis()) + " to " + time(sheet.toMillis())
-                                + ". Amounts are in " + cells.ticker())
+                                + ". Amounts are in " + CoinUnit.symbolOf(cells.ticker()))
                 .write();
         sheet.income().forEach(this::writeIncome);
         writeTransactions();

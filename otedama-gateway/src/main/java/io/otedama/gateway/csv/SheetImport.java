@@ -85,7 +85,7 @@ public final class SheetImport {
     private void addColumn(Column column, String ticker) {
         SheetColumn known = Stream.of(SheetColumn.values())
                 .filter(candidate -> candidate.heading().equals(column.name()))
-                .filter(candidate -> column.unit().isEmpty() || column.unit().equalsIgnoreCase(ticker))
+                .filter(candidate -> column.unit().isEmpty() || WrittenValue.namesCoins(column.unit(), ticker))
                 .findFirst()
                 .orElseThrow(() ->
                         csv.headingProblem("has the unknown column '" + csv.heading(column) + "'", HEADING_REMEDY));

@@ -46,11 +46,16 @@ public record WrittenValue(BigDecimal number, String unit) {
                 matcher.group(3).strip());
     }
 
-    /** Returns whether the unit is this chain's ticker or base unit. A number without one is in base units. */
+    /** Returns whether the unit is this chain's ticker, symbol or base unit. A number without one is in base units. */
     public boolean isAmountOf(Network chain) {
         return isInSatoshis()
                 ? CoinUnit.of(chain).equals(CoinUnit.BITCOIN)
-                : unit.isEmpty() || unit.equalsIgnoreCase(chain.rules().ticker());
+                : unit.isEmpty() || namesCoins(unit, chain.rules().ticker());
+    }
+
+    /** Returns whether a unit is this ticker or its {@linkplain CoinUnit#symbolOf(String) symbol}. */
+    public static boolean namesCoins(String unit, String ticker) {
+        return unit.equalsIgnoreCase(ticker) || unit.equalsIgnoreCase(CoinUnit.symbolOf(ticker));
     }
 
     private boolean isInSatoshis() {
@@ -74,21 +79,17 @@ public record WrittenValue(BigDecimal number, String unit) {
                     quoted + " is not a whole number",
                     "Write coins with their ticker, or satoshis in digits alone");
         }
-        CoinUnit coin = CoinUnit.of(chain);
+        boolean isAsInWallets = unit.equalsIgnoreCase(ticker);
+        CoinUnit coin = isAsInWallets ? new CoinUnit(chain.rules().decimals()) : CoinUnit.of(chain);
         boolean isInCoins = !unit.isEmpty() && !isInSatoshis();
-        if (isInCoins && coin.decimals() != chain.rules().decimals()) {
-            throw new ConfigurationException(
-                    key,
-                    quoted + " is ambiguous, because the node and the pool show " + ticker + " with different decimals",
-                    "Write base units in digits alone");
-        }
         try {
             return isInCoins ? coin.toBaseUnits(number) : number.longValueExact();
         } catch (ArithmeticException e) {
             throw new ConfigurationException(
                     key,
                     quoted + " is too large or has too many decimals",
-                    "Check the amount, and write " + ticker + " with at most " + coin.decimals() + " decimals");
+                    "Check the amount, and write " + (isAsInWallets ? ticker : CoinUnit.symbolOf(chain))
+                            + " with at most " + coin.decimals() + " decimals");
         }
     }
 

@@ -153,8 +153,8 @@ final class JournalNotifications implements AutoCloseable {
         facts.put("worker", worker);
         String text = switch (kind) {
             case BLOCK_FOUND ->
-                "found " + name + " block " + record.height() + ", worth " + value + " "
-                        + coin.rules().ticker() + (worker.isEmpty() ? "" : ", by " + worker);
+                "found " + name + " block " + record.height() + ", worth " + value + " " + CoinUnit.symbolOf(coin)
+                        + (worker.isEmpty() ? "" : ", by " + worker);
             case BLOCK_MATURE -> name + " block " + record.height() + " has matured";
             default ->
                 name + " block " + record.height()
@@ -186,7 +186,7 @@ final class JournalNotifications implements AutoCloseable {
         for (int i = 0; i < payment.outputs(); i++) {
             sum += payment.output(i).sent();
         }
-        return " " + CoinUnit.of(coin).format(sum) + " " + coin.rules().ticker() + " to " + payment.outputs()
+        return " " + CoinUnit.of(coin).format(sum) + " " + CoinUnit.symbolOf(coin) + " to " + payment.outputs()
                 + (payment.outputs() == 1 ? " account" : " accounts");
     }
 

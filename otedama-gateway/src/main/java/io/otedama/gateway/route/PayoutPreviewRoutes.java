@@ -132,8 +132,8 @@ public final class PayoutPreviewRoutes {
 
     private static String describe(PayoutPlan plan, ApiRequest request) {
         String ticker = request.coin().name().ticker();
-        return "at most " + CoinUnit.ofTicker(ticker).format(plan.total()) + " " + ticker + " to " + plan.payees()
-                + (plan.payees() == 1 ? " payee" : " payees");
+        return "at most " + CoinUnit.ofTicker(ticker).format(plan.total()) + " " + CoinUnit.symbolOf(ticker) + " to "
+                + plan.payees() + (plan.payees() == 1 ? " payee" : " payees");
     }
 
     /** Responds with 202 if the work outlasts this request. The same request then gets its result. */

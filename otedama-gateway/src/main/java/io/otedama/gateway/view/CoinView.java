@@ -6,6 +6,7 @@ import org.jspecify.annotations.Nullable;
  * One of the pool's coins: how to display its amounts, and the state of its network.
  *
  * @param decimals the number of decimal places of the coin: 8 means that one coin is 100,000,000 base units
+ * @param symbol what follows an amount with those decimals: the ticker, or MXEC for eCash
  * @param networkHashrate estimated from the current difficulty and the algorithm's target block time; null without work
  * @param reward what miners receive for a block found now, after the fee, in base units; null without work or a payout
  *     scheme
@@ -21,6 +22,7 @@ public record CoinView(
         String ticker,
         String chain,
         int decimals,
+        String symbol,
         @Nullable Double networkHashrate,
         @Nullable Long reward,
         @Nullable Double roundEffortPercent,

@@ -339,6 +339,7 @@ public final class CoinViews {
                 name.ticker(),
                 name.chain(),
                 decimals(),
+                CoinUnit.symbolOf(name.ticker()),
                 activeOutlook
                         .flatMap(coin -> algorithmSeconds.map(seconds -> coin.blockHashes() / seconds))
                         .orElse(null),

@@ -164,7 +164,8 @@ public record StatementView(
             case FUNDING -> "Reserve deposit";
             case ORPHAN ->
                 "Block " + number + " was orphaned; its immature credit of "
-                        + CoinUnit.ofTicker(ticker).format(-line.amount()) + " " + ticker + " is cancelled";
+                        + CoinUnit.ofTicker(ticker).format(-line.amount()) + " " + CoinUnit.symbolOf(ticker)
+                        + " is cancelled";
             case CORRECTION -> describeCorrection(line.event());
             case REVERSAL -> "Block " + number + " was lost to a reorganisation; its credit is reversed";
             case PAYMENT -> "Payment " + number + (isDebit ? "" : " is no longer confirmed");

@@ -76,8 +76,12 @@ public abstract class LedgerDataCommand extends DataCommand implements ReadingCo
                         .orElse(name);
     }
 
-    /** Returns the unit in which tables show this coin's amounts. */
+    /** Returns the unit in which tables show this coin's amounts, and names it if wallets use another. */
     protected final CoinUnit coinUnit(OfflineLedger ledger) {
+        coin.network(ledger)
+                .ifPresent(chain -> CoinUnit.legendOf(chain.rules().ticker())
+                        .ifPresent(
+                                legend -> output().note("tables are in " + CoinUnit.symbolOf(chain) + ": " + legend)));
         return CoinUnit.of(coin.network(ledger));
     }
 

@@ -1,6 +1,7 @@
 package io.otedama.pool.data;
 
 import io.otedama.OfflineLedger;
+import io.otedama.chain.CoinUnit;
 import io.otedama.error.ConfigurationException;
 import io.otedama.gateway.view.ReportCsv;
 import io.otedama.gateway.view.ReportPeriod;
@@ -75,7 +76,7 @@ public final class LedgerReportCommand extends LedgerHistoryCommand {
 
     private void printTable(ReportView report) {
         TextTable table = new TextTable(Stream.concat(
-                        Stream.of("account (" + report.ticker() + ")"),
+                        Stream.of("account (" + CoinUnit.symbolOf(report.ticker()) + ")"),
                         ReportView.FIGURES.stream().map(heading -> ">" + heading))
                 .toArray(String[]::new));
         BiConsumer<String, ReportView.Line> row =

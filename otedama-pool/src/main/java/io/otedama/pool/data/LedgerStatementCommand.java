@@ -106,7 +106,7 @@ public final class LedgerStatementCommand extends LedgerHistoryCommand {
         }
         output().table(lines);
         output().printResult("");
-        TextTable totals = new TextTable(statement.account(), ">" + statement.ticker());
+        TextTable totals = new TextTable(statement.account(), ">" + CoinUnit.symbolOf(statement.ticker()));
         totals.row("opening balance", unit.format(statement.opening()));
         totals.row("credits", unit.format(statement.credits()));
         totals.row("corrections", unit.format(statement.corrections()));

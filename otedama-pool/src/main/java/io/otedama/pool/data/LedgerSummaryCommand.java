@@ -50,7 +50,7 @@ public final class LedgerSummaryCommand extends DataCommand implements ReadingCo
             return ExitCode.OK;
         }
         CoinUnit unit = CoinUnit.of(chain);
-        TextTable table = new TextTable("item", ">" + view.ticker());
+        TextTable table = new TextTable("item", ">" + CoinUnit.symbolOf(view.ticker()));
         table.row("fees earned", formatAmount(unit, view.feesEarned()));
         table.row("withdrawn", formatAmount(unit, view.withdrawn()));
         table.row("fee balance", formatAmount(unit, view.fees()));

@@ -3,17 +3,20 @@ package io.otedama.pool.settings;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.otedama.chain.CoinUnit;
 import io.otedama.chain.Network;
 import io.otedama.error.ConfigProblem;
 import io.otedama.node.regtest.RegtestChain;
 import io.otedama.node.regtest.RegtestServer;
 import io.otedama.payment.PaymentPolicy;
+import io.otedama.pool.data.amounts.PaidAmounts;
 import io.otedama.pool.embed.Otedama;
 import io.otedama.pool.input.EnvironmentText;
 import io.otedama.pool.input.WrittenAmount;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -32,10 +35,25 @@ class WrittenUnitsTest {
     }
 
     @Test
-    void anEcashAmountIsRejectedBecauseItsWalletsAndThePoolCountDifferently() {
-        assertThatThrownBy(() -> WrittenAmount.parse("0.5 XEC", "key").onAnyChain("key"))
-                .hasMessageContaining("is ambiguous")
-                .hasMessageContaining("base units");
+    void ecashIsShownInMillionsByNameAndReadInEitherUnit() {
+        String shown = CoinUnit.ofTicker("XEC").format(500_000, "XEC");
+
+        assertThat(shown).isEqualTo("0.005 MXEC");
+        for (String text : new String[] {shown, "5000 XEC", "500000 sat", "500000"}) {
+            assertThat(WrittenAmount.parse(text, "key").onAnyChain("key"))
+                    .as(text)
+                    .isEqualTo(500_000);
+        }
+        assertThatThrownBy(() -> WrittenAmount.parse("0.005 XEC", "key").onAnyChain("key"))
+                .hasMessageContaining("at most 2 decimals");
+    }
+
+    @Test
+    void anArgumentInCoinsDoesNotTakeXecForMillions() {
+        assertThatThrownBy(() -> PaidAmounts.parse(List.of("a=5000 XEC"), "XEC"))
+                .hasMessageContaining("in MXEC");
+        assertThat(PaidAmounts.parse(List.of("a=0.005 MXEC", "b=0.005"), "XEC").values())
+                .containsExactly(500_000L, 500_000L);
     }
 
     @Test

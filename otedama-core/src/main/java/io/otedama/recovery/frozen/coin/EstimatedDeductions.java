@@ -66,7 +66,6 @@ final class EstimatedDeductions {
     }
 
     private String format(long amount) {
-        return CoinUnit.of(coin.chain()).format(amount) + " "
-                + coin.chain().rules().ticker();
+        return CoinUnit.of(coin.chain()).format(amount) + " " + CoinUnit.symbolOf(coin.chain());
     }
 }

@@ -138,6 +138,6 @@ public final class OffsetCredits {
     }
 
     private String format(long amount) {
-        return CoinUnit.of(chain).format(amount) + " " + chain.rules().ticker();
+        return CoinUnit.of(chain).format(amount) + " " + CoinUnit.symbolOf(chain);
     }
 }

@@ -97,7 +97,7 @@ public final class PaidAmounts {
         long amount = parts.matches() ? amounts.baseUnits(parts.group(2), false) : 0;
         if (amount <= 0) {
             String problem = parts.matches() ? "has no " + amounts.describeValidAmount() : "names no miner and amount";
-            problems.add(payee, problem, "Write ADDRESS=AMOUNT, in coins, such as 0.5");
+            problems.add(payee, problem, "Write ADDRESS=AMOUNT, in " + amounts.describeUnit() + ", such as 0.5");
         } else if (paid.put(parts.group(1), amount) != null) {
             problems.add(payee, DUPLICATE_PROBLEM, DUPLICATE_HINT);
         }

@@ -2,6 +2,7 @@ package io.otedama.pool.data.amounts;
 
 import io.otedama.chain.CoinUnit;
 import io.otedama.chain.Network;
+import io.otedama.gateway.csv.WrittenValue;
 import io.otedama.internal.WrittenDecimals;
 import java.util.Optional;
 import java.util.regex.MatchResult;
@@ -50,7 +51,7 @@ public final class WrittenAmounts {
         return units.matcher(text)
                 .results()
                 .map(MatchResult::group)
-                .filter(unit -> !ticker.equalsIgnoreCase(unit))
+                .filter(unit -> !WrittenValue.namesCoins(unit, ticker))
                 .findFirst();
     }
 
@@ -65,7 +66,14 @@ public final class WrittenAmounts {
 
     /** Returns the remedy for an amount in another unit. */
     String unitRemedy() {
-        return "Write amounts in " + ticker;
+        return "Write amounts in " + CoinUnit.symbolOf(ticker);
+    }
+
+    /** Returns what a bare number counts, for a remedy. */
+    public String describeUnit() {
+        return CoinUnit.legendOf(ticker)
+                .map(legend -> CoinUnit.symbolOf(ticker) + " (" + legend + ")")
+                .orElse("coins");
     }
 
     /** Parses a number of coins into base units. Returns a negative value if it is not a valid amount. */
@@ -79,8 +87,8 @@ public final class WrittenAmounts {
         }
     }
 
-    /** Removes this coin's ticker from the end of an argument in which a bare number means coins too. */
+    /** Removes this coin's symbol from the end of an argument in which a bare number means coins too. */
     public String withoutTicker(String argument) {
-        return argument.strip().replaceFirst("(?i)(?<=\\d)\\h*" + Pattern.quote(ticker) + "$", "");
+        return argument.strip().replaceFirst("(?i)(?<=\\d)\\h*" + Pattern.quote(CoinUnit.symbolOf(ticker)) + "$", "");
     }
 }

@@ -1,5 +1,6 @@
 package io.otedama.pool.data.payout;
 
+import io.otedama.chain.CoinUnit;
 import io.otedama.error.ConfigurationException;
 import io.otedama.payment.Charge;
 import io.otedama.pool.data.amounts.WrittenAmounts;
@@ -23,8 +24,8 @@ final class ChargeOption {
         if (charge.group(3) == null) {
             return new Charge(charge.group(1), charge.group(2));
         }
-        if (charge.group(4) != null && !charge.group(4).equalsIgnoreCase(ticker)) {
-            throw invalid(text, "has no amount of " + ticker);
+        if (charge.group(4) != null && !charge.group(4).equalsIgnoreCase(CoinUnit.symbolOf(ticker))) {
+            throw invalid(text, "has no amount of " + CoinUnit.symbolOf(ticker));
         }
         long units = new WrittenAmounts(ticker).baseUnits(charge.group(3), false);
         if (units <= 0) {

@@ -330,7 +330,7 @@ public final class PayoutCommands extends CommandGroup {
                         "--deducted-fee",
                         "'" + deductedFee + "' is not an amount with at most "
                                 + CoinUnit.of(chain).decimals() + " decimals",
-                        "Write it in coins, such as 0.0002");
+                        "Write it in " + amounts.describeUnit() + ", such as 0.0002");
             }
             return units;
         }

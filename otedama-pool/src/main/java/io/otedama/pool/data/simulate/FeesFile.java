@@ -1,8 +1,10 @@
 package io.otedama.pool.data.simulate;
 
+import io.otedama.chain.CoinUnit;
 import io.otedama.chain.Network;
 import io.otedama.gateway.csv.CsvFile;
 import io.otedama.gateway.csv.CsvFile.Column;
+import io.otedama.gateway.csv.WrittenValue;
 import java.nio.file.Path;
 import java.util.List;
 
@@ -21,8 +23,9 @@ final class FeesFile {
                 .orElseThrow(() -> csv.headingProblem(
                         "has no column fees", "Begin the file with a heading row that has one, such as date,fees"));
         String ticker = chain.rules().ticker();
-        if (!fees.unit().isEmpty() && !fees.unit().equalsIgnoreCase(ticker)) {
-            throw csv.headingProblem("gives the fees in " + fees.unit(), "Convert them to " + ticker + " per block");
+        if (!fees.unit().isEmpty() && !WrittenValue.namesCoins(fees.unit(), ticker)) {
+            throw csv.headingProblem(
+                    "gives the fees in " + fees.unit(), "Convert them to " + CoinUnit.symbolOf(chain) + " per block");
         }
         boolean usesDecimalComma = csv.usesDecimalComma(List.of(fees));
         return csv.map(row -> {

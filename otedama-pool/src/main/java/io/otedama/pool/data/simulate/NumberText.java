@@ -11,15 +11,14 @@ import java.util.Optional;
 import java.util.function.DoubleFunction;
 
 /** Formats the numbers of a report. */
-record NumberText(CoinUnit unit, String ticker) {
+record NumberText(CoinUnit unit, String symbol) {
     private static final MathContext THREE_DIGITS = new MathContext(3);
     private static final double SI_STEP = 1_000;
 
     static NumberText of(String chain) {
         Optional<Network> network = Network.named(chain);
         return new NumberText(
-                CoinUnit.of(network),
-                network.map(known -> known.rules().ticker()).orElse("coins"));
+                CoinUnit.of(network), network.map(CoinUnit::symbolOf).orElse("coins"));
     }
 
     double toCoins(double baseUnits) {

@@ -41,7 +41,7 @@ final class ReplayDocument {
         List<String> headings = new ArrayList<>(List.of("account", ">expected value", ">recorded"));
         labels.forEach(label -> headings.add(">" + label));
         return new Section(
-                "What blocks and shares credit in this period, in " + numbers.ticker(),
+                "What blocks and shares credit in this period, in " + numbers.symbol(),
                 "Payments and corrections are left out, and blocks that are not mature yet are included. The plots show how"
                         + " the credits of the largest miners differ from the recorded ones.",
                 headings,
@@ -58,7 +58,7 @@ final class ReplayDocument {
     }
 
     private Figure differences(int scheme) {
-        SvgPlot plot = SvgPlot.ofRows("difference in " + numbers.ticker()).withReference(0);
+        SvgPlot plot = SvgPlot.ofRows("difference in " + numbers.symbol()).withReference(0);
         report.accounts().stream().filter(Account::miner).forEach(account -> {
             double difference = numbers.toCoins((double) account.simulated().get(scheme) - account.recorded());
             plot.addRow(account.account(), Math.min(0, difference), difference, Math.max(0, difference));
@@ -68,7 +68,7 @@ final class ReplayDocument {
 
     private Section reserves() {
         return new Section(
-                "The reserve that would have lasted through this period, in " + numbers.ticker(),
+                "The reserve that would have lasted through this period, in " + numbers.symbol(),
                 "This is what one history needed. A simulation with --hashrate shows what others would need.",
                 List.of("scheme", ">reserve"),
                 IntStream.range(0, labels.size())

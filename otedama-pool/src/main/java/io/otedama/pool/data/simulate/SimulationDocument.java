@@ -57,7 +57,7 @@ final class SimulationDocument {
                         + withPrefix(setting.hashrate(), "H/s") + " of the network's "
                         + withPrefix(setting.networkHashrate(), "H/s") + " finds a block every "
                         + significant(setting.daysPerBlock()) + " days.",
-                "A block pays " + coins.apply((double) setting.subsidy()) + " " + numbers.ticker() + " and "
+                "A block pays " + coins.apply((double) setting.subsidy()) + " " + numbers.symbol() + " and "
                         + coins.apply((double) setting.meanFees()) + " in fees. " + setting.runs() + " runs of "
                         + setting.days() + " days, steps of " + step() + ", seed " + setting.seed() + ".",
                 "Brackets are 95 % confidence intervals.");
@@ -118,7 +118,7 @@ final class SimulationDocument {
 
     private String describe(Hopper hopper, Strategies all) {
         String percent = significant(hopper.threshold() * 100) + " %";
-        String fees = coins.apply(hopper.threshold()) + " " + numbers.ticker();
+        String fees = coins.apply(hopper.threshold()) + " " + numbers.symbol();
         String when = switch (hopper.strategy()) {
             case EARLY_IN_ROUND -> "until a round's effort is " + percent;
             case LATE_IN_ROUND -> "once a round's effort is " + percent;
@@ -147,7 +147,7 @@ final class SimulationDocument {
 
     private Section operator() {
         return section(
-                "What the operator has when the last day ends, in " + numbers.ticker(),
+                "What the operator has when the last day ends, in " + numbers.symbol(),
                 "Schemes that pay per share leave their fee in the reserve. The plots show how the reserve changes: the line"
                         + " is the median, the band covers nine runs in ten, and at the dashed line the deposit has run out.",
                 List.of(">mean fee income", ">mean gain of the reserve", ">5th percentile", ">95th percentile"),
@@ -165,7 +165,7 @@ final class SimulationDocument {
     private Section risk() {
         DoubleFunction<String> reserve = baseUnits -> significant(numbers.toCoins(baseUnits));
         return section(
-                "The risk of ruin, and the reserve in " + numbers.ticker() + " for a risk of 1 in 1,000",
+                "The risk of ruin, and the reserve in " + numbers.symbol() + " for a risk of 1 in 1,000",
                 "Ruin means that the deposit runs out before the last day ends. The upper limit of the reserve for the period"
                         + " needs 3,700 runs. The reserve for an unlimited time assumes that all profits stay in it,"
                         + " and that the block reward never falls.",

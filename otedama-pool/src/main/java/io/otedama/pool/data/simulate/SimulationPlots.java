@@ -43,7 +43,7 @@ record SimulationPlots(SimulationReport report, List<MinerGroup> groups, NumberT
         return figures(scheme -> {
             SchemeReport.Operator operator = scheme.operator();
             SchemeReport.Risk risk = operator.risk();
-            SvgPlot plot = SvgPlot.ofCurve("day", numbers.ticker(), points(operator.reserve(), numbers::toCoins));
+            SvgPlot plot = SvgPlot.ofCurve("day", numbers.symbol(), points(operator.reserve(), numbers::toCoins));
             if (risk != null && risk.chanceOfRuin().value() > 0) {
                 return Optional.of(plot.withReference(-numbers.toCoins((double) risk.deposit())));
             }

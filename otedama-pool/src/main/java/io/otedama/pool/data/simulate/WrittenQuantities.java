@@ -54,8 +54,9 @@ final class WrittenQuantities {
         /** Returns base units. A spreadsheet's averages have more decimals than the coin, so they are rounded. */
         long coins(Network chain) {
             String ticker = chain.rules().ticker();
-            if ((!unit.isEmpty() && !unit.equalsIgnoreCase(ticker)) || number.signum() < 0) {
-                throw invalid(text, "is not an amount of " + ticker, "Write it in coins, such as 0.05");
+            if ((!unit.isEmpty() && !WrittenValue.namesCoins(unit, ticker)) || number.signum() < 0) {
+                throw invalid(
+                        text, "is not an amount of " + CoinUnit.symbolOf(chain), "Write it in coins, such as 0.05");
             }
             CoinUnit coin = CoinUnit.of(chain);
             try {

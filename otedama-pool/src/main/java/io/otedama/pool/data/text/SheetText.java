@@ -43,7 +43,7 @@ public final class SheetText {
 
     private List<String> write() {
         lines.add("Reconciliation sheet " + sheet.number() + ". The ledger lacks " + time(sheet.fromMillis()) + " to "
-                + time(sheet.toMillis()) + ". Amounts are in " + ticker + ".");
+                + time(sheet.toMillis()) + ". Amounts are in " + CoinUnit.symbolOf(ticker) + ".");
         if (sheet.number() > 1) {
             lines.add("It lists only what has appeared since the last approval, and the accounts that this affects.");
             lines.add("What you have approved is booked, so do not repeat its corrections or payments.");
