@@ -1,0 +1,85 @@
+package io.otedama;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.otedama.payment.PayoutStatus.State;
+import io.otedama.spi.TransactionPlan.FeePayer;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** A pool that has little or no income from which to pay transaction fees. */
+class FeeOverdraftTest extends WalletFixture {
+    @Test
+    void withoutFeeIncomeOnlyTheRealFeesAreWithheld() {
+        open(0, 0);
+        consolidate(FEE);
+        wallet.mine(1);
+        assertQuiet();
+        assertThat(fundsDetail()).contains("overdrawn by 0.00001800 BTC");
+        book(FEE);
+        assertThat(fees()).isEqualTo(-FEE);
+
+        assertThat(payouts().runNow().join().state()).isEqualTo(State.IDLE);
+
+        long payoutFee =
+                wallet.find(wallet.transactions().get(1).txid()).orElseThrow().fee();
+        assertThat(6 * COIN - FEE - received()).isBetween(payoutFee, 2 * payoutFee);
+    }
+
+    @ParameterizedTest
+    @EnumSource(FeePayer.class)
+    void withoutFeeIncomeAConsolidationNeedsNoCommand(FeePayer payer) {
+        policy = policy.withFeePayer(payer);
+        wallet.feeRate = 300_000;
+        open(0, 0);
+        consolidate(200_000);
+
+        for (int run = 0; run < 2; run++) {
+            wallet.mine(6);
+            assertThat(payouts().runNow().join().state()).isEqualTo(State.IDLE);
+            assertQuiet();
+        }
+
+        assertThat(received()).isBetween(6 * COIN - 210_000, 6 * COIN - 200_000);
+        assertThat(treasury().finances().join().payable()).isGreaterThanOrEqualTo(200_000);
+    }
+
+    @Test
+    void anOverdraftHidesNoMissingSatoshi() {
+        open(0, 0);
+        consolidate(FEE);
+        wallet.mine(1);
+        assertQuiet();
+        wallet.sweep();
+        wallet.fund(6 * COIN - FEE - 1);
+
+        assertThat(issuesIn(6)).containsExactly("FUNDS_SHORTFALL");
+    }
+
+    @Test
+    void anOverdraftOfMoreThanHalfAMinimumPayoutIsAShortfall() {
+        policy = policy.withThreshold(2 * FEE);
+        open(0, 0);
+        consolidate(FEE);
+        wallet.mine(1);
+        assertQuiet();
+        consolidate(1);
+
+        assertThat(issuesIn(6)).containsExactly("FUNDS_SHORTFALL");
+    }
+
+    @Test
+    void whatIsWithdrawableLeavesEnoughForThePayout() {
+        open();
+        long amount = treasury().withdrawable().join();
+        assertThat(amount).isEqualTo(4 * COIN - 100_000);
+
+        assertReported(send(amount - FEE));
+        assertThat(treasury().withdrawable().join()).isZero();
+        book(amount);
+
+        assertPays();
+        assertQuiet();
+    }
+}

@@ -1,0 +1,116 @@
+package io.otedama;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.otedama.accounting.OutsideSend;
+import io.otedama.chain.Hash256;
+import io.otedama.payment.PayoutStatus.State;
+import io.otedama.testkit.FakeWallet;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+/** Coins that leave the wallet of a running pool, which are reported until they are explained. */
+class WalletOutflowsTest extends WalletFixture {
+    @Test
+    void anOutflowIsReportedDespiteASurplusAndARestartUntilItIsBooked() {
+        openWithSurplus();
+        Hash256 txid = wallet.spendAll(FEE, to(OUTSIDE, COIN), to(FakeWallet.RECEIVING_ADDRESS, 20 * COIN));
+        assertReported(txid);
+        start();
+        assertReported(txid);
+
+        runPrintedBooking(fundsDetail());
+
+        assertQuiet();
+        assertThat(fees()).isEqualTo(3 * COIN - FEE);
+        assertPays();
+    }
+
+    @Test
+    void aSendToAMinerIsReportedBetweenRunsAndIsAWithdrawalOnlyByItsId() {
+        openWithSurplus();
+        book(COIN + FEE);
+        Hash256 txid = wallet.spendAll(FEE, to(ALICE, COIN));
+        assertThat(issuesIn(6)).containsExactly("PAYMENTS_UNBOOKED");
+
+        treasury().withdraw(new Withdrawal("pool:fee", COIN + FEE, "my own miner", txid.toString()));
+
+        assertQuiet();
+    }
+
+    @Test
+    void anOutflowThatCannotBeBookedIsDismissedOnlyByItsId() {
+        open(0, 2 * COIN);
+        Hash256 txid = send(COIN);
+        assertReported(txid);
+        payouts().ignoreSends(List.of(), "all").join();
+        assertReported(txid);
+        assertThat(fundsDetail()).contains("payout ignore " + txid).doesNotContain("ledger withdraw");
+
+        treasury().ignore(txid, "my float");
+
+        start();
+        assertQuiet();
+    }
+
+    @Test
+    void aSendToAMinerIsReportedWhilePayoutsAreHeld() {
+        openWithSurplus();
+        treasury().holdPayouts("audit");
+        Hash256 txid = wallet.spendAll(FEE, to(ALICE, COIN));
+        assertThat(issuesIn(6)).contains("PAYMENTS_UNBOOKED");
+        assertThat(payouts().status().reason()).contains("audit", txid.toString());
+
+        treasury().bookPayment(txid, Map.of("alice", COIN), 0);
+
+        assertThat(issuesIn(1)).doesNotContain("PAYMENTS_UNBOOKED");
+        assertThat(payouts().status().state()).isEqualTo(State.HELD);
+    }
+
+    @Test
+    void anOutflowIsReportedAgainAfterAStartWithAWalletThatLacksIt() {
+        openWithSurplus();
+        Hash256 txid = send(COIN);
+        assertReported(txid);
+        FakeWallet original = wallet;
+        wallet = new FakeWallet();
+        wallet.fund(110 * COIN);
+        start();
+        assertQuiet();
+        wallet = original;
+        start();
+
+        assertReported(txid);
+    }
+
+    @Test
+    void anOutflowStaysExplainedWhenItsManualPaymentIsForgotten() {
+        openWithSurplus();
+        Hash256 txid = wallet.spendAll(FEE, to(ALICE, COIN), to(OUTSIDE, COIN));
+        treasury().bookPayment(txid, Map.of("alice", COIN), 0);
+        book(COIN + FEE, txid);
+        assertQuiet();
+
+        // The ledger forgets it only after 10,000 further payees, so this checks the verdict that outlasts it.
+        List<OutsideSend> sends = rig.pool
+                .coins()
+                .get(0)
+                .accounting()
+                .gate()
+                .ask(ledger -> ledger.outsideSends().sends());
+        assertThat(sends).extracting(OutsideSend::kind).containsExactly(OutsideSend.Kind.DISMISSED);
+    }
+
+    @Test
+    void whatAnotherWalletsInputPaysForHasNotLeft() {
+        open();
+        wallet.spendAll(-5 * COIN, to(OUTSIDE, 2 * COIN));
+        wallet.mine(1);
+        assertQuiet();
+        assertThat(fees()).isEqualTo(4 * COIN);
+
+        assertReported(wallet.spendAll(-COIN, to(OUTSIDE, 3 * COIN)));
+        assertThat(fundsDetail()).contains("2.00000000 BTC left");
+    }
+}
