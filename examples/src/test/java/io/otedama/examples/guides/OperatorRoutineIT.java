@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import io.otedama.testkit.Tags;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HexFormat;
 import java.util.concurrent.TimeUnit;
@@ -16,6 +17,10 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.AnnotatedElementContext;
+import org.junit.jupiter.api.extension.ExtensionContext;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.io.TempDirFactory;
 
 /**
  * The events of a hosting company's year, with a real daemon, the real commands and in real time. The operator is notified of three
@@ -37,6 +42,10 @@ class OperatorRoutineIT extends GuideRunner {
 
     @AutoClose
     private Inbox inbox;
+
+    /** A backup on the data directory's device would hold payouts after the withdrawal from the stopped pool. */
+    @TempDir(factory = InMemory.class)
+    private static Path backupDisk;
 
     private Daemon node;
     private HostingCompany company;
@@ -91,7 +100,7 @@ class OperatorRoutineIT extends GuideRunner {
         server.run("otedama init --yes --mode hosting --fee 2% --wallet pool"
                 + " --node http://otedama:first-password@127.0.0.1:8332"
                 + " --upstream stratum+tcp://upstream.example:3333 --user address --pays blocks"
-                + " --backup-to " + Files.createDirectory(host("nas").path("backup")));
+                + " --backup-to " + backupDisk);
         Certificate certificate = Certificate.create(server, "tls");
         server.addSettings(
                 "pool.yaml",
@@ -295,5 +304,13 @@ class OperatorRoutineIT extends GuideRunner {
 
     private String signerStatus() {
         return vault.run("otedama signer status").output();
+    }
+
+    static final class InMemory implements TempDirFactory {
+        @Override
+        public Path createTempDirectory(AnnotatedElementContext element, ExtensionContext extension)
+                throws IOException {
+            return Files.createTempDirectory(Path.of("/dev/shm"), "otedama-backup");
+        }
     }
 }

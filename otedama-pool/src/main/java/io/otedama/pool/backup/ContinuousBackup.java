@@ -400,7 +400,8 @@ public final class ContinuousBackup implements JournalBackup {
             return false;
         }
         var unused = awaitQuietly(firstClaim, BackupWait.TIMEOUT); // A pool starts without a slow target.
-        return claimed.isDone() && ending == null && coverage.includes(epochMillis);
+        // A snapshot of a shared device rolls the target back together with the journal.
+        return claimed.isDone() && ending == null && !sharesDevice && coverage.includes(epochMillis);
     }
 
     @Override

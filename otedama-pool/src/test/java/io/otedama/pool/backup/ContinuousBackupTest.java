@@ -19,6 +19,7 @@ import io.otedama.pool.settings.DataDirectory;
 import io.otedama.spi.FundsRecord;
 import io.otedama.spi.PoolClock;
 import io.otedama.spi.ShareJournal;
+import io.otedama.storage.backup.DirectoryTarget;
 import io.otedama.storage.journal.FileJournal;
 import io.otedama.storage.journal.JournalConfig;
 import io.otedama.storage.journal.JournalReader;
@@ -122,6 +123,22 @@ class ContinuousBackupTest {
         };
         assertThat(cutOff.backup.start(true, (where, error, fatal) -> {})).isNotDone();
         assertThat(cutOff.backup.provesJournalSince(named)).isFalse();
+    }
+
+    @Test
+    void targetOnTheSameDeviceProvesNothing() {
+        JournalWriter original = startOriginal();
+        original.close();
+
+        try (ShareJournal journal = BackedUpJournal.of(
+                FileJournal.open(DataDirectory.JOURNAL.in(original.data), JournalConfig.defaults()),
+                new BackupStore(new DirectoryTarget(target), KEY),
+                original.data,
+                JournalWriter.onRequest(PoolClock.system()))) {
+            journal.backup().start(true, (where, error, fatal) -> {}).join();
+
+            assertThat(journal.backup().provesJournalSince(Long.MAX_VALUE)).isFalse();
+        }
     }
 
     @Test

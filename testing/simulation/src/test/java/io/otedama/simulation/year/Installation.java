@@ -6,6 +6,7 @@ import io.otedama.payment.PaymentPolicy;
 import io.otedama.simulation.feature.Upstream;
 import io.otedama.simulation.oracle.Terms;
 import io.otedama.simulation.world.Commands;
+import io.otedama.simulation.world.CrashImage;
 import io.otedama.simulation.world.Settings;
 import io.otedama.simulation.world.World;
 import io.otedama.testkit.FreePort;
@@ -79,7 +80,7 @@ final class Installation {
         words.addAll(List.of("--listen", "127.0.0.1:" + FreePort.find(), "--http", "127.0.0.1:" + FreePort.find()));
         words.addAll(List.of("--fee", String.valueOf(fee)));
         if (!world.choices().isChosen("solo")) {
-            Path backup = Files.createDirectory(world.directory().resolve("target"));
+            Path backup = createBackupTarget();
             words.addAll(List.of("--wallet", "otedama", "--backup-to", backup.toString()));
             words.addAll(modeOfPayingPool());
         } else if (fee > 0) {
@@ -87,6 +88,19 @@ final class Installation {
         }
         world.time().runWithTimers(() -> Commands.run(words.toArray(String[]::new)));
         return new Yaml().load(Files.readString(file()));
+    }
+
+    /**
+     * With named accounts, only a backup on another device lets a withdrawal from the stopped pool pass without a hold. The world's
+     * directory is in memory, and the temporary one on a disk.
+     */
+    private Path createBackupTarget() throws IOException {
+        if (upstream.isEmpty()) {
+            return Files.createDirectory(world.directory().resolve("target"));
+        }
+        Path target = Files.createTempDirectory("otedama-simulation-backup");
+        world.onClose(() -> CrashImage.delete(target));
+        return target;
     }
 
     private List<String> modeOfPayingPool() {
