@@ -562,7 +562,8 @@ public final class MoneroWallet implements Wallet, AutoCloseable {
             health = ComponentHealth.up(COMPONENT, "monero-wallet-rpc at " + wallet.name());
             return result;
         } catch (MoneroRpcException e) {
-            throw new WalletException(Reason.REFUSED, e.getMessage() + remedy(e), e);
+            Reason reason = e.code() == NOT_OPEN ? Reason.UNREACHABLE : Reason.REFUSED;
+            throw new WalletException(reason, e.getMessage() + remedy(e), e);
         } catch (NodeException e) {
             health = ComponentHealth.degraded(COMPONENT, String.valueOf(e.getMessage()));
             throw new WalletException(Reason.UNREACHABLE, String.valueOf(e.getMessage()), e);

@@ -12,6 +12,8 @@ import io.otedama.chain.AddressFormat;
 import io.otedama.chain.Hash256;
 import io.otedama.error.ConfigurationException;
 import io.otedama.error.PaymentTooLargeException;
+import io.otedama.error.WalletException;
+import io.otedama.error.WalletException.Reason;
 import io.otedama.monero.MoneroFamily;
 import io.otedama.monero.testkit.MoneroSamples;
 import io.otedama.spi.FeeRate;
@@ -116,7 +118,10 @@ class MoneroWalletTest {
         assertThat(wallet.recognisesAddress(MoneroSamples.ALICE)).isFalse();
 
         stubError("get_address_index", -13, "No wallet file");
-        assertThatThrownBy(() -> wallet.recognisesAddress(MoneroSamples.ALICE)).hasMessageContaining("--wallet-file");
+        assertThatThrownBy(() -> wallet.recognisesAddress(MoneroSamples.ALICE))
+                .isInstanceOfSatisfying(
+                        WalletException.class, e -> assertThat(e.reason()).isEqualTo(Reason.UNREACHABLE))
+                .hasMessageContaining("--wallet-file");
     }
 
     private static String destinationJson(String address) {

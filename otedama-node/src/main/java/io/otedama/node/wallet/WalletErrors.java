@@ -46,7 +46,7 @@ final class WalletErrors {
                 exception(Reason.LOCKED, e, "the keypool is exhausted: unlock the wallet and run keypoolrefill");
             case WALLET_NOT_FOUND ->
                 exception(
-                        Reason.REFUSED,
+                        Reason.UNREACHABLE,
                         e,
                         "load the wallet, and add wallet=NAME to the node's configuration so that it loads at startup");
             case WALLET_NOT_SPECIFIED -> exception(Reason.REFUSED, e, "add the wallet's name to the URL: /wallet/NAME");

@@ -250,7 +250,9 @@ class CoreWalletFaultsIT {
     @Test
     void errorsIncludeRemedy() {
         daemon.server().failCalls("listunspent", 1, -18, "Requested wallet does not exist or is not loaded");
-        assertThat(failure(wallet()::spendable)).hasMessageContaining("load the wallet");
+        WalletException unloaded = failure(wallet()::spendable);
+        assertThat(unloaded).hasMessageContaining("load the wallet");
+        assertThat(unloaded.reason()).isEqualTo(Reason.UNREACHABLE);
         daemon.server().failCalls("listunspent", 1, -19, "Wallet file not specified");
         assertThat(failure(wallet()::spendable)).hasMessageContaining("/wallet/NAME");
         daemon.server().failCalls("listunspent", 1, -32601, "Method not found");
