@@ -6,9 +6,12 @@ import io.otedama.accounting.OutsideSend;
 import io.otedama.chain.Hash256;
 import io.otedama.payment.PayoutStatus.State;
 import io.otedama.testkit.FakeWallet;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Coins that leave the wallet of a running pool, which are reported until they are explained. */
 class WalletOutflowsTest extends WalletFixture {
@@ -112,5 +115,44 @@ class WalletOutflowsTest extends WalletFixture {
 
         assertReported(wallet.spendAll(-COIN, to(OUTSIDE, 3 * COIN)));
         assertThat(fundsDetail()).contains("2.00000000 BTC left");
+    }
+
+    @Test
+    void theOnlyCommandForAGapIsComplete() {
+        open();
+        wallet.sweep();
+        wallet.fund(9 * COIN);
+
+        assertThat(issuesIn(6)).containsExactly(OUTFLOW);
+        assertThat(rig.check("funds").remedy() + fundsDetail())
+                .containsOnlyOnce("otedama ledger withdraw")
+                .doesNotContain("BASE_UNITS", "REASON");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"booking", "dismissal", "funding"})
+    void aRemedyEndsTheIssueBeforeTheNextCheck(String remedy) {
+        open(4 * COIN, COIN);
+        Hash256 txid = send(COIN - FEE);
+        if (remedy.equals("funding")) {
+            book(COIN, txid);
+            rig.credit("alice", 5 * COIN);
+        }
+        assertThat(issuesIn(6)).hasSize(1);
+        rig.advance(Duration.ofSeconds(3));
+        assertThat(rig.check("funds").code()).isNotEmpty();
+
+        switch (remedy) {
+            case "booking" -> runPrintedBooking(fundsDetail());
+            case "dismissal" -> treasury().ignore(txid, "my float");
+            default -> wallet.fund(5 * COIN);
+        }
+
+        // A reading that is slow is used by a later attempt.
+        for (int attempt = 0; attempt < 3; attempt++) {
+            rig.advance(Duration.ofSeconds(3));
+            payouts().refresh().join();
+        }
+        assertThat(rig.check("funds").code()).isEmpty();
     }
 }

@@ -56,6 +56,10 @@ final class CoinChecks {
                 funds.evaluate());
     }
 
+    FundsCheck funds() {
+        return funds;
+    }
+
     private void read(long nowNs, long nowMillis, long splitId) {
         long afterPaymentId = lastReading == null ? Long.MAX_VALUE : lastReading.lastPaymentId();
         boolean isWorkInDoubt = payability.isWorkInDoubt();

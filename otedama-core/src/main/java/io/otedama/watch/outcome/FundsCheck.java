@@ -35,7 +35,9 @@ final class FundsCheck {
     private final CheckedCoin coin;
     private final FundsGap gap;
     private int unverifiedChecks;
+    private boolean hasNewProblem;
     private @Nullable CompletableFuture<FundsReading> pending;
+    private @Nullable CompletableFuture<FundsReading> pendingRecheck;
     private @Nullable FundsReading previous;
     private List<Finding> findings = List.of();
 
@@ -45,8 +47,11 @@ final class FundsCheck {
     }
 
     CheckResult evaluate() {
+        pendingRecheck = null;
         Supplier<CompletableFuture<FundsReading>> audit = coin.fundsAudit();
+        Optional<Problem> before = firstProblem();
         String summary = audit == null ? "not verified, because the pool has no wallet" : read(audit);
+        hasNewProblem = !findings.isEmpty() && !firstProblem().equals(before);
         List<Finding> all = new ArrayList<>(findings);
         if (unverifiedChecks >= MAX_UNVERIFIED) {
             long atStake = previous == null ? 0 : previous.liabilities().balances();
@@ -73,12 +78,7 @@ final class FundsCheck {
         unverifiedChecks++;
         try {
             FundsReading reading = request.get(waitMs, TimeUnit.MILLISECONDS);
-            findings = judge(reading);
-            previous = reading;
-            if (!reading.scan().hasFailed()) {
-                unverifiedChecks = 0;
-            }
-            return summarize(reading) + OutflowReport.summary(coin, reading.outflows());
+            return accept(reading);
         } catch (TimeoutException e) {
             pending = request;
             return "not verified, because the wallet is busy";
@@ -88,6 +88,60 @@ final class FundsCheck {
             Thread.currentThread().interrupt();
             return "not verified, because the pool is stopping";
         }
+    }
+
+    /** Takes the findings from this reading, and returns its summary. */
+    private String accept(FundsReading reading) {
+        findings = judge(reading);
+        previous = reading;
+        if (!reading.scan().hasFailed()) {
+            unverifiedChecks = 0;
+        }
+        return summarize(reading) + OutflowReport.summary(coin, reading.outflows());
+    }
+
+    /**
+     * Reads the wallet between two evaluations, and returns a result only if every finding has ended. Readings that are seconds apart
+     * are no evidence for a new one.
+     */
+    Optional<CheckResult> recheck() {
+        Supplier<CompletableFuture<FundsReading>> audit = coin.fundsAudit();
+        if (audit == null || findings.isEmpty() || pending != null) {
+            return Optional.empty();
+        }
+        CompletableFuture<FundsReading> request = pendingRecheck == null ? audit.get() : pendingRecheck;
+        pendingRecheck = null;
+        try {
+            FundsReading reading = request.get(WAIT_MS, TimeUnit.MILLISECONDS);
+            if (isInOrder(reading)) {
+                return Optional.of(new CheckResult(Check.FUNDS, coin, accept(reading), List.of()));
+            }
+        } catch (TimeoutException e) {
+            pendingRecheck = request;
+        } catch (ExecutionException e) {
+            // The next evaluation counts a wallet that cannot be read.
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+        return Optional.empty();
+    }
+
+    private boolean isInOrder(FundsReading reading) {
+        return gap.isClosedIn(reading)
+                && !reading.scan().hasFailed()
+                && reading.outflows().unexplained().isEmpty()
+                && reading.missing().isEmpty()
+                && reading.unassigned().isEmpty()
+                && reading.unbooked().isEmpty();
+    }
+
+    /** Returns whether the last evaluation has changed the most urgent problem. */
+    boolean hasNewProblem() {
+        return hasNewProblem;
+    }
+
+    private Optional<Problem> firstProblem() {
+        return findings.stream().findFirst().map(Finding::problem);
     }
 
     /** Returns the findings, the most urgent first. */

@@ -36,6 +36,11 @@ final class FundsGap {
         return Optional.ofNullable(reported);
     }
 
+    /** Returns whether this reading would end any gap. */
+    boolean isClosedIn(FundsReading reading) {
+        return find(reading, reading.funds() - reading.liabilities().early()) == null;
+    }
+
     /** Returns the gap in the latest reading, whether or not it is reported yet. */
     Optional<Finding> latest() {
         return Optional.ofNullable(candidate);
@@ -96,6 +101,7 @@ final class FundsGap {
         PrintedCommand booking = LEDGER_WITHDRAW
                 .command()
                 .with("--amount", gap.atStake())
+                .with("--reason", "outflow")
                 .with("--reference", OpenBooking.gapReference(owed.withdrawn()))
                 .coin(coin.chain());
         return new Finding(gap.problem(), gap.detail() + ". To book it: " + booking, gap.atStake(), Map.of(), true);

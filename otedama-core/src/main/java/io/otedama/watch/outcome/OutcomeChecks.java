@@ -16,6 +16,8 @@ import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Future;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
@@ -33,6 +35,9 @@ public final class OutcomeChecks implements AutoCloseable {
     /** The statistics treat each period as independent evidence, so periods must not be much shorter than planned. */
     private static final long MIN_PERIOD_NS = TimeUnit.SECONDS.toNanos(30);
 
+    /** How often a new issue about funds is checked in its first minute, so that it is not notified after its remedy. */
+    private static final long RECHECK_MS = TimeUnit.SECONDS.toMillis(3);
+
     private static final long CLOSE_TIMEOUT_MS = 1_000;
 
     private final Sources sources;
@@ -48,7 +53,11 @@ public final class OutcomeChecks implements AutoCloseable {
     private final ScheduledExecutorService scheduler = Threads.scheduler("otedama-outcomes");
     private long evaluatedNs;
     private Hash256 minedTip = Hash256.ZERO;
+    private List<CheckResult> latest;
     private volatile OutcomeReport report;
+
+    /** Confined to the scheduler's thread. */
+    private @Nullable Future<?> rechecks;
 
     /**
      * What the checks observe.
@@ -84,7 +93,8 @@ public final class OutcomeChecks implements AutoCloseable {
                 .map(coin -> new CoinChecks(coin, sources.downtime(), readers))
                 .toList();
         this.evaluatedNs = clock.nanoTime();
-        this.report = OutcomeReport.of(unevaluated(sources.coins()));
+        this.latest = unevaluated(sources.coins());
+        this.report = OutcomeReport.of(latest);
     }
 
     /** Creates one thread for the credit check and two per coin, so that a hung call never blocks another. */
@@ -104,22 +114,42 @@ public final class OutcomeChecks implements AutoCloseable {
 
     public void start(ErrorHandler errors) {
         var unused = scheduler.scheduleWithFixedDelay(
-                () -> evaluateOrReport(errors), PERIOD_MS, PERIOD_MS, TimeUnit.MILLISECONDS);
+                () -> evaluateAndWatch(errors), PERIOD_MS, PERIOD_MS, TimeUnit.MILLISECONDS);
     }
 
-    private void evaluateOrReport(ErrorHandler errors) {
+    private void evaluateAndWatch(ErrorHandler errors) {
+        if (rechecks != null) {
+            rechecks.cancel(false);
+        }
+        runOrReport(this::evaluate, errors);
+        if (hasNewFundsProblem()) {
+            try {
+                rechecks = scheduler.scheduleWithFixedDelay(
+                        () -> runOrReport(this::recheckFunds, errors), RECHECK_MS, RECHECK_MS, TimeUnit.MILLISECONDS);
+            } catch (RejectedExecutionException e) {
+                // The pool is stopping.
+            }
+        }
+    }
+
+    private synchronized boolean hasNewFundsProblem() {
+        return coins.stream().anyMatch(coin -> coin.funds().hasNewProblem());
+    }
+
+    private void runOrReport(Runnable checks, ErrorHandler errors) {
         try {
-            evaluate();
+            checks.run();
         } catch (RuntimeException | Error e) { // An uncaught exception or error would cancel the scheduled task.
             report = report.outdatedBy(e);
             errors.onError("outcome checks", e, false);
         }
     }
 
-    /** Evaluates every check, unless the last evaluation was less than half a minute ago. */
+    /** Evaluates every check. Within half a minute of the last evaluation, it only ends the issues about funds that are resolved. */
     public synchronized void evaluate() {
         long nowNs = clock.nanoTime();
         if (nowNs - evaluatedNs < MIN_PERIOD_NS) {
+            recheckFunds();
             return;
         }
         workers.update(nowNs, nowNs - evaluatedNs);
@@ -139,7 +169,17 @@ public final class OutcomeChecks implements AutoCloseable {
         results.add(new CheckResult(Check.TIP, primary, "miners work on the best known block", tipFindings));
         long splitId = likelySplit(job);
         coins.forEach(coin -> results.addAll(coin.evaluate(nowNs, clock.epochMillis(), splitId)));
-        publish(OutcomeReport.of(results));
+        publish(results);
+    }
+
+    private synchronized void recheckFunds() {
+        coins.forEach(coin -> coin.funds().recheck().ifPresent(this::replace));
+    }
+
+    private void replace(CheckResult result) {
+        publish(latest.stream()
+                .map(old -> old.check() == result.check() && old.coin().equals(result.coin()) ? result : old)
+                .toList());
     }
 
     private @Nullable CreditReading readCredit(int[] workerIds) {
@@ -156,7 +196,9 @@ public final class OutcomeChecks implements AutoCloseable {
                 .splitId();
     }
 
-    private void publish(OutcomeReport next) {
+    private void publish(List<CheckResult> results) {
+        latest = results;
+        OutcomeReport next = OutcomeReport.of(results);
         List<ComponentHealth> previous = report.health().parts();
         report = next;
         for (int i = 0; i < previous.size(); i++) {

@@ -147,8 +147,9 @@ enum Problem {
             HealthCode.FUNDS_OUTFLOW_UNBOOKED,
             "If blocks or payments reports an issue, or you have paid miners by hand,"
                     + " resolve or book that first. Unless you sent the coins or a"
-                    + " reorganisation removed them, secure the wallet. Then book the amount with "
-                    + LEDGER_WITHDRAW.command() + ", and add --from pool:settled for settled coins."),
+                    + " reorganisation removed them, secure the wallet. Then run the command in the detail."
+                    + " If there is none, book the amount with " + LEDGER_WITHDRAW.mention()
+                    + ", and add --from pool:settled for settled coins."),
     OUTFLOW_UNEXPLAINED(
             Kind.UNPAYABLE,
             HealthCode.FUNDS_OUTFLOW_UNBOOKED,
