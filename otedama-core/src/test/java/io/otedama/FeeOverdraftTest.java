@@ -82,4 +82,22 @@ class FeeOverdraftTest extends WalletFixture {
         assertPays();
         assertQuiet();
     }
+
+    @Test
+    void theNextFeeIncomeRepaysWhatWasWithheld() {
+        open(0, 0);
+        consolidate(FEE);
+        wallet.mine(1);
+        payouts().runNow().join();
+        wallet.mine(6);
+        assertQuiet();
+        assertThat(received()).isLessThan(6 * COIN - FEE);
+
+        wallet.fund(2 * COIN);
+        rig.credit("alice", COIN);
+        rig.credit("pool:fee", COIN);
+        payouts().runNow().join();
+
+        assertThat(received()).isEqualTo(7 * COIN);
+    }
 }

@@ -33,7 +33,7 @@ final class WalletInvariants {
         long overdraft = Math.max(0, -(ledger.fees() + ledger.reserve() + ledger.rounding()));
         long threshold = poolCoin.payouts().orElseThrow().next().threshold();
         long maxFee = poolCoin.chain().rules().fees().maxFee();
-        if (held + Math.min(overdraft, maxOverdraft(threshold, maxFee)) < ledger.payable()) {
+        if (held + mayStayOwed(overdraft, coin.transactionFees(), threshold, maxFee) < ledger.payable()) {
             throw new Violation(
                     Kind.SILENT_LOSS,
                     "the wallet of " + coin.name() + " holds " + held + ", miners are owed " + ledger.payable()
@@ -59,9 +59,12 @@ final class WalletInvariants {
         }
     }
 
-    /** Returns how much of the transaction fees that a pool has no income for may stay owed, by {@code docs/concepts/funds.md}. */
-    static long maxOverdraft(long threshold, long defaultMaxFee) {
-        return Math.min(threshold / 2, defaultMaxFee / 10);
+    /**
+     * Returns what the wallet may lack until the pool's next fee income, by {@code docs/concepts/funds.md}. The ledger must show it as
+     * the pool's own debt, and the chain as transaction fees.
+     */
+    static long mayStayOwed(long overdraft, long feesInChain, long threshold, long defaultMaxFee) {
+        return Math.min(Math.min(overdraft, feesInChain), Math.min(threshold / 2, defaultMaxFee / 10));
     }
 
     /**
