@@ -294,6 +294,24 @@ class ReconciliationTest {
     }
 
     @Test
+    void aTransferThatTheHistoryOmitsIsListedAlthoughALostPaymentHasSpentIt() {
+        backUp();
+        Hash256 transfer = rig.wallet.spendAll(1_800);
+        rig.wallet.unlisted.add(transfer);
+        rig.wallet.mine(1);
+        rig.loseBlock(10 * COIN, ONLY_ALICE_PAID);
+
+        Reconciliation sheet = rig.sheet();
+
+        assertThat(sheet.transactions()).extracting(Transaction::kind).containsExactly(Kind.TRANSFER, Kind.PAYMENT);
+        assertThat(sheet.wallet().difference()).isZero();
+        rig.approve(sheet);
+        rig.start();
+        assertThat(rig.pay().state()).isEqualTo(State.IDLE);
+        assertThat(rig.surplus()).isZero();
+    }
+
+    @Test
     void unknownPayeesBlockTheApprovalUntilTheOperatorListsThem() {
         backUp();
         rig.wallet.fund(10 * COIN);

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Transactions that no running pool has seen, each of which may be a payment that an old copy lacks. */
@@ -129,5 +130,34 @@ class UnseenSendsTest extends WalletFixture {
 
         assertQuiet();
         assertPays();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"2, 1", "1, 2", "3, 2"})
+    void bookingTheirTotalEndsTheHold(int sends, int bookings) {
+        open();
+        rig.close();
+        for (int i = 0; i < sends; i++) {
+            send(COIN);
+            wallet.mine(1);
+        }
+        start();
+
+        for (int i = 0; i < bookings; i++) {
+            assertThat(issuesIn(6)).contains("PAYMENTS_UNBOOKED");
+            book(sends * (COIN + FEE) / bookings);
+        }
+
+        assertQuiet();
+        assertPays();
+    }
+
+    @Test
+    void aBookingOfAnotherAmountDoesNot() {
+        open();
+        book(2 * COIN);
+        sendWhileStopped(COIN);
+
+        assertThat(issuesIn(6)).contains("PAYMENTS_UNBOOKED");
     }
 }

@@ -2,10 +2,14 @@ package io.otedama;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.otedama.chain.Hash256;
+import io.otedama.spi.WalletReceipt;
 import io.otedama.testkit.FakeAddresses;
 import io.otedama.testkit.FakeWallet;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The move of all the pool's coins to another wallet. */
 class WalletMoveTest extends WalletFixture {
@@ -61,5 +65,74 @@ class WalletMoveTest extends WalletFixture {
         start();
 
         assertQuiet();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"paused", "paid at once", "booked anyway"})
+    void aSweepThatOnlyTheNewWalletShowsCostsItsFeeOnce(String how) {
+        beginMove();
+        sweepWhileStopped(FEE);
+        start();
+        if (how.equals("paused")) {
+            assertThat(issuesIn(6)).containsExactly("PAYMENTS_PAUSED");
+        }
+        payouts().release();
+        if (how.equals("paid at once")) {
+            assertPays();
+        }
+        assertQuiet();
+        if (how.equals("booked anyway")) {
+            book(FEE);
+        }
+
+        start();
+        assertQuiet();
+        assertThat(fees()).isEqualTo(4 * COIN - FEE);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"exorbitant", "not paused", "no sweep", "used wallet"})
+    void anyOtherGapInTheNewWalletIsReported(String how) {
+        beginMove();
+        if (how.equals("not paused")) {
+            payouts().release();
+        }
+        sweepWhileStopped(how.equals("exorbitant") ? 50_000 : FEE);
+        if (how.equals("no sweep")) {
+            wallet.incoming.clear();
+        } else if (how.equals("used wallet")) {
+            consolidate(0);
+        }
+        start();
+
+        assertThat(issuesIn(6)).contains(OUTFLOW);
+        assertThat(fees()).isEqualTo(4 * COIN);
+    }
+
+    @Test
+    void aSweepExplainsOnlyOneGap() {
+        beginMove();
+        sweepWhileStopped(FEE);
+        start();
+        assertThat(issuesIn(6)).containsExactly("PAYMENTS_PAUSED");
+        rig.close();
+        wallet.sweep();
+        wallet.fund(10 * COIN - FEE - 1);
+        start();
+
+        assertThat(issuesIn(6)).contains(OUTFLOW);
+    }
+
+    private void sweepWhileStopped(long fee) {
+        rig.close();
+        String address = wallet.foreignAddress;
+        long amount = 10 * COIN - fee;
+        Hash256 txid = Hash256.ofDisplay("ab".repeat(32));
+        wallet = new FakeWallet();
+        wallet.listsRewards = true;
+        wallet.fund(amount);
+        wallet.incoming.put(
+                txid, new WalletReceipt(txid, address, amount, Hash256.ZERO, 1, rig.clock.epochMillis(), false, 6));
+        policy = policy.withExternalAddress(false);
     }
 }

@@ -61,7 +61,7 @@ public final class OutsideSendBook {
         Optional<OutsideSend> known = Optional.ofNullable(sends.get(record.txid()));
         switch (record.kind()) {
             case TRANSFER -> put(known.orElse(outflow(record)).withKind(Kind.TRANSFER));
-            case OUTFLOW -> put(known.orElse(outflow(record)));
+            case OUTFLOW -> put(known.orElse(outflow(record)).withKind(Kind.OUTFLOW));
             case MATCHED -> known.ifPresent(send -> match(send, record));
             case DISMISSED -> known.ifPresent(send -> put(send.withKind(Kind.DISMISSED)));
             case REMOVED -> known.ifPresent(send -> remove(send, record));
@@ -125,13 +125,18 @@ public final class OutsideSendBook {
             state.ledger.post(AccountTable.CHAIN, Bucket.PAYABLE, charge);
         }
         if (sends.size() > MAX_ENTRIES) {
-            List<OutsideSend> all = sends();
-            sends.remove(all.stream()
-                    .filter(old -> !old.isUnexplained())
-                    .findFirst()
-                    .orElse(all.get(0))
-                    .txid());
+            sends.remove(nextToEvict().txid());
         }
+    }
+
+    private OutsideSend nextToEvict() {
+        List<OutsideSend> all = sends();
+        return all.stream().filter(old -> !old.isUnexplained()).findFirst().orElse(all.get(0));
+    }
+
+    /** Returns whether it has every transaction that was seen after this time, and room for another one. */
+    public boolean keepsAllSince(long epochMillis) {
+        return sends.size() < MAX_ENTRIES || nextToEvict().seenMillis() <= epochMillis;
     }
 
     /** Returns the transactions, oldest first. What {@code payout paid} has recorded of an outflow counts as booked. */

@@ -39,6 +39,7 @@ public final class FundsAudit implements SurplusSource {
     private final RewardScan rewards;
     private final RewardArrivals arrivals;
     private final SendWatch sends;
+    private final UnseenSweep sweep;
     private volatile @Nullable ComponentHealth addressHealth;
     private volatile Map<Hash256, Long> unbookedRewards = Map.of();
     private volatile Consumer<List<WalletReceipt>> scanListener = unbooked -> {};
@@ -53,6 +54,7 @@ public final class FundsAudit implements SurplusSource {
         this.rewards = new RewardScan(coin, newLedger);
         this.arrivals = new RewardArrivals(coin);
         this.sends = new SendWatch(coin);
+        this.sweep = new UnseenSweep(coin);
         Optional.ofNullable(coin.rewardAddress()).ifPresent(payouts::expectRewardsAt);
     }
 
@@ -127,6 +129,7 @@ public final class FundsAudit implements SurplusSource {
     }
 
     private FundsReading audit(WalletAccess access) {
+        sweep.noteStart(access);
         rewards.noteWallet();
         checkAddress(access.wallet());
         access.requireSynced();
@@ -135,6 +138,9 @@ public final class FundsAudit implements SurplusSource {
         Scan sendScan = Scan.COMPLETE;
         try {
             if (sends.update(access, totals.funds, totals.owed)) {
+                totals = readTotals(access);
+            }
+            if (sweep.update(access, totals.funds, totals.owed)) {
                 totals = readTotals(access);
             }
         } catch (PoolException e) {

@@ -7,6 +7,7 @@
  *              -&gt; Surplus          what an operator's deposit or correction may use
  *              -&gt; RewardScan       rewards of this pool that the ledger lacks -&gt; pool:unassigned
  *              -&gt; SendWatch        transactions that the pool did not make -&gt; Outflows
+ *              -&gt; UnseenSweep      the fee of a change of wallet that no running pool has seen
  *              -&gt; NewLedgerCheck   payments or rewards from before this ledger began
  * </pre>
  *

@@ -80,8 +80,8 @@ public record TransferFees(long chainMaxFee, long maxFee) {
         return Math.min(Math.max(1, rate / KILOBYTE), Long.MAX_VALUE / bytes) * bytes;
     }
 
-    /** A thief can send the wallet ever more UTXOs to merge. */
-    private boolean isWithinBudget(long total, LongSupplier funds) {
+    /** Limits the total fees of a {@link #PERIOD}, because a thief can send the wallet ever more UTXOs to merge. */
+    public boolean isWithinBudget(long total, LongSupplier funds) {
         return total <= budget() / BUDGET_DIVISOR || (total <= budget() && total <= funds.getAsLong() / FUNDS_DIVISOR);
     }
 

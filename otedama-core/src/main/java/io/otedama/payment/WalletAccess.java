@@ -5,6 +5,7 @@ import io.otedama.chain.Hash256;
 import io.otedama.payment.context.PaymentContext;
 import io.otedama.payment.repair.SendsNotInJournal;
 import io.otedama.spi.Wallet;
+import io.otedama.spi.WalletReceipt;
 import io.otedama.spi.WalletSend;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -68,7 +69,7 @@ public final class WalletAccess {
 
     /** Returns the transactions for a reconciliation sheet, oldest first. Reads the wallet's history. */
     public List<WalletSend> sendsOfRestore() {
-        return sends.ofRestore(sends.find());
+        return sends.findForSheet();
     }
 
     /** Returns whether one of the {@link #sendsOfRestore} is only what a manual booking has left of its transaction. */
@@ -84,6 +85,16 @@ public final class WalletAccess {
     /** Journals the verdict on each new transaction that is not a payment. Reads the wallet's history. */
     public void classifySends() {
         sends.classifyAll();
+    }
+
+    /** Charges {@code pool:fee} with the fee of a payment from the pool's former wallet, and returns true, if that fee is ordinary. */
+    public boolean classifySweep(WalletReceipt sweep, long fee) {
+        return sends.classifySweep(sweep, fee);
+    }
+
+    /** Returns whether the operator has paused payouts. */
+    public boolean isPausedByOperator() {
+        return context.isPausedByOperator();
     }
 
     /** Returns a transaction that waits to be booked or ignored, as of the last reading of the history. */

@@ -166,6 +166,9 @@ public final class FakeWallet implements Wallet {
     /** Transactions that {@link #find} returns without their bytes. */
     public final Set<Hash256> withoutBytes = new HashSet<>();
 
+    /** Transactions that the history lists, but that {@link #find} does not return. */
+    public final Set<Hash256> onlyListed = new HashSet<>();
+
     /** Whether it lacks the keys to sign. */
     public boolean isViewOnly;
 
@@ -628,7 +631,8 @@ public final class FakeWallet implements Wallet {
 
     @Override
     public synchronized Optional<WalletTransaction> find(Hash256 txid) {
-        return Optional.ofNullable(forgotten.contains(txid) ? null : transactionsById.get(txid))
+        return Optional.ofNullable(
+                        forgotten.contains(txid) || onlyListed.contains(txid) ? null : transactionsById.get(txid))
                 .map(t -> new WalletTransaction(
                         txid,
                         withoutBytes.contains(txid) ? new byte[0] : t.raw(),

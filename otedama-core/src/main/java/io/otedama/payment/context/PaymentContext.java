@@ -80,11 +80,13 @@ public final class PaymentContext {
      * rewards, as they do in a move to another wallet.
      */
     public Optional<String> nextWalletAddress() {
-        return externalAddress.filter(address -> {
-            Optional<String> pause =
-                    ledger.query(accounting -> accounting.payments().hold());
-            return pause.isPresent() && SafetyHold.describe(pause).isEmpty();
-        });
+        return externalAddress.filter(address -> isPausedByOperator());
+    }
+
+    public boolean isPausedByOperator() {
+        Optional<String> pause =
+                ledger.query(accounting -> accounting.payments().hold());
+        return pause.isPresent() && SafetyHold.describe(pause).isEmpty();
     }
 
     public Wallet wallet() {

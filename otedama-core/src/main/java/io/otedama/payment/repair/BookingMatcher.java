@@ -102,6 +102,19 @@ public final class BookingMatcher {
                 && isInTime(booking, send, SAME_AMOUNT);
     }
 
+    /** Like {@link #fits}, for the total of these transactions and that of the bookings which may stand for them. */
+    static boolean fitTogether(List<OpenBooking> bookings, List<OutsideSend> sends) {
+        long booked = bookings.stream()
+                .filter(booking -> sends.stream()
+                        .anyMatch(send -> names(booking, send)
+                                || (booking.txid().equals(Hash256.ZERO) && isInTime(booking, send, ANY_AMOUNT))))
+                .mapToLong(OpenBooking::amount)
+                .sum();
+        return booked > 0
+                && booked >= sends.stream().mapToLong(OutsideSend::sent).sum()
+                && booked <= sends.stream().mapToLong(OutsideSend::total).sum();
+    }
+
     /** A booking that names an unknown transaction waits for that. */
     private boolean mayCoverOutflow(OpenBooking booking, OutsideSend send) {
         return send.isUnexplained() && isInTime(booking, send, ANY_AMOUNT) && !namesUnknown(booking);

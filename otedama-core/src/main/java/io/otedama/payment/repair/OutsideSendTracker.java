@@ -63,8 +63,10 @@ final class OutsideSendTracker {
             // A wallet that still lists it treats its inputs as spent.
             case UNKNOWN -> !isListed;
         };
-        if (isRemoved != send.isRemoved()) {
-            classifier.record(isRemoved ? Kind.REMOVED : Kind.RETURNED, txid);
+        if (isRemoved && !send.isRemoved()) {
+            classifier.record(Kind.REMOVED, txid);
+        } else if (!isRemoved && send.isRemoved()) {
+            classifier.onReturned(send);
         }
         if (state.confirmations() >= FINAL_DEPTH) {
             finalTxids.add(txid);

@@ -7,8 +7,6 @@ import io.otedama.accounting.OutsideSend;
 import io.otedama.chain.CoinUnit;
 import io.otedama.chain.Hash256;
 import io.otedama.internal.Log;
-import io.otedama.internal.TransferFees;
-import io.otedama.internal.TransferFees.Transfer;
 import io.otedama.ledger.AccountTable;
 import io.otedama.ledger.Bucket;
 import io.otedama.operation.Operation;
@@ -19,6 +17,7 @@ import io.otedama.spi.PaymentOutput;
 import io.otedama.spi.TransactionState.Status;
 import io.otedama.spi.TxOutPoint;
 import io.otedama.spi.Wallet;
+import io.otedama.spi.WalletReceipt;
 import io.otedama.spi.WalletSend;
 import io.otedama.spi.WalletSendRecord;
 import io.otedama.spi.WalletSendRecord.Kind;
@@ -49,14 +48,11 @@ final class SendClassifier {
     private final PaymentContext context;
     private final Wallet wallet;
     private final PaymentLedger ledger;
-    private final TransferFees fees;
+    private final TransferLimits limits;
     private final long coldStorage;
 
     /** The outputs of the listed transactions that stay in the wallet. Each takes a wallet call. */
     private final Map<Hash256, Set<ByteBuffer>> ownScripts = new HashMap<>();
-
-    /** The recent transfers, each of which takes wallet calls too. */
-    private final Map<Hash256, Transfer> transfers = new HashMap<>();
 
     private boolean hasSeenWholeWallet;
 
@@ -66,7 +62,7 @@ final class SendClassifier {
         this.context = context;
         this.wallet = context.wallet();
         this.ledger = context.ledger();
-        this.fees = new TransferFees(ledger.network().rules().fees().maxFee(), maxFee);
+        this.limits = new TransferLimits(context, maxFee);
     }
 
     /**
@@ -154,6 +150,14 @@ final class SendClassifier {
             }
             return;
         }
+        if (measured.sent() == 0
+                && !send.payeesUnknown()
+                && wallet.find(send.txid()).isEmpty()) {
+            LOG.warn(
+                    "The wallet has sent transaction {} to itself, but cannot tell its fee. The funds check reports what the wallet lacks",
+                    send.txid());
+            return;
+        }
         boolean isTransfer = !isOld && isTransfer(send, measured);
         record(isTransfer ? Kind.TRANSFER : Kind.OUTFLOW, measured);
         matchBookings();
@@ -169,7 +173,7 @@ final class SendClassifier {
     }
 
     private boolean isTransfer(WalletSend send, OutsideSend measured) {
-        return measured.sent() == 0 && !send.payeesUnknown() && hasOrdinaryFee(measured);
+        return measured.sent() == 0 && !send.payeesUnknown() && limits.hasOrdinaryFee(measured);
     }
 
     /** Frees the bookings of a transaction's earlier versions, and their part of the budget for fees. */
@@ -190,7 +194,7 @@ final class SendClassifier {
      * The operator may have booked what the wallet sent before an upgrade. A transaction that is older than the last payment and
      * appears only now is from the past of another wallet. A time in the future was taken from a wrong clock.
      */
-    private boolean predatesBook(WalletSend send) {
+    boolean predatesBook(WalletSend send) {
         long now = now();
         boolean isFirstListing = !hasSeenWholeWallet;
         return ledger.query(accounting -> (isFirstListing
@@ -210,37 +214,33 @@ final class SendClassifier {
                 : send.outputs().stream().mapToLong(PaymentOutput::amount).sum() + wallet.sentWithoutAddress(txid);
         long sent = Math.max(0, paid - wallet.fundedByOthers(txid));
         long fee = Math.max(0, wallet.find(txid).map(WalletTransaction::fee).orElse(0L));
-        return new OutsideSend(
-                txid, Math.min(send.epochMillis(), now()), now(), sent, fee, OutsideSend.Kind.OUTFLOW, 0, false);
+        return unexplained(txid, send.epochMillis(), sent, fee);
     }
 
-    private boolean hasOrdinaryFee(OutsideSend send) {
-        return fees.isOrdinary(
-                readTransfer(send),
-                wallet.feeRate(TransferFees.TARGET_BLOCKS),
-                recentTransfers(),
-                () -> wallet.funds() + send.sent());
+    private OutsideSend unexplained(Hash256 txid, long sentMillis, long sent, long fee) {
+        return new OutsideSend(txid, Math.min(sentMillis, now()), now(), sent, fee, OutsideSend.Kind.OUTFLOW, 0, false);
     }
 
-    /** A transfer whose fee the operator has booked is no theft, and does not count. */
-    private List<Transfer> recentTransfers() {
-        List<OutsideSend> recent = sends().stream()
-                .filter(send -> send.isTransfer() && send.unbooked() > 0)
-                .filter(send -> now() - send.seenMillis() < TransferFees.PERIOD.toMillis())
-                .toList();
-        transfers.keySet().retainAll(recent.stream().map(OutsideSend::txid).collect(Collectors.toSet()));
-        return recent.stream()
-                .map(send -> transfers
-                        .computeIfAbsent(send.txid(), txid -> readTransfer(send))
-                        .withFee(send.unbooked()))
-                .toList();
+    /** Journals that a removed transaction counts again. */
+    void onReturned(OutsideSend send) {
+        if (send.isTransfer()) {
+            removeReplacedBy(send.txid());
+            if (!limits.mayReturn(send)) {
+                record(Kind.OUTFLOW, send);
+            }
+        }
+        record(Kind.RETURNED, send.txid());
     }
 
-    private Transfer readTransfer(OutsideSend send) {
-        return wallet.find(send.txid())
-                .map(found -> new Transfer(
-                        send.fee(), found.inputs().size(), found.outputs().size(), found.raw().length))
-                .orElse(new Transfer(send.fee(), 0, 0, 0));
+    /** Journals a payment from the pool's former wallet as a transfer with this fee, and returns true, if that fee is ordinary. */
+    boolean classifySweep(WalletReceipt sweep, long fee) {
+        OutsideSend send = unexplained(sweep.txid(), sweep.blockMillis(), 0, fee);
+        if (!limits.hasOrdinaryFee(send)) {
+            return false;
+        }
+        record(Kind.TRANSFER, send);
+        ledger.logLine(send.txid()).log("transfer from the former wallet, for a fee of {}", format(fee));
+        return true;
     }
 
     /** Whether no pool has built these transactions, and {@code pool:fee} covers them beside the other outflows. */
@@ -280,6 +280,15 @@ final class SendClassifier {
                         .anyMatch(known -> !Collections.disjoint(inputs(known.txid()), inputs(send.txid())));
     }
 
+    /** Whether no pool has built these transactions, and the open bookings add up to them. */
+    boolean areBookedTogether(List<WalletSend> unseen) {
+        List<OpenBooking> bookings = bookings();
+        return !bookings.isEmpty()
+                && unseen.stream().noneMatch(send -> wallet.origin(send.txid()) == Wallet.Origin.POOL)
+                && BookingMatcher.fitTogether(
+                        bookings, unseen.stream().map(this::measure).toList());
+    }
+
     /** A reference may name a version from before a fee bump, or only look like a txid. */
     private boolean mayMean(OpenBooking booking, OutsideSend send) {
         return booking.txid().equals(Hash256.ZERO)
@@ -314,7 +323,7 @@ final class SendClassifier {
             write(WalletSendRecord.matched(
                     now(), send.txid(), match.amount(), match.booking().sequence()));
             long rest = send.unbooked() - match.amount();
-            if (match.booking().isColdStorage() && rest > 0 && rest <= send.fee() && hasOrdinaryFee(send)) {
+            if (match.booking().isColdStorage() && rest > 0 && rest <= send.fee() && limits.hasOrdinaryFee(send)) {
                 record(Kind.TRANSFER, send);
             }
         }

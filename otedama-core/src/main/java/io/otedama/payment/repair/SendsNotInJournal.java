@@ -24,6 +24,7 @@ import io.otedama.recovery.frozen.payment.UnmarkedRestoreDetector;
 import io.otedama.spi.ChainView;
 import io.otedama.spi.TransactionState;
 import io.otedama.spi.Wallet;
+import io.otedama.spi.WalletReceipt;
 import io.otedama.spi.WalletSend;
 import io.otedama.spi.WalletSendRecord;
 import java.time.Duration;
@@ -162,6 +163,7 @@ public final class SendsNotInJournal {
             recordWithdrawals(sends, withdrawals.olderThanTheirPayees(unmarkedRestore.excludeLost(sends)));
             recordBookedWithdrawals(sends);
             recordUnseenWithdrawals(sends);
+            sends.stream().filter(send -> !firstSeen.containsKey(send.txid())).forEach(withdrawals::recordAncestorsOf);
         }
         sends.replaceAll(send -> isPartlyRecorded(send) ? unrecordedRemainder(send, ledger.minerScripts()) : send);
         noteFirstSeen(sends);
@@ -274,19 +276,27 @@ public final class SendsNotInJournal {
     }
 
     /**
-     * Removes all suspects if they are plain withdrawals and the journal is proven current. Otherwise each may be a manual payment
-     * that an old copy lacks.
+     * Removes all suspects if they are plain withdrawals, and either their total is booked or the journal is proven current. Otherwise
+     * each may be a manual payment that an old copy lacks.
      */
     private void recordUnseenWithdrawals(List<WalletSend> sends) {
         if (!sends.isEmpty()
                 && sends.stream().allMatch(this::mayBeWithdrawal)
                 && ofRestore(sends).isEmpty()
-                && classifier.areFromFees(sends)
-                && sends.stream()
-                        .map(WalletSend::epochMillis)
-                        .allMatch(ledger.journal().backup()::provesJournalSince)) {
+                && (classifier.areBookedTogether(sends) || (classifier.areFromFees(sends) && isProvenSince(sends)))) {
             recordWithdrawals(sends, List.copyOf(sends));
         }
+    }
+
+    private boolean isProvenSince(List<WalletSend> sends) {
+        return sends.stream()
+                .map(WalletSend::epochMillis)
+                .allMatch(ledger.journal().backup()::provesJournalSince);
+    }
+
+    /** See {@link SendClassifier#classifySweep}. */
+    public boolean classifySweep(WalletReceipt sweep, long fee) {
+        return classifier.classifySweep(sweep, fee);
     }
 
     /** Classifies the wallet's new transactions, and brings the known ones and their bookings up to date. */
@@ -388,6 +398,7 @@ public final class SendsNotInJournal {
                 if (hasNote(send, known)) {
                     journaled.add(send.txid());
                 } else if (isPartlyRecorded(send) && isCoveredByManualPayments(send, miners)) {
+                    withdrawals.recordAncestorsOf(send);
                     if (!unrecordedRemainder(send, miners).outputs().isEmpty()) {
                         classifier.classify(send);
                     }
@@ -493,6 +504,11 @@ public final class SendsNotInJournal {
             }
         }
         return List.of();
+    }
+
+    /** Returns the transactions of a sheet: those {@link #ofRestore}, and the unlisted transfers that they spend. */
+    public List<WalletSend> findForSheet() {
+        return withdrawals.withUnnotedAncestors(ofRestore(find()));
     }
 
     /** A wallet knows the payees of whatever it has sent since its own restore. */

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /**
  * Remembers wallet transactions that paid no miner at the time they were made, such as the operator's withdrawals. Anyone
@@ -67,6 +68,23 @@ final class WithdrawalNotes {
                         noteId(send.txid()), "transaction " + send.txid() + " paid no miner when it was made");
             }
         }
+    }
+
+    /** Classifies and notes the unlisted transfers that a send to miners spends, which nothing else leads to. */
+    void recordAncestorsOf(WalletSend payment) {
+        if (!classifier.predatesBook(payment)) {
+            record(wallet.unlistedAncestors(payment.txid()));
+        }
+    }
+
+    /** Returns these transactions, each after the unlisted transfers that it spends and that the ledger lacks. */
+    List<WalletSend> withUnnotedAncestors(List<WalletSend> sends) {
+        Set<Hash256> given = sends.stream().map(WalletSend::txid).collect(Collectors.toSet());
+        Set<Hash256> noted = ledger.explainedIds();
+        return withUnlistedAncestors(sends).stream()
+                .filter(send -> given.contains(send.txid())
+                        || (!noted.contains(send.txid()) && !noted.contains(noteId(send.txid()))))
+                .toList();
     }
 
     /** Ancestors come first, because nothing leads to them once their descendant has its note. */

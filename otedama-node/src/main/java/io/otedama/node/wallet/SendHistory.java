@@ -67,7 +67,12 @@ final class SendHistory {
             // The daemon decodes it, because our parser lacks MWEB
             return WalletRpc.emptyOnError(RpcException.DECODE_FAILED, () -> rpc.call("decoderawtransaction", hex))
                     .flatMap(decoded -> WalletRpc.tryDecode(() -> transaction(txid, walletTx, decoded)))
-                    .orElseGet(() -> new WalletTransaction(txid, new byte[0], List.of(), List.of(), 0));
+                    .orElseGet(() -> new WalletTransaction(
+                            txid,
+                            new byte[0],
+                            List.of(),
+                            List.of(),
+                            WalletRpc.tryDecode(() -> feePaid(walletTx)).orElse(0L)));
         });
     }
 
@@ -89,8 +94,12 @@ final class SendHistory {
                 outputs.add(new PaymentOutput(rpc.bytes("decoderawtransaction", script), amount));
             }
         });
-        long feePaid = Math.max(0, -outputsLessOwnInputs(walletTx));
-        return new WalletTransaction(txid, rpc.bytes("gettransaction", walletTx.path("hex")), inputs, outputs, feePaid);
+        return new WalletTransaction(
+                txid, rpc.bytes("gettransaction", walletTx.path("hex")), inputs, outputs, feePaid(walletTx));
+    }
+
+    private long feePaid(JsonNode walletTx) {
+        return Math.max(0, -outputsLessOwnInputs(walletTx));
     }
 
     long fundedByOthers(Hash256 txid) {

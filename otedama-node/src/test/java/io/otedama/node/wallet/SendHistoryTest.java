@@ -188,13 +188,14 @@ class SendHistoryTest {
         entry.put("abandoned", true);
         Map<String, Object> failure = Map.of("code", -22, "message", "TX decode failed");
         node.fault("listtransactions", request -> page(request, List.of(entry)));
-        node.fault("gettransaction", request -> FakeNode.reply(request, 200, Map.of("hex", "02"), null));
+        node.fault("gettransaction", request -> FakeNode.reply(request, 200, Map.of("hex", "02", "fee", -5), null));
         node.fault("decoderawtransaction", request -> FakeNode.reply(request, 500, null, failure));
 
         assertThat(history.sentSince(0)).isEmpty();
         assertThat(history.abandonedInputs()).isEmpty();
         WalletTransaction found =
                 history.find(Hash256.ofDisplay("ab".repeat(32))).orElseThrow();
+        assertThat(found.fee()).isEqualTo(500_000_000);
         assertThat(found.raw()).isEmpty();
         assertThat(found.outputs()).isEmpty();
     }
