@@ -47,6 +47,7 @@ import io.otedama.watch.SyncWait;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -127,6 +128,13 @@ public final class PoolBuilder {
     @Internal
     public PoolBuilder upstreams(WorkSources sources) {
         setup.upstreams = Objects.requireNonNull(sources, "upstreams");
+        return this;
+    }
+
+    /** Sets, by upstream name, a former address whose unsettled work joins that upstream's earnings account. */
+    @Internal
+    public PoolBuilder formerPaysTo(Map<String, String> addresses) {
+        setup.formerPaysTo = Map.copyOf(addresses);
         return this;
     }
 

@@ -31,6 +31,7 @@ class ChangedPaysToTest {
 
     private final OutcomeRig rig = new OutcomeRig();
     private final List<ScriptedUpstream> upstreams = new ArrayList<>();
+    private Map<String, String> formerPaysTo = Map.of();
 
     @AfterEach
     void close() {
@@ -41,12 +42,14 @@ class ChangedPaysToTest {
         rig.journal.bootFormat = isUpgraded ? BootRecord.newestFormat() : RELEASED_FORMAT;
         upstreams.clear();
         WorkSource[] sources = paysTo.keySet().stream()
+                .sorted()
                 .map(name -> WorkSource.of(name, newUpstream()).withEarningsAccount(paysTo.get(name)))
                 .toArray(WorkSource[]::new);
         rig.start(builder -> {
             rig.node.startAt(100, RestoreRig.hash(99));
             return builder.payout(PayoutTerms.parse("pplns"))
                     .payments(new FakeWallet(), PaymentPolicy.defaults())
+                    .formerPaysTo(formerPaysTo)
                     .upstreams(WorkSources.of(sources));
         });
     }
@@ -59,6 +62,15 @@ class ChangedPaysToTest {
 
     private List<EarningsReport.Account> accounts() {
         return rig.pool.coins().get(0).treasury().earnings().join().accounts();
+    }
+
+    private void mineUpstream() {
+        rig.mine(rig.miner(FakeAddresses.of(1)), 2);
+        rig.clock.advance(Duration.ofSeconds(2)); // Jobs are spaced.
+        Job first = rig.newestJob();
+        upstreams.get(0).sendNewWork(true); // Its first job may have preceded the template that values the work.
+        OutcomeRig.awaitThat(
+                () -> !rig.newestJob().equals(first) && accounts().get(0).unsettled() > 0);
     }
 
     @Test
@@ -80,16 +92,40 @@ class ChangedPaysToTest {
         assertThat(accounts()).map(EarningsReport.Account::address).containsExactly(OLD, OTHER, NEW);
     }
 
+    @Test
+    void anUpstreamTakesOverAnAddressWithoutTheWorkOfTheOneThatLeavesIt() {
+        start(true, Map.of("spare", OTHER));
+        mineUpstream();
+        start(true, Map.of("big", OLD, "spare", OTHER));
+
+        start(true, Map.of("big", OTHER, "spare", NEW));
+
+        assertThat(accounts())
+                .hasSize(2)
+                .filteredOn(account -> account.unsettled() > 0)
+                .map(EarningsReport.Account::address)
+                .containsExactly(NEW);
+    }
+
+    @Test
+    void upstreamsThatRotateTheirAddressesJoinNoAccounts() {
+        start(true, Map.of("a", OLD, "b", OTHER, "c", NEW));
+        start(true, Map.of("a", OTHER, "b", NEW, "c", OLD));
+        assertThat(accounts()).map(EarningsReport.Account::address).containsExactly(OLD, OTHER, NEW);
+    }
+
+    @Test
+    void formerPaysToTakesNoAccountThatIsInUse() {
+        formerPaysTo = Map.of("big", OTHER, "spare", "mistyped");
+        start(true, Map.of("big", NEW, "spare", OTHER));
+        assertThat(accounts()).map(EarningsReport.Account::address).containsExactly(NEW, OTHER);
+    }
+
     @ParameterizedTest
     @CsvSource({"false, big", "true, renamed"})
     void healthNamesWorkThatMissedAMoveAndItsRemedyWorks(boolean wasUpgraded, String name) {
         start(wasUpgraded, Map.of("big", OLD));
-        rig.mine(rig.miner(FakeAddresses.of(1)), 2);
-        rig.clock.advance(Duration.ofSeconds(2)); // Jobs are spaced.
-        Job first = rig.newestJob();
-        upstreams.get(0).sendNewWork(true); // Its first job may have preceded the template that values the work.
-        OutcomeRig.awaitThat(
-                () -> !rig.newestJob().equals(first) && accounts().get(0).unsettled() > 0);
+        mineUpstream();
         start(wasUpgraded, Map.of(name, NEW));
         long now = rig.clock.epochMillis();
         rig.pool
@@ -108,10 +144,10 @@ class ChangedPaysToTest {
                 .singleElement()
                 .satisfies(issue -> {
                     assertThat(issue.detail()).contains("unsettled work remains at " + OLD);
-                    assertThat(issue.remedy()).contains("start the pool once with it");
+                    assertThat(issue.remedy()).contains("formerPaysTo");
                 });
 
-        start(true, Map.of(name, OLD));
+        formerPaysTo = Map.of(name, OLD);
         start(true, Map.of(name, NEW));
         assertThat(accounts()).map(EarningsReport.Account::address).containsExactly(NEW);
         assertThat(accounts().get(0).unsettled()).isPositive();

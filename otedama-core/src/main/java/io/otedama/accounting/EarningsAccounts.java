@@ -62,7 +62,8 @@ public final class EarningsAccounts {
         return account;
     }
 
-    private boolean isCurrent(String address) {
+    /** Returns whether an address has an account that has not moved on. */
+    public boolean isCurrent(String address) {
         return byAddress.containsKey(address) && get(address).address().equals(address);
     }
 
@@ -81,11 +82,19 @@ public final class EarningsAccounts {
         EarningsAccount account = byUpstream.get(upstream);
         String address = Objects.requireNonNull(settings.get(upstream));
         return account != null
+                && !account.address().equals(address)
                 && (rules.tracksLostWork() || !isCurrent(address))
-                && !settings.containsValue(account.address())
                 && settings.entrySet().stream()
-                        .filter(other -> account.equals(byUpstream.get(other.getKey())))
-                        .allMatch(other -> other.getValue().equals(address));
+                        .allMatch(other -> byUpstream.containsKey(other.getKey())
+                                ? !account.equals(byUpstream.get(other.getKey()))
+                                        || other.getValue().equals(address)
+                                : !other.getValue()
+                                        .equals(account.address())); // A new name there may be this upstream's.
+    }
+
+    /** Returns whether an address has an account of its own that can join another. */
+    public boolean canJoin(String address) {
+        return rules.tracksLostWork() && isCurrent(address);
     }
 
     /** Returns whether the account of one of the {@link #addresses} has an upstream's name, which earlier releases did not record. */

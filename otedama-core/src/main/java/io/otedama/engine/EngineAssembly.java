@@ -173,7 +173,8 @@ final class EngineAssembly {
         OperatorBans bans = new OperatorBans(guard, saveBans, settings.journal, primary.gate(), settings.clock);
         Coinbases coinbases = Coinbases.of(settings, primary, node, poolScript, workers.accounts());
 
-        PoolEarnings upstreamEarnings = new PoolEarnings(primary, settings.upstreams, attacks, settings.clock);
+        PoolEarnings upstreamEarnings =
+                new PoolEarnings(primary, settings.upstreams, settings.formerPaysTo, attacks, settings.clock);
         upstreamEarnings.reportTo(health, meters);
         earnings = upstreamEarnings;
 

@@ -53,8 +53,17 @@ final class PoolEarnings {
     private volatile long nextQueryNs;
     private volatile EarningsReport report;
 
-    /** Journals the accounts. Call before the first job, whose shares refer to them. */
-    PoolEarnings(CoinAccounting coin, WorkSources sources, AttackWatch alarms, PoolClock clock) {
+    /**
+     * Journals the accounts. Call before the first job, whose shares refer to them.
+     *
+     * @param formerPaysTo that setting by upstream name
+     */
+    PoolEarnings(
+            CoinAccounting coin,
+            WorkSources sources,
+            Map<String, String> formerPaysTo,
+            AttackWatch alarms,
+            PoolClock clock) {
         this.coin = coin;
         this.alarms = alarms;
         this.clock = clock;
@@ -65,6 +74,9 @@ final class PoolEarnings {
                 shared.stream().collect(Collectors.toMap(WorkSource::name, source -> addressOf(source, coin)));
         this.changes = new UpstreamAddresses(addressBySource, coin.previousEarningsAddresses());
         openAccounts(shared, sources);
+        for (WorkSource source : shared) {
+            Optional.ofNullable(formerPaysTo.get(source.name())).ifPresent(former -> rejoin(source, sources, former));
+        }
         this.currentAddresses = coin.gate().ask(PoolEarnings::currentAddresses);
         this.report = coin.gate().ask(LedgerReports::earnings);
         this.nextQueryNs = clock.nanoTime();
@@ -78,15 +90,31 @@ final class PoolEarnings {
                     "cannot be combined with payout while a cluster node runs an older version",
                     "Upgrade every node first");
         }
-        for (WorkSource source : shared) {
-            EarningsRecord record = EarningsRecord.of(
-                    clock.epochMillis(),
-                    sources.earningsSlot(source),
-                    addressOf(source, coin),
-                    source.pays().toString(),
-                    coin.coin().maturity());
+        for (WorkSource source : coin.gate()
+                .ask(accounting ->
+                        changes.inOrderOfMoves(shared, accounting.earnings().index()))) {
+            EarningsRecord record = recordOf(source, sources);
             coin.gate().write(coin.gate().ask(accounting -> changes.complete(record, source.name(), accounting)));
         }
+    }
+
+    private void rejoin(WorkSource source, WorkSources sources, String formerPaysTo) {
+        String former = Address.tryParse(formerPaysTo, coin.coin().chain())
+                .map(Address::canonical)
+                .orElse(formerPaysTo);
+        EarningsRecord record = recordOf(source, sources);
+        coin.gate()
+                .ask(accounting -> changes.rejoin(record, source, former, accounting.earnings()))
+                .ifPresent(coin.gate()::write);
+    }
+
+    private EarningsRecord recordOf(WorkSource source, WorkSources sources) {
+        return EarningsRecord.of(
+                clock.epochMillis(),
+                sources.earningsSlot(source),
+                addressOf(source, coin),
+                source.pays().toString(),
+                coin.coin().maturity());
     }
 
     private static String addressOf(WorkSource source, CoinAccounting coin) {

@@ -154,6 +154,7 @@ public final class PoolSetup implements Cloneable {
 
     public FollowerConfig follower = FollowerConfig.DEFAULT;
     public WorkSources upstreams = WorkSources.NONE;
+    public Map<String, String> formerPaysTo = Map.of();
     public ShareJournal journal = new InMemoryJournal();
     public boolean isJournalChosen;
     public MetricsSink metrics = new InMemoryMetrics();

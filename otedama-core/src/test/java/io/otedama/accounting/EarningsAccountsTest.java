@@ -95,7 +95,7 @@ class EarningsAccountsTest {
         assertThat(List.of(
                         Map.of("big", "new", "spare", ADDRESS),
                         Map.of("big", "new", "spare", "other"),
-                        Map.of("big", "new", "third", ADDRESS)))
+                        Map.of("big", "new", "unknown", ADDRESS)))
                 .noneMatch(settings -> accounts.canFollow("big", settings));
         start(Map.of("big", "new", "spare", "new"));
 

@@ -47,6 +47,12 @@ public final class UpstreamOptions extends SectionOptions {
         return this;
     }
 
+    /** Names an earlier {@link #paysTo} whose unsettled work has not followed this upstream. The next start moves it, for good. */
+    public UpstreamOptions formerPaysTo(String address) {
+        put("formerPaysTo", address);
+        return this;
+    }
+
     /** Sets how payments are matched to work, such as {@code blocks:window=8}. The default is {@code daily}. */
     public UpstreamOptions pays(String rule) {
         put("pays", rule);

@@ -291,7 +291,7 @@ public record PoolAssembly(
         builder.difficultyBounds(difficulty.min(), difficulty.max());
         WorkSources upstreams = settings.upstreams().open();
         upstreams.sources().forEach(source -> opened.addIfCloseable(source.pool()));
-        builder.upstreams(upstreams);
+        builder.upstreams(upstreams).formerPaysTo(settings.upstreams().formerPaysTo());
         if (settings.upstreams().canStartWithoutNodes()) {
             builder.network(upstreamChain(settings));
         }

@@ -8,8 +8,10 @@ import io.otedama.upstream.CoinbaseExpectation;
 import io.otedama.upstream.WorkSource;
 import io.otedama.upstream.WorkSources;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -39,6 +41,7 @@ public record UpstreamSettings(
      *
      * @param login null for {@code own}, the pool's own nodes
      * @param paysTo the wallet address that the upstream pays to; empty if its earnings are not shared
+     * @param formerPaysTo an earlier such address, whose unsettled work is to follow; empty if there is none
      */
     public record Entry(
             String name,
@@ -47,6 +50,7 @@ public record UpstreamSettings(
             int weight,
             @Nullable CoinbaseExpectation expect,
             String paysTo,
+            String formerPaysTo,
             EarningsRule pays) {
 
         WorkSource open() {
@@ -61,6 +65,13 @@ public record UpstreamSettings(
     /** Returns new connections for one pool. They hold no resources until they are started. */
     public WorkSources open() {
         return new WorkSources(entries.stream().map(Entry::open).toList(), extranonceBytes);
+    }
+
+    /** Returns each {@link Entry#formerPaysTo} that is set, by upstream name. */
+    public Map<String, String> formerPaysTo() {
+        return entries.stream()
+                .filter(entry -> !entry.formerPaysTo.isEmpty())
+                .collect(Collectors.toMap(Entry::name, Entry::formerPaysTo));
     }
 
     /** Returns the chain to mine when there is no node to detect it. */
@@ -112,10 +123,11 @@ public record UpstreamSettings(
                 "Write digits alone. Weights are relative: 70 and 30 split the hashrate 70% to 30%");
         CoinbaseExpectation expect = section.parsed("expect", CoinbaseExpectation::parse);
         String paysTo = Objects.requireNonNullElse(section.text("paysTo"), "");
+        String formerPaysTo = Objects.requireNonNullElse(section.text("formerPaysTo"), "");
         EarningsRule pays =
                 Objects.requireNonNullElse(section.parsed("pays", EarningsRule::parse), EarningsRule.DEFAULT);
         section.end();
-        return new Entry(own ? WorkSource.OWN : name, login, priority, weight, expect, paysTo, pays);
+        return new Entry(own ? WorkSource.OWN : name, login, priority, weight, expect, paysTo, formerPaysTo, pays);
     }
 
     /** Reads a priority or a weight, with specific advice for its most likely mistake. */
