@@ -316,11 +316,12 @@ public final class OfflineLedger {
     /**
      * Returns the input of a payout plan, including named accounts. Payees rejected since the given time are skipped.
      *
-     * @throws PoolException while the pool holds its payouts, because operators pay from the plan
+     * @throws PoolException while the pool holds its payouts, because operators pay from the plan. An old copy that only
+     *     awaits its sheet has a plan, as it had in every release
      */
     @Internal
     public Payables payables(long rejectedSinceMillis, Network chain) {
-        SafetyHold.whyPayoutsWait(accounting).ifPresent(reason -> {
+        SafetyHold.whyBalancesWait(accounting).ifPresent(reason -> {
             throw new PoolException(PrintedCommand.forCoin(chain, reason));
         });
         return Payables.read(accounting, rejectedSinceMillis, PoolClock.system().epochMillis());
@@ -357,7 +358,8 @@ public final class OfflineLedger {
     /** Returns whether this is an old copy whose restore the operator has yet to close. */
     @Internal
     public boolean hasOpenRestore() {
-        return accounting.restores().openGap().isPresent();
+        return accounting.restores().openGap().isPresent()
+                || accounting.restoreStatus().needsNote();
     }
 
     /** Returns the pending payments. */

@@ -27,6 +27,7 @@ import io.otedama.spi.TransactionPlan.FeePayer;
 import io.otedama.spi.WalletSigner.Reward;
 import io.otedama.testkit.FakeSigner;
 import io.otedama.testkit.SmppsScheme;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -135,6 +136,118 @@ class ReconciledSchemesTest {
         assertPayable(9 * COIN, 9 * COIN);
     }
 
+    /** Bob mines on a copy that does not know yet of Alice's lost block. */
+    private Hash256 mineAfterAnUnreportedBlock(String scheme, boolean isMarked) {
+        backUp(scheme + "fee=10%");
+        Hash256 lost = rig.reward(++rig.height, REWARD);
+        rig.setConfirmations(lost, 1);
+        rig.putBackCopy(isMarked);
+        rig.start();
+        rig.mine(BOB, 6);
+        return lost;
+    }
+
+    private void markAndApprove(Hash256 lost) {
+        rig.height += MATURE;
+        rig.mark();
+        rig.setConfirmations(lost, MATURE);
+        Reconciliation sheet = rig.sheet();
+        assertThat(Duration.ofMillis(sheet.toMillis() - sheet.fromMillis()))
+                .isGreaterThanOrEqualTo(Duration.ofHours(3));
+        rig.assertReplays();
+        rig.approve(sheet);
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = ' ',
+            value = {
+                "prop: false",
+                "prop: true",
+                "pplns:window=1,underfull=scale, false",
+                "pplns:window=1,underfull=scale, true",
+                "tides:window=1,direct=no, false"
+            })
+    void sharesAfterTheLastLostBlockSurviveALateMarkingOrASecondRestore(String scheme, boolean wasMarked) {
+        Hash256 lost = mineAfterAnUnreportedBlock(scheme, wasMarked);
+        rig.start();
+        markAndApprove(lost);
+        assertPayable(9 * COIN, 0);
+
+        rig.mine(RestoreRig.CAROL, 3);
+        rig.matureBlock(hash(1), rig.height + 1, 1, REWARD);
+
+        assertPayable(9 * COIN, 6 * COIN);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"IN_CHAIN, false", "MATURE, false", "IN_CHAIN, true", "MATURE, true"})
+    void aRoundThatEndsBeforeALateMarkingOrASecondRestoreIsDividedAgain(Status atMarking, boolean wasMarked) {
+        Hash256 lost = mineAfterAnUnreportedBlock("prop:", wasMarked);
+        int height = ++rig.height;
+        rig.setConfirmations(hash(1), atMarking == Status.MATURE ? MATURE : 1);
+        rig.recordBlock(hash(1), height, 1, REWARD, Status.FOUND, atMarking);
+        rig.mine(BOB, 1);
+
+        markAndApprove(lost);
+        rig.recordBlock(hash(1), height, 1, REWARD, Status.MATURE);
+        assertPayable(9 * COIN, 9 * COIN);
+
+        rig.mine(RestoreRig.CAROL, 2);
+        rig.matureBlock(hash(2), rig.height + 1, 1, REWARD);
+        assertPayable(9 * COIN, 12 * COIN);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, false", "true, true", "false, false"})
+    void withoutAWalletTheChainShowsWhetherTheRoundHasEnded(boolean isOwnBlock, boolean isRestoredTwice) {
+        rig.hasWallet = false;
+        rig.tip = hash(BOUNDARY);
+        backUp("prop:fee=10%");
+        Hash256 block = rig.extendChain(isOwnBlock ? RestoreRig.POOL : RestoreRig.CAROL, REWARD);
+        rig.restore();
+        rig.mine(BOB, 4);
+        if (isRestoredTwice) {
+            rig.mark();
+        }
+
+        Reconciliation sheet = rig.sheet();
+        rig.approve(sheet);
+        rig.matureBlock(hash(1), rig.height + 1, 1, REWARD);
+
+        assertPayable(isOwnBlock ? 0 : 3 * COIN, isOwnBlock ? 9 * COIN : 6 * COIN);
+        assertThat(sheet.notes())
+                .filteredOn(note -> note.contains(block.toString()))
+                .hasSize(isOwnBlock ? 1 : 0);
+    }
+
+    @Test
+    void aCommandPaysFromAnOldCopyOnlyAfterTheApproval() {
+        rig.start();
+        rig.credit(ALICE, 3 * COIN);
+        rig.wallet.fund(COIN);
+        rig.backUp();
+        rig.putBackCopy(true);
+
+        for (int command = 0; command < 2; command++) {
+            assertThat(payOffline()).contains("Start the pool", "ledger reconcile");
+        }
+        assertThat(rig.wallet.transactions()).isEmpty();
+
+        rig.start();
+        rig.approve(rig.sheet());
+        rig.close();
+        payOffline();
+        assertThat(rig.wallet.transactions()).hasSize(1);
+    }
+
+    private String payOffline() {
+        try (OfflinePayouts payouts =
+                OfflinePayouts.open(rig.pool.journal, null, chain -> rig.wallet, rig.policy, sequence -> {})) {
+            return payouts.run().runNow().join().reason();
+        }
+    }
+
     @Test
     void aLostBlockThatIsOrphanedEndsNoRound() {
         Hash256 lost = loseImmatureBlock("prop:fee=10%", 5);
@@ -213,14 +326,14 @@ class ReconciledSchemesTest {
     }
 
     @Test
-    void anOperatorWhoPaysByHandGetsNoPlanBeforeTheApproval() {
+    void anOperatorWhoPaysByHandSeesTheHoldAndStillGetsAPlan() {
         rig.hasWallet = false;
         backUp("prop:fee=10%");
         rig.restore();
 
         assertThat(rig.treasury().operatorLedger().statusWithoutWallet().state())
                 .isEqualTo(State.HELD);
-        assertThatThrownBy(this::plan).hasMessageContaining("ledger reconcile");
+        assertThatNoException().isThrownBy(this::plan);
 
         rig.approve(rig.sheet());
         assertThat(rig.treasury().operatorLedger().statusWithoutWallet().state())
@@ -312,7 +425,7 @@ class ReconciledSchemesTest {
 
         assertThat(rig.pay().state()).isEqualTo(State.HELD);
         assertThat(rig.pay().reason()).contains("ledger reconcile");
-        assertThat(rig.payouts().plan().total()).isZero();
+        assertThat(rig.payouts().plan().total()).isEqualTo(3 * COIN);
         assertThat(rig.gate().ask(CoinbaseClaims::debts).claims()).isEmpty();
         assertThat(rig.payouts().health().code())
                 .as("RESTORE_OPEN is the only alarm")

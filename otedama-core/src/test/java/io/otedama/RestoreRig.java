@@ -16,6 +16,7 @@ import io.otedama.accounting.Accounting;
 import io.otedama.accounting.LedgerReplay;
 import io.otedama.block.BlockListener.TrackedBlock;
 import io.otedama.chain.Address;
+import io.otedama.chain.BlockHeader;
 import io.otedama.chain.Hash256;
 import io.otedama.chain.Network;
 import io.otedama.coin.CoinAccounting;
@@ -61,17 +62,20 @@ final class RestoreRig implements AutoCloseable {
     static final int BOUNDARY = 200;
 
     private static final int DEEP = 500;
+    private static final int OUTPOINT_BYTES = 36;
 
     final OutcomeRig pool = new OutcomeRig();
     final FakeWallet wallet = new FakeWallet();
     String scheme = "pplns:fee=10%,underfull=scale";
     boolean hasWallet = true;
     int height = BOUNDARY;
+    Hash256 tip = Hash256.ZERO;
     PaymentPolicy policy = PaymentPolicy.defaults()
             .withSchedule(PaymentPolicy.ON_REQUEST, Duration.ofSeconds(5))
             .withThreshold(COIN / 100);
 
     private final Map<Hash256, BlockPosition> positions = new HashMap<>();
+    private final Map<Hash256, byte[]> blocks = new HashMap<>();
     private long backup;
 
     RestoreRig() {
@@ -81,7 +85,8 @@ final class RestoreRig implements AutoCloseable {
 
     void start() {
         pool.start(builder -> {
-            pool.node.startAt(height + 1, Hash256.ZERO);
+            pool.node.startAt(height + 1, tip);
+            pool.node.blocks.putAll(blocks);
             positions.forEach(pool.node::setPosition);
             builder.payoutAddress(POOL)
                     .payout(PayoutTerms.parse(scheme))
@@ -192,6 +197,34 @@ final class RestoreRig implements AutoCloseable {
         restoreTo(backup);
     }
 
+    /** Replaces the journal by the backup, and leaves the pool stopped. */
+    void putBackCopy(boolean isMarked) {
+        pool.truncateJournal(backup);
+        pool.journal.restoredSequence = isMarked ? backup : 0;
+        pool.clock.advance(Duration.ofHours(1));
+    }
+
+    /** Stops the pool, marks its journal as a copy, and starts it again. */
+    void mark() {
+        pool.close();
+        restoreTo(pool.journal.durableSequence());
+    }
+
+    /** Adds a block of this run that pays an address. The pool sees it at its next start. */
+    Hash256 extendChain(String payee, long amount) {
+        BlockHeader header = new BlockHeader(1, tip, Hash256.ZERO, (int) (now() / 1_000), 0x1d00ffff, ++height);
+        ByteBuffer block = LittleEndian.bytes(512).put(header.toBytes()).put((byte) 1);
+        block.putInt(2).put((byte) 1).put(new byte[OUTPOINT_BYTES]).put((byte) (Long.BYTES + Integer.BYTES));
+        block.putLong(Long.reverseBytes(gate().ask(Accounting::bootNumber)))
+                .putInt(0)
+                .putInt(-2);
+        block.put((byte) 1).putLong(amount).put((byte) script(payee).length).put(script(payee));
+        tip = header.hash();
+        blocks.put(tip, block.array());
+        setConfirmations(tip, DEEP);
+        return tip;
+    }
+
     void restoreTo(long sequence) {
         pool.truncateJournal(sequence);
         pool.journal.restoredSequence = sequence;
@@ -230,7 +263,14 @@ final class RestoreRig implements AutoCloseable {
             @Override
             public Reconciliation preview(CoinLedger ledger) {
                 RestoredCoin merged = new RestoredCoin(
-                        ledger.chain(), true, gate(), gate(), ledger.clock(), ledger.payouts(), ledger.fundsAudit());
+                        ledger.chain(),
+                        true,
+                        gate(),
+                        gate(),
+                        ledger.clock(),
+                        ledger.payouts(),
+                        ledger.fundsAudit(),
+                        coin().accounting().schemeUpdates());
                 return new Reconciler(merged).sheet(Edits.NONE).orElseThrow();
             }
 

@@ -164,6 +164,11 @@ final class BlockLifecycle {
         return Optional.of(divide(rounds.get(last), rounds.subList(first, last)));
     }
 
+    /** Returns whether a block that ended a round after this sequence has matured. */
+    boolean hasPaidRoundAfter(long sequence) {
+        return lateRounds.hasPaidRoundAfter(sequence);
+    }
+
     /** See {@link LateRounds#endedByLostBlock}. */
     @Nullable
     EndedRounds endedByLostBlock() {

@@ -101,6 +101,10 @@ final class LateRounds {
         }
     }
 
+    boolean hasPaidRoundAfter(long sequence) {
+        return paidUntil > sequence;
+    }
+
     void onMature(UnsettledBlock block) {
         if (block.terms.roundBased()) {
             paidUntil = Math.max(paidUntil, block.lastShare);

@@ -56,7 +56,8 @@ public record MergedJournal(JournalSource pool, String chain, String ticker) imp
         };
     }
 
-    private static RecordView foreign(RecordView record) {
+    /** Returns a record with the same sequence that every ledger skips. */
+    static RecordView foreign(RecordView record) {
         MergedRecord other = MergedRecord.of("", record);
         other.assignSequence(record.sequence());
         return other;

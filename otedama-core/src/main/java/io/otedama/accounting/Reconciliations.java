@@ -33,6 +33,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.ToLongFunction;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -80,9 +81,7 @@ public final class Reconciliations {
      * {@code payout book} has booked a payment stays with that procedure, whose offsets a sheet would not know.
      */
     void onRestored() {
-        boolean isBooked =
-                state.restores.openGap().isPresent() && state.restores.booked().payments() > 0;
-        if (state.rules.supportsReconciliation() && !isBooked) {
+        if (state.rules.supportsReconciliation() && !state.restores.hasBookedPayment()) {
             state.schemes.publishTerms(); // Credits the backup's shares, which later ones must not be mixed with.
             opensGap = true;
         }
@@ -130,14 +129,25 @@ public final class Reconciliations {
             return;
         }
         parts.add(record.content());
-        if (parts.size() == record.parts()) {
-            SheetApproval approval = SheetApproval.of(takeParts());
-            if (gap != null && isCurrent(approval, gap) && isCovered(approval)) {
-                post(approval, gap);
-            } else {
-                state.decisions.reject(record);
-            }
+        if (parts.size() == record.parts() && !applyParts(record.isBackupEnd(), takeParts())) {
+            state.decisions.reject(record);
         }
+    }
+
+    /** Returns false, and changes nothing, if the ledger has changed since they were computed. */
+    private boolean applyParts(boolean isBackupEnd, byte[] content) {
+        if (gap == null) {
+            return false;
+        }
+        if (isBackupEnd) {
+            return restoredSchemes.onBackupEnd(BackupEnd.of(content), gap);
+        }
+        SheetApproval approval = SheetApproval.of(content);
+        if (!isCurrent(approval, gap) || !isCovered(approval)) {
+            return false;
+        }
+        post(approval, gap);
+        return true;
     }
 
     private byte[] takeParts() {
@@ -215,7 +225,8 @@ public final class Reconciliations {
             if (block != null) {
                 earlier.onBlock(block);
             }
-            return work(block != null && open.includes(block));
+            return work(
+                    block != null && open.includes(block) && !restoredSchemes.dividesEarlierBlockAgain(block.hash()));
         }
         if (type == RecordType.RECEIPT) {
             return work(open.includes(ReceiptRecord.of(record).receipt()));
@@ -278,7 +289,7 @@ public final class Reconciliations {
     /** Call once a record other than a share is committed. */
     void afterCommit(RecordView record) {
         if (opensGap) {
-            openGap(record);
+            openGap(record.sequence(), record.epochMillis());
         }
         SheetBooking next = bookings.peek();
         if (next != null && next.isCompletedBy(record) && !state.decisions.isRejected(record.sequence())) {
@@ -291,9 +302,9 @@ public final class Reconciliations {
         publishFlags();
     }
 
-    private void openGap(RecordView record) {
-        RestoreGap next = RestoreGap.open(state, record.epochMillis(), gap);
-        restoredSchemes.onRestored(record.sequence(), next, gap, awaitsFirstSheet);
+    void openGap(long sequence, long nowMillis) {
+        RestoreGap next = RestoreGap.open(state, nowMillis, gap);
+        restoredSchemes.onRestored(sequence, next, gap, awaitsFirstSheet);
         if (gap != null && gap.isApproved() && !gap.isReopened()) {
             earlier.add(gap.replacedBy(next));
         }
@@ -379,8 +390,8 @@ public final class Reconciliations {
     }
 
     /** Returns the records that report a sheet's lost blocks to the payout schemes, in order; none if they know of them. */
-    public List<ReconciliationRecord> schemeUpdates(SheetApproval approval, boolean isMerged, long nowMillis) {
-        return gap == null ? List.of() : restoredSchemes.updates(approval, gap, isMerged, nowMillis);
+    public List<ReconciliationRecord> schemeUpdates(Stream<Integer> heights, boolean isMerged, long nowMillis) {
+        return gap == null ? List.of() : restoredSchemes.updates(heights, gap, isMerged, nowMillis);
     }
 
     /** Returns why no balance may be paid now, as the end of the sentence "payouts are …". */

@@ -1,6 +1,7 @@
 package io.otedama.accounting;
 
 import io.otedama.chain.Hash256;
+import io.otedama.ledger.BlockBook;
 import io.otedama.ledger.Bucket;
 import io.otedama.ledger.StateReader;
 import io.otedama.ledger.StateWriter;
@@ -77,6 +78,28 @@ final class Redivision {
         if (!block.equals(Hash256.ZERO)) {
             credits.merge(account, delta, Math::addExact);
             credits.remove(account, 0L);
+        }
+    }
+
+    /** Encodes the pending changes for {@link #adopt}. */
+    byte[] toBytes() {
+        StateWriter out = new StateWriter();
+        if (!changes.isEmpty()) {
+            write(out);
+        }
+        return out.toBytes();
+    }
+
+    /** Replaces the pending changes. A block from before the restore's boundary is in the restored balances, which give up the debits. */
+    void adopt(byte[] pending, RestoreGap gap) {
+        cancel();
+        if (pending.length > 0) {
+            credits.clear();
+            read(new StateReader(pending));
+            BlockBook.Entry entry = state.blocks.find(block);
+            if (entry != null && gap.includes(entry)) {
+                debits().forEach((account, debit) -> gap.addOwed(account, -debit));
+            }
         }
     }
 

@@ -106,7 +106,7 @@ public final class RestoreGap {
         return gap;
     }
 
-    private boolean hasLost(RecoveredRewards.Reward reward) {
+    boolean hasLost(RecoveredRewards.Reward reward) {
         return reward.height() <= height && !unassignedInBackup.contains(reward.block());
     }
 
@@ -123,6 +123,13 @@ public final class RestoreGap {
     /** Has the income of an earlier restore's period divided by that restore's weights. */
     void inheritWeights(RestoreGap previous) {
         previous.weights.forEach((end, ofPeriod) -> weights.putIfAbsent(Math.min(end, previous.height), ofPeriod));
+    }
+
+    /** Replaces the weights that divide the block rewards of the period with this height. */
+    void setWeights(int blockHeight, BlockWeights ofBlocks) {
+        int periodEnd = Objects.requireNonNull(weights.ceilingKey(blockHeight));
+        weights.put(periodEnd, new BackupWeights(ofBlocks, weights(periodEnd).ofUpstreams()));
+        revision++;
     }
 
     /** Makes this restore's first sheet also do the work of a sheet that was open in the backup. */
@@ -213,7 +220,7 @@ public final class RestoreGap {
         add(proposed, AccountTable.RESERVE, -amount);
     }
 
-    private void addOwed(int account, long delta) {
+    void addOwed(int account, long delta) {
         long sum = Math.addExact(owed.getOrDefault(account, 0L), delta);
         boolean mayBeNegative = account < AccountTable.FIRST_MINER && !isApproved();
         put(owed, account, mayBeNegative ? sum : Math.max(0, sum));

@@ -59,6 +59,11 @@ public final class RestoreHistory {
         booked = booked.plus(record);
     }
 
+    /** Lets the period of the open restore begin no later than this. */
+    void extendBackTo(long fromMillis) {
+        openGap.ifPresent(gap -> open(fromMillis, gap.toMillis()));
+    }
+
     void onClosed() {
         openGap = Optional.empty();
     }
@@ -103,6 +108,11 @@ public final class RestoreHistory {
     /** Returns the record with which a start of the pool last opened a restore; 0 if none has. */
     public long openedSequence() {
         return openedSequence;
+    }
+
+    /** Returns whether the deprecated procedure has booked a payment for the open restore. */
+    public boolean hasBookedPayment() {
+        return openGap.isPresent() && booked.payments > 0;
     }
 
     public Booked booked() {

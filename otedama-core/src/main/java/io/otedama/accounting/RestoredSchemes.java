@@ -7,11 +7,13 @@ import io.otedama.ledger.Bucket;
 import io.otedama.ledger.StateReader;
 import io.otedama.ledger.StateWriter;
 import io.otedama.payout.BlockWeights;
+import io.otedama.spi.BlockRecord;
 import io.otedama.spi.BlockRecord.Status;
 import io.otedama.spi.ReconciliationRecord;
 import java.math.BigInteger;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
@@ -34,7 +36,7 @@ public final class RestoredSchemes {
     private final LedgerState state;
     private final Redivision redivision;
 
-    /** The record that opened the latest restore; 0 if there is none, or older rules applied. */
+    /** The record that opened the latest restore, or its {@link BackupEnd}; 0 if there is none, or older rules applied. */
     private long sequence;
 
     /** The height of the last block that the backup accounts for. */
@@ -96,6 +98,75 @@ public final class RestoredSchemes {
     /** Returns whether the latest restore was opened under rules that keep the backup's schemes. */
     boolean hasRestore() {
         return sequence != 0;
+    }
+
+    /** Returns whether a {@link BackupEnd} has shown that the pool mined between the lost blocks and this restore. */
+    private boolean isOpenedLate() {
+        return hasRestore() && sequence < state.restores.openedSequence();
+    }
+
+    /** Returns whether a block's credits must stay out of the restored balances, although it is older than the restore. */
+    boolean dividesEarlierBlockAgain(Hash256 hash) {
+        return isOpenedLate() && redivision.isPendingFor(hash);
+    }
+
+    /** Returns whether a {@link BackupEnd} can still be journaled. */
+    public boolean takesBackupEnd() {
+        return state.rules.tracksLostWork()
+                && state.reconciliations.awaitsFirstSheet()
+                && lostBlocks == 0
+                && !isOpenedLate();
+    }
+
+    /** Returns the blocks of the open sheet's rewards that the ledger has recovered, by height. */
+    public NavigableMap<Integer, Hash256> recoveredBlocks() {
+        NavigableMap<Integer, Hash256> blocks = new TreeMap<>();
+        openGap()
+                .ifPresent(gap -> state.recovered.list().stream()
+                        .filter(reward -> reward.isUnassigned() && gap.hasLost(reward))
+                        .forEach(reward -> blocks.put(reward.height(), reward.block())));
+        return blocks;
+    }
+
+    boolean hasRounds() {
+        return !state.schemes.rounds().isEmpty();
+    }
+
+    boolean hasUnpaidRounds() {
+        return rounds != null && !state.lifecycle.hasPaidRoundAfter(sequence);
+    }
+
+    BackupEnd toBackupEnd(long fromMillis, int lostHeight, BlockWeights weights) {
+        if (!state.rules.tracksLostWork()) {
+            return BackupEnd.unknown(lostHeight);
+        }
+        EndedRounds unpaid = hasRounds() && hasUnpaidRounds() ? rounds : null;
+        return new BackupEnd(
+                knownHeight,
+                new BackupEnd.Schemes(sequence, fromMillis, lostHeight, weights, scores, unpaid, redivision.toBytes()));
+    }
+
+    /** Returns false, and changes nothing, if a block has paid its rounds since it was computed. */
+    boolean onBackupEnd(BackupEnd end, RestoreGap gap) {
+        BackupEnd.Schemes earlier = end.schemes();
+        if (earlier == null) {
+            knownHeight = Math.max(knownHeight, end.knownHeight());
+            return true;
+        }
+        if (!takesBackupEnd() || (earlier.rounds() != null && state.lifecycle.hasPaidRoundAfter(earlier.sequence()))) {
+            return false;
+        }
+        knownHeight = end.knownHeight();
+        sequence = earlier.sequence();
+        if (lostWork == 0) { // Otherwise the primary coin's lost work has changed the saved scores already.
+            scores = earlier.scores();
+        }
+        watch(earlier.rounds());
+        redivision.adopt(earlier.redivision(), gap);
+        weightsBeforeUpdate = earlier.weights();
+        gap.setWeights(earlier.lostHeight(), earlier.weights());
+        state.restores.extendBackTo(earlier.fromMillis());
+        return true;
     }
 
     private void watch(@Nullable EndedRounds ofBackup) {
@@ -165,14 +236,14 @@ public final class RestoredSchemes {
             return List.of();
         }
         List<Integer> lost = lostHeights(heights.stream(), gap);
-        boolean isFinal = state.schemes.rounds().isEmpty() || lost.stream().anyMatch(height -> height <= finalHeight);
+        boolean isFinal = !hasRounds() || lost.stream().anyMatch(height -> height <= finalHeight);
         // The operator must see on the sheet what cannot be taken back.
         return isFinal && paidOutOfRedivision().isEmpty() ? records(lost.size(), isMerged, nowMillis) : List.of();
     }
 
     /** See {@link Reconciliations#schemeUpdates}. */
-    List<ReconciliationRecord> updates(SheetApproval approval, RestoreGap gap, boolean isMerged, long nowMillis) {
-        List<Integer> lost = lostHeights(approval.rewards().stream().map(SheetApproval.Reward::height), gap);
+    List<ReconciliationRecord> updates(Stream<Integer> heights, RestoreGap gap, boolean isMerged, long nowMillis) {
+        List<Integer> lost = lostHeights(heights, gap);
         return Stream.concat(heldCreditRecords(nowMillis).stream(), records(lost.size(), isMerged, nowMillis).stream())
                 .toList();
     }
@@ -247,7 +318,7 @@ public final class RestoredSchemes {
     private boolean hasRecordedRoundEnd(RestoreGap gap) {
         UnsettledBlock next = state.lifecycle.nextRoundEnd(sequence);
         BlockBook.Entry entry = next == null ? null : state.blocks.find(next.hash);
-        return entry != null && gap.includes(entry);
+        return entry != null && gap.includes(entry) && (!isOpenedLate() || entry.jobNumber() == BlockRecord.REMOTE_JOB);
     }
 
     /** The ledger drops the weights of a mature block, so this is the last moment to divide it without the backup's rounds. */

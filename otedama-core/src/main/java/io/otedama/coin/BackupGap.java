@@ -81,9 +81,13 @@ public final class BackupGap {
 
     /** Only a job proves an earlier start, because commands write other records to a stopped pool. */
     public static boolean hasMinedSince(JournalSource journal, long sequence) {
+        return hasRecordSince(journal, sequence, RecordType.JOB);
+    }
+
+    static boolean hasRecordSince(JournalSource journal, long sequence, RecordType type) {
         try (JournalCursor cursor = journal.readWithoutShares(Math.max(sequence + 1, journal.firstSequence()))) {
             while (cursor.next()) {
-                if (cursor.record().type() == RecordType.JOB) {
+                if (cursor.record().type() == type) {
                     return true;
                 }
             }

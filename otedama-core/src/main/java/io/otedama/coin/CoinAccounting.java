@@ -93,6 +93,7 @@ public final class CoinAccounting implements BlockStatusListener, AutoCloseable 
     private final @Nullable FundsAudit fundsAudit;
     private final UnpaidBalances unpaidBalances;
     private final PayoutHolds holds;
+    private final SchemeUpdates schemeUpdates;
 
     /** The status of every block ever found: 100 bytes each, or 2 MB for a year of 50 blocks a day. */
     private final Map<Hash256, Status> blocks = new ConcurrentHashMap<>();
@@ -133,6 +134,7 @@ public final class CoinAccounting implements BlockStatusListener, AutoCloseable 
         this.accounting = accounting;
         this.lateBlocks = new LateBlocks(context, this::onFound);
         this.observer = observer;
+        this.schemeUpdates = new SchemeUpdates(context);
         this.unpaidBalances = new UnpaidBalances(coin, gate, clock);
         ErrorHandler coinErrors = (where, error, fatal) -> errors.onError(coin.labelled(where), error, fatal);
         this.remoteCoinbases = new RemoteCoinbases(context, accounting.regions()::lossAcceptedMillis, this::receipts);
@@ -237,8 +239,7 @@ public final class CoinAccounting implements BlockStatusListener, AutoCloseable 
     public void startSchemeUpdates(LongPredicate hasRegionalWork) {
         SchemeUpdates.recordHeldCredits(gate, clock);
         if (fundsAudit != null) {
-            SchemeUpdates updates = new SchemeUpdates(context);
-            fundsAudit.afterScan(unbooked -> updates.onRewards(unbooked, tipHeight, hasRegionalWork));
+            fundsAudit.afterScan(unbooked -> schemeUpdates.onRewards(unbooked, tipHeight, hasRegionalWork));
         }
     }
 
@@ -487,6 +488,10 @@ public final class CoinAccounting implements BlockStatusListener, AutoCloseable 
 
     public MinedCoin coin() {
         return coin;
+    }
+
+    public SchemeUpdates schemeUpdates() {
+        return schemeUpdates;
     }
 
     public PayoutHolds holds() {

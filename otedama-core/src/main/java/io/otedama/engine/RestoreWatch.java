@@ -3,9 +3,11 @@ package io.otedama.engine;
 import static io.otedama.operation.Operation.LEDGER_CLOSE_RESTORE;
 
 import io.otedama.OpenRestore;
+import io.otedama.accounting.Accounting;
 import io.otedama.accounting.RestoreHistory;
 import io.otedama.coin.BackupGap;
 import io.otedama.coin.CoinAccounting;
+import io.otedama.coin.MarkedCopy;
 import io.otedama.health.HealthCode;
 import io.otedama.internal.FutureResults;
 import io.otedama.internal.Log;
@@ -46,12 +48,7 @@ final class RestoreWatch {
     /** Call once the ledger is open, and before the first job of this run. */
     void start(JournalSource journal, long nowMillis) {
         long backupEnd = journal.restoredSequence();
-        // The mark stays in its directory for good, so neither an upgrade nor a new merged coin may take it for a new
-        // one.
-        if (backupEnd >= Math.max(1, journal.firstSequence())
-                && coin.coin().terms() != null
-                && coin.gate().ask(state -> state.tracksFunds() && history.openedSequence() <= backupEnd)
-                && !BackupGap.hasMinedSince(journal, backupEnd)) {
+        if (MarkedCopy.awaitsFirstStart(coin.gate()) && coin.gate().ask(Accounting::tracksFunds)) {
             coin.gate().write(FundsRecord.restoreOpened(nowMillis, BackupGap.timeOf(journal, backupEnd)));
         }
         if (coin.reconciliations().hasGap() && backupEnd > 0 && !BackupGap.hasMinedSince(journal, backupEnd)) {

@@ -86,7 +86,7 @@ public final class RunningCoin {
                         clock,
                         accounting.payouts(),
                         accounts,
-                        true,
+                        accounting.schemeUpdates(),
                         accounting.fundsAudit(),
                         Objects.requireNonNullElse(accounting.fundsAudit(), SurplusSource.NO_WALLET)),
                 activity);

@@ -1,6 +1,7 @@
 package io.otedama.offline;
 
 import io.otedama.chain.Network;
+import io.otedama.coin.MarkedCopy;
 import io.otedama.coin.OfflineLedgerWriter;
 import io.otedama.coin.PastLedger;
 import io.otedama.error.ConfigurationException;
@@ -11,6 +12,7 @@ import io.otedama.operator.AccountScope;
 import io.otedama.operator.CoinLedger;
 import io.otedama.operator.OperatorLedger;
 import io.otedama.payment.PaymentPolicy;
+import io.otedama.payment.PayoutHolds;
 import io.otedama.payment.PayoutRun;
 import io.otedama.payment.PayoutStatus;
 import io.otedama.payment.PayoutStatus.State;
@@ -59,6 +61,7 @@ public record StoppedPoolPayouts(
                 errors);
         errors.run = run;
         run.replayFrom(history::stateBefore);
+        PayoutHolds.holdUnstartedCopy(run, () -> MarkedCopy.hold(writer.gate()));
         run.start();
         AccountScope noAccounts = new AccountScope(List.of(), Duration.ZERO);
         CoinLedger coin = new CoinLedger(

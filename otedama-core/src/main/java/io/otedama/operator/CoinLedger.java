@@ -4,6 +4,7 @@ import io.otedama.account.RegisteredAccount;
 import io.otedama.accounting.Customers;
 import io.otedama.chain.Network;
 import io.otedama.coin.OfflineReplay;
+import io.otedama.coin.SchemeUpdates;
 import io.otedama.error.JournalException;
 import io.otedama.error.PoolException;
 import io.otedama.funds.FundsAudit;
@@ -27,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  * @param replay recomputes earlier states of the ledger
  * @param payouts the service that is paying from this ledger; null unless the pool or command has opened a wallet
  * @param accounts supplies what changes to customer accounts are checked against; only such actions call it
- * @param isRunning false for the ledger of a stopped pool
+ * @param schemeUpdates null for the ledger of a stopped pool
  * @param fundsAudit compares this ledger with its wallet; null unless a running pool has one
  * @param surplus reads the wallet for the actions that must agree with it
  */
@@ -38,7 +39,7 @@ public record CoinLedger(
         PoolClock clock,
         @Nullable PayoutRun payouts,
         Supplier<AccountScope> accounts,
-        boolean isRunning,
+        @Nullable SchemeUpdates schemeUpdates,
         @Nullable FundsAudit fundsAudit,
         SurplusSource surplus) {
 
@@ -50,7 +51,11 @@ public record CoinLedger(
             PoolClock clock,
             @Nullable PayoutRun payouts,
             Supplier<AccountScope> accounts) {
-        this(chain, gate, replay, clock, payouts, accounts, false, null, SurplusSource.UNKNOWN);
+        this(chain, gate, replay, clock, payouts, accounts, null, null, SurplusSource.UNKNOWN);
+    }
+
+    public boolean isRunning() {
+        return schemeUpdates != null;
     }
 
     PayoutRun requirePayouts() {

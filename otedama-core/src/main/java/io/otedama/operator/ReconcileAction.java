@@ -4,6 +4,7 @@ import io.otedama.Reconciliation;
 import io.otedama.Reconciliation.Edits;
 import io.otedama.accounting.Accounting;
 import io.otedama.chain.Network;
+import io.otedama.coin.SchemeUpdates;
 import io.otedama.error.PoolException;
 import io.otedama.operation.Operation;
 import io.otedama.recovery.sheet.Reconciler;
@@ -48,7 +49,8 @@ public record ReconcileAction(Edits edits, String approve) implements OperatorAc
     }
 
     private static Reconciler reconciler(CoinLedger ledger) {
-        if (!ledger.isRunning()) {
+        SchemeUpdates schemes = ledger.schemeUpdates();
+        if (schemes == null) {
             throw new PoolException("only a running pool can reconcile its ledger, because that needs its nodes and"
                     + " its wallet. Start it, and repeat the command");
         }
@@ -60,6 +62,7 @@ public record ReconcileAction(Edits edits, String approve) implements OperatorAc
                 ledger.accountScope().coins().get(0).gate(),
                 ledger.clock(),
                 ledger.payouts(),
-                ledger.fundsAudit()));
+                ledger.fundsAudit(),
+                schemes));
     }
 }

@@ -66,6 +66,11 @@ public final class PayoutHolds {
                 explained);
     }
 
+    /** Holds a stopped pool's payouts like those of an old copy, whenever there is a reason. Only a start journals that hold. */
+    public static void holdUnstartedCopy(PayoutRun payouts, Supplier<Optional<String>> reason) {
+        payouts.rounds().holdUnstartedCopy(reason);
+    }
+
     /** Describes the hold of a wallet that has seen credited income leave the chain. */
     public static Optional<String> forLostIncome(PayoutRun payouts) {
         return payouts.rounds().holdForLostIncome();

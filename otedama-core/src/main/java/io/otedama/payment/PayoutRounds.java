@@ -21,6 +21,7 @@ import io.otedama.spi.ComponentHealth;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -70,6 +71,7 @@ final class PayoutRounds {
     private volatile PayoutPlan lastMade = new PayoutPlan(List.of(), List.of());
     private volatile boolean closed;
     private volatile BooleanSupplier isListening = () -> false;
+    private volatile Supplier<Optional<String>> unstartedCopyHold = Optional::empty;
 
     /** The problems of individual open payments, which do not stop the others. */
     private volatile Optional<Occurrence> stuck = Optional.empty();
@@ -222,8 +224,9 @@ final class PayoutRounds {
                         "payouts wait until the regional servers can tell whether a second main pool is running");
             }
             transfers.returnStopped(); // Only now is it certain that the wallet has not paid them.
-            Optional<String> oldCopy =
-                    ledger.query(accounting -> accounting.reconciliations().oldCopyHold());
+            Optional<String> oldCopy = ledger.query(
+                            accounting -> accounting.reconciliations().oldCopyHold())
+                    .or(unstartedCopyHold);
             if (oldCopy.isPresent()) {
                 setHeld(Obstacle.OLD_COPY.withDetail(PrintedCommand.forCoin(ledger.network(), oldCopy.get())));
                 return Optional.empty();
@@ -480,6 +483,11 @@ final class PayoutRounds {
     /** See {@link PayoutHolds#waitWhile}. */
     void waitWhile(BooleanSupplier condition) {
         isListening = condition;
+    }
+
+    /** See {@link PayoutHolds#holdUnstartedCopy}. */
+    void holdUnstartedCopy(Supplier<Optional<String>> hold) {
+        unstartedCopyHold = hold;
     }
 
     /** See {@link PayoutHolds#forLostIncome}. */

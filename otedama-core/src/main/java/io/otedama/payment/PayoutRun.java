@@ -281,11 +281,12 @@ public final class PayoutRun implements PoolComponent {
 
     /**
      * Returns who would be paid at the current balances. That is nobody while the pool holds its payouts because they could
-     * pay too much. Blocks on the ledger and makes no wallet call.
+     * pay too much. An old copy that awaits its first sheet has a plan, although it may list balances that have been paid.
+     * Blocks on the ledger and makes no wallet call.
      */
     public PayoutPlan plan() {
         boolean isHeld = rounds.holdForLostIncome().isPresent()
-                || context.ledger().query(SafetyHold::whyPayoutsWait).isPresent();
+                || context.ledger().query(SafetyHold::whyBalancesWait).isPresent();
         return isHeld ? new PayoutPlan(List.of(), List.of()) : rounds.plan();
     }
 

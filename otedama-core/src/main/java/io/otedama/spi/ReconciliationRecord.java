@@ -30,6 +30,9 @@ import java.util.stream.IntStream;
  *
  * <p>Format 5 requires a BOOT record of format 15, and lists the credits that a restored scheme holds back. It has the number of
  * such records that follow (4 bytes), the same sequence, and then pairs of an account's number (4 bytes) and base units (8 bytes).
+ *
+ * <p>Format 6 requires the same, and has the fields of format 1. Its parts hold the payout schemes as they were before the last
+ * lost block, for a copy that had mined since then before its restore was opened.
  */
 @Internal
 public final class ReconciliationRecord extends RecordView {
@@ -42,6 +45,7 @@ public final class ReconciliationRecord extends RecordView {
     private static final byte LOST_BLOCKS_FORMAT = 3;
     private static final byte LOST_WORK_FORMAT = 4;
     private static final byte HELD_CREDITS_FORMAT = 5;
+    private static final byte BACKUP_END_FORMAT = 6;
     private static final int AFTER_SEQUENCE_OFFSET = 28;
     private static final int CREDITS_OFFSET = 36;
     private static final int CREDIT_BYTES = Integer.BYTES + Long.BYTES;
@@ -64,6 +68,21 @@ public final class ReconciliationRecord extends RecordView {
                     return part(epochMillis, part, parts, Arrays.copyOfRange(approval, from, to));
                 })
                 .toList();
+    }
+
+    /** Divides the encoded schemes of a backup's end into records. */
+    public static List<ReconciliationRecord> backupEnd(long epochMillis, byte[] schemes) {
+        List<ReconciliationRecord> parts = partsOf(epochMillis, schemes);
+        parts.forEach(part -> part.buffer.put(FORMAT_OFFSET, BACKUP_END_FORMAT));
+        return parts;
+    }
+
+    public boolean isApproval() {
+        return format() < BOUNDARY_FORMAT;
+    }
+
+    public boolean isBackupEnd() {
+        return format() == BACKUP_END_FORMAT;
     }
 
     private static ReconciliationRecord part(long epochMillis, int part, int parts, byte[] content) {

@@ -147,7 +147,9 @@ class RestoredSchemesTest {
                 List.of(),
                 List.of(new SheetApproval.Line(payee, blocks * REWARD, 0, 0, 0, 0)),
                 List.of());
-        List<ReconciliationRecord> updates = rig.accounting.reconciliations().schemeUpdates(approval, false, 3);
+        List<ReconciliationRecord> updates = rig.accounting
+                .reconciliations()
+                .schemeUpdates(rewards.stream().map(SheetApproval.Reward::height), false, 3);
         updates.forEach(rig::append);
         updates.forEach(rig::append);
         ReconciliationRecord.partsOf(3, approval.toBytes()).forEach(rig::append);

@@ -10,6 +10,8 @@ import io.otedama.Reconciliation.WalletBalance;
 import io.otedama.accounting.Accounting;
 import io.otedama.accounting.RegionBook;
 import io.otedama.accounting.SheetApproval;
+import io.otedama.block.ChainCoinbase;
+import io.otedama.chain.Hash256;
 import io.otedama.error.PoolException;
 import io.otedama.funds.FundsAudit;
 import io.otedama.internal.FutureResults;
@@ -21,8 +23,11 @@ import io.otedama.payment.repair.ApprovedBookings;
 import io.otedama.recovery.sheet.Sheet.LostPeriod;
 import io.otedama.spi.ReconciliationRecord;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -95,9 +100,12 @@ public final class Reconciler {
         }
         SheetApproval approval = sheet.approval();
         long now = coin.clock().epochMillis();
+        Stream<Integer> heights = Stream.concat(
+                approval.rewards().stream().map(SheetApproval.Reward::height),
+                coin.schemes().lostBlocksWithoutWallet().stream().map(ChainCoinbase::height));
         // These come first, so that no crash leaves an approved sheet with outdated schemes.
         coin.ledger()
-                .ask(accounting -> accounting.reconciliations().schemeUpdates(approval, coin.isMerged(), now))
+                .ask(accounting -> accounting.reconciliations().schemeUpdates(heights, coin.isMerged(), now))
                 .forEach(this::write);
         long record = 0;
         for (ReconciliationRecord part : ReconciliationRecord.partsOf(now, approval.toBytes())) {
@@ -134,6 +142,9 @@ public final class Reconciler {
         }
         Findings findings = new Findings();
         LostPeriod period = readPeriod(access, findings);
+        if (locateBackupEnd(period, findings)) {
+            return draft(access, edits);
+        }
         RestoredLedger ledger = coin.ledger()
                 .ask(accounting -> new RestoredLedger(
                         accounting, accounting.reconciliations().gap().orElseThrow()));
@@ -155,6 +166,44 @@ public final class Reconciler {
         } catch (ArithmeticException e) {
             throw new PoolException("the amounts on the sheet are too large to add up. Check their unit", e);
         }
+    }
+
+    /** Returns whether the lost period has changed. That happens at most once for the same last block. */
+    private boolean locateBackupEnd(LostPeriod period, Findings findings) {
+        Set<Hash256> ofBackup = coin.ledger()
+                .ask(accounting -> Set.copyOf(
+                        accounting.reconciliations().gap().orElseThrow().unassignedInBackup()));
+        Map<Integer, Hash256> lost = new HashMap<>();
+        period.income().rewards().stream()
+                .filter(reward -> !ofBackup.contains(reward.block()))
+                .forEach(reward -> lost.put(reward.height(), reward.block()));
+        try {
+            List<ChainCoinbase> unlisted = coin.schemes().lostBlocksWithoutWallet();
+            unlisted.forEach(coinbase -> lost.put(coinbase.height(), coinbase.block()));
+            if (!unlisted.isEmpty()) {
+                noteUnlistedRewards(unlisted, findings);
+            }
+            return !findings.isWaiting() && coin.schemes().locateBackupEnd(lost);
+        } catch (PoolException e) {
+            findings.waitFor("The search for the lost blocks has not finished: " + e.getMessage() + ".");
+            return false;
+        }
+    }
+
+    private void noteUnlistedRewards(List<ChainCoinbase> lost, Findings findings) {
+        long total = lost.stream().mapToLong(ChainCoinbase::value).sum();
+        findings.note("The chain has " + lost.size() + " lost block(s) of this pool, worth " + coin.format(total)
+                + ". The last is "
+                + lost.get(lost.size() - 1).block()
+                + ". The approval counts the backup's shares as paid by them, but without a wallet"
+                + " their rewards are not on this sheet. Unless you have done so, book them when they are mature with "
+                + Operation.LEDGER_DEPOSIT
+                        .command()
+                        .with("--amount", total)
+                        .with("--reason", "lost-blocks")
+                        .coin(coin.chain())
+                + ", and enter what each miner earned of them as its correction.");
+        noteRoundPaidTwice(findings);
     }
 
     private void noteRoundPaidTwice(Findings findings) {

@@ -2,6 +2,7 @@ package io.otedama.recovery.sheet;
 
 import io.otedama.chain.CoinUnit;
 import io.otedama.chain.Network;
+import io.otedama.coin.SchemeUpdates;
 import io.otedama.funds.FundsAudit;
 import io.otedama.payment.PayoutRun;
 import io.otedama.pipeline.BooksGate;
@@ -23,7 +24,8 @@ public record RestoredCoin(
         BooksGate primaryLedger,
         PoolClock clock,
         @Nullable PayoutRun payouts,
-        @Nullable FundsAudit funds) {
+        @Nullable FundsAudit funds,
+        SchemeUpdates schemes) {
     /** Returns base units as coins with the ticker. */
     String format(long baseUnits) {
         return CoinUnit.of(chain).format(baseUnits, chain.rules().ticker());

@@ -34,6 +34,17 @@ class RestoreScenariosIT extends FixedScenarios {
     }
 
     @Test
+    void sharesFromBeforeALateMarkingCountOnEachCoin() {
+        Result result = simulate(
+                1, "scheme=prop,merged=true,miners=3,backups=true,backupHours=12,lateMarking=true", "62:restore");
+
+        assertThat(result.notes()).anyMatch(note -> note.contains("marks the copy"));
+        assertThat(result.notes())
+                .filteredOn(note -> note.contains("approves sheet 1"))
+                .hasSize(2);
+    }
+
+    @Test
     void coinbasePayoutsSinceBackupAreNotRepeated() {
         Result result = simulate(
                 5,
@@ -49,6 +60,7 @@ class RestoreScenariosIT extends FixedScenarios {
                 4, "scheme=pplns,direct=false,payer=operator,miners=2,backups=true,backupHours=12", "80:restore");
 
         assertThat(result.notes()).anyMatch(note -> note.matches(".*reads sheet 1.*ManualPayment.*"));
+        assertThat(result.notes()).anyMatch(note -> note.contains("lost blocks that no wallet shows"));
     }
 
     @Test

@@ -212,7 +212,7 @@ public final class RecordFields {
             fields.put(record.isLostWork() ? "lostWorkInBlocks" : "lostBlocks", record.blocks());
             fields.put("after", record.afterSequence());
         } else {
-            fields.put("part", record.part() + 1);
+            fields.put(record.isBackupEnd() ? "backupEndPart" : "part", record.part() + 1);
             fields.put("parts", record.parts());
         }
     }

@@ -1,13 +1,20 @@
 package io.otedama.simulation.feature;
 
 import io.otedama.health.HealthCode;
+import io.otedama.simulation.world.CrashImage;
 import io.otedama.simulation.world.Feature;
 import io.otedama.simulation.world.World;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.function.IntPredicate;
 
 /** Regular backups of the running pool, and the loss of its data directory. */
 public final class Backups implements Feature {
+    private static final int UNMARKED_STEPS = 3;
+
     private World world;
     private String directory;
 
@@ -28,6 +35,7 @@ public final class Backups implements Feature {
                 backUp();
             }
         });
+        world.choices().chance("lateMarking", 0);
         teachRemedies(world);
         onUnrepeatableChange(world, this::backUp);
         world.addFault("restore", fault -> restore());
@@ -50,9 +58,27 @@ public final class Backups implements Feature {
     private void restore() {
         if (rollback != null) {
             restoreOldCopy(world, rollback, () -> world.host().restore(directory));
+            if (world.choices().isChosen("lateMarking")) {
+                markLate();
+            }
         } else {
             world.note("there is no backup to restore yet");
         }
+    }
+
+    /** Lets miners work on a copy that the pool takes for current, as one made with rsync. */
+    private void markLate() {
+        Path marker = world.directory().resolve("data/journal/RESTORED");
+        CrashImage.delete(marker);
+        world.after(UNMARKED_STEPS, () -> {
+            world.note("the operator marks the copy");
+            world.host().stop();
+            try {
+                Files.createFile(marker);
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+        });
     }
 
     static void teachRemedies(World world) {

@@ -20,7 +20,7 @@ public final class ManualPayer {
     /** Allows for a shallow reorganisation while the backup's blocks mature. */
     private static final int SPARE_STEPS = 6;
 
-    /** The issues during which the pool makes no plan. */
+    /** The issues during which the pool makes no plan, or warns against paying from it. */
     private static final List<String> HOLDS =
             List.of("blocks: BLOCKS_LOST", "payments: PAYMENTS_HELD_BY_POOL", "restore: RESTORE_OPEN");
 

@@ -49,10 +49,12 @@ final class CoinEarnings {
     private record Update(boolean awaitsSheet, int known, int onSheets) {}
 
     /**
+     * @param last its newest share; null if it has none
      * @param known the blocks that it has, or that its scheme knows to be lost
      * @param inheritsWeights whether it was taken between an earlier copy's update and that one's approval
      */
-    private record OldCopy(List<Block> blocks, Set<String> known, LostBlocks lost, boolean inheritsWeights) {}
+    private record OldCopy(
+            Share last, List<Block> blocks, Set<String> known, LostBlocks lost, boolean inheritsWeights) {}
 
     /** What a regional server's coinbase pays to its finder, whether or not the main pool ever hears of the block. */
     private record FinderOutput(String block, String miner, long amount) {}
@@ -148,7 +150,7 @@ final class CoinEarnings {
     }
 
     /** Reports a sheet's blocks to the scheme, and returns how many are new to it. */
-    int onLostBlocks(Sheet sheet, Share lastOfBackup) {
+    int onLostBlocks(Sheet sheet) {
         int newestKnown = oldCopy.known.stream()
                 .mapToInt(chain::confirmations)
                 .filter(depth -> depth > 0)
@@ -161,16 +163,17 @@ final class CoinEarnings {
             throw new AssertionError("the scheme was told of " + update.known + " lost blocks, but fewer were lost");
         }
         update = new Update(false, update.known, update.onSheets + count);
-        return onLostBlocks(update.onSheets, lastOfBackup);
+        return onLostBlocks(update.onSheets);
     }
 
     /** Reports the total of the lost blocks to the scheme, and returns how many are new to it. */
-    int onLostBlocks(int total, Share lastOfBackup) {
+    int onLostBlocks(int total) {
         int count = total - update.known;
         if (count <= 0) {
             return 0;
         }
         update = new Update(update.awaitsSheet, total, update.onSheets);
+        Share lastOfBackup = oldCopy.last;
         lost = lost.plusBlocks(lastOfBackup, count);
         List<Block> later = blocksSinceRestore();
         if (later.isEmpty() || !later.get(0).isFromLostPeriod) {
@@ -196,6 +199,10 @@ final class CoinEarnings {
         return blocks.stream()
                 .filter(block -> block.isForgotten && !accountedFor.contains(block.id))
                 .count();
+    }
+
+    Share lastOfOldCopy() {
+        return oldCopy.last;
     }
 
     boolean inheritsWeights() {
@@ -276,15 +283,15 @@ final class CoinEarnings {
     }
 
     /** Returns the action that restores a backup taken now, which lacks the later blocks and that some have matured. */
-    Runnable backup() {
+    Runnable backup(Share last) {
         int kept = blocks.size();
         List<Block> immature =
                 blocks.stream().filter(block -> !block.hasMatured).toList();
         boolean inheritsWeights = update.awaitsSheet && (oldCopy.inheritsWeights || !lost.equals(oldCopy.lost));
-        OldCopy copy = new OldCopy(List.copyOf(blocks), knownBlocks(), lost, inheritsWeights);
+        OldCopy unreported = update.awaitsSheet && update.known == 0 ? oldCopy : null;
+        OldCopy copy = new OldCopy(last, List.copyOf(blocks), knownBlocks(), lost, inheritsWeights);
         List<LostBlocks> ofBlocks = blocks.stream().map(block -> block.lost).toList();
         return () -> {
-            oldCopy = copy;
             update = new Update(true, 0, 0);
             blocksAtLastReport = blocks.size();
             lost = copy.lost;
@@ -293,9 +300,22 @@ final class CoinEarnings {
                 setLost(blocks.get(i), ofBlocks.get(i));
             }
             blocks.subList(kept, blocks.size()).forEach(block -> block.isForgotten = true);
+            // The shares after the last lost block keep counting, whichever restore has lost that block.
+            boolean endsEarlier = unreported != null && hasLostBlockAfter(unreported) && !hasLostBlockAfter(copy);
+            oldCopy = endsEarlier ? unreported : copy;
             blocks.forEach(block -> block.isRecovered = false);
             immature.forEach(block -> block.isOrphan = block.isLost);
         };
+    }
+
+    private boolean hasLostBlockAfter(OldCopy copy) {
+        Set<String> booked = blocks.stream()
+                .filter(block -> !block.isForgotten)
+                .map(block -> block.id)
+                .collect(Collectors.toSet());
+        return blocks.stream()
+                .skip(copy.blocks.size())
+                .anyMatch(block -> !booked.contains(block.id) && chain.confirmations(block.id) > 0);
     }
 
     /** The blocks of an open sheet count for the next restore, unless the scheme knows of them. */

@@ -43,9 +43,6 @@ public final class Oracle implements ShareLog {
     /** Caches {@link #earnedPerShare}, which one audit asks for many times. */
     private final Map<String, Bounds> perShareTotals = new HashMap<>();
 
-    /** The newest share in the old copy that was restored last; null if it had none. */
-    private Share newestRestored;
-
     /** The work per block of each job that may be the main pool's newest. There are two only around a retarget. */
     private Set<Long> poolBlockWork = Set.of();
 
@@ -195,7 +192,7 @@ public final class Oracle implements ShareLog {
         Set<Long> blockWorkInBackup = poolBlockWork;
         Map<String, Integer> ownFeesInBackup = fees().own();
         List<Runnable> rollbacks = new ArrayList<>();
-        coins.values().forEach(coin -> rollbacks.add(coin.backup()));
+        coins.values().forEach(coin -> rollbacks.add(coin.backup(newestInBackup)));
         for (UpstreamEarnings upstream : upstreams) {
             int shares = upstream.shareCount();
             rollbacks.add(() -> upstream.forgetAfter(shares));
@@ -207,7 +204,6 @@ public final class Oracle implements ShareLog {
             newest = newestInBackup;
             perShareTotals.clear();
             newestAtTip = newestInBackup;
-            newestRestored = newestInBackup;
             allowPoolBlockWork(blockWorkInBackup);
             allFees.add(new Fees(fees().pool(), ownFeesInBackup));
             rollbacks.forEach(Runnable::run);
@@ -216,13 +212,11 @@ public final class Oracle implements ShareLog {
 
     /** Like {@link #backup}, for a restore that loses only seconds and has no sheet. An open sheet keeps its estimate. */
     public Runnable currentBackup() {
-        Share ofOpenSheet = newestRestored;
         List<Runnable> oldCopies =
                 coins.values().stream().map(CoinEarnings::keepOldCopy).toList();
         Runnable rollback = backup();
         return () -> {
             rollback.run();
-            newestRestored = ofOpenSheet;
             oldCopies.forEach(Runnable::run);
         };
     }
@@ -271,6 +265,7 @@ public final class Oracle implements ShareLog {
     /** Only an unchanged scheme with a window weighs the backup's shares regardless of what became of its blocks. */
     private Optional<Map<String, Bounds>> estimate(CoinEarnings coin, Sheet sheet) {
         Terms terms = coin.onCoin(terms());
+        Share newestRestored = coin.lastOfOldCopy();
         if (newestRestored == null
                 || coin.inheritsWeights()
                 || !upstreams.isEmpty()
@@ -305,7 +300,7 @@ public final class Oracle implements ShareLog {
     /** Notes that a sheet's parts have replaced all that miners had earned in one coin from what restores have lost. */
     public void onApproved(ObservedChain chain, Sheet sheet) {
         coins.get(chain).onApproved(sheet);
-        onLostWork(chain, coins.get(chain).onLostBlocks(sheet, newestRestored));
+        onLostWork(chain, coins.get(chain).onLostBlocks(sheet));
         if (chain.equals(primary)) {
             allShares.forEach(replacedShares::addAll);
             keptShares().forEach(replacedShares::remove);
@@ -318,7 +313,7 @@ public final class Oracle implements ShareLog {
     public void onReported(Map<? extends ObservedChain, Integer> lostBlocks) {
         boolean hasChanged = false;
         for (ObservedChain chain : lostBlocks.keySet()) {
-            int added = coins.get(chain).onLostBlocks(lostBlocks.get(chain), newestRestored);
+            int added = coins.get(chain).onLostBlocks(lostBlocks.get(chain));
             onLostWork(chain, added);
             hasChanged |= added > 0;
         }
@@ -329,7 +324,7 @@ public final class Oracle implements ShareLog {
 
     private void onLostWork(ObservedChain chain, int lostBlocks) {
         if (chain.equals(primary) && lostBlocks > 0) {
-            coins.values().forEach(coin -> coin.onLostWork(newestRestored, lostBlocks));
+            coins.values().forEach(coin -> coin.onLostWork(coins.get(primary).lastOfOldCopy(), lostBlocks));
         }
     }
 

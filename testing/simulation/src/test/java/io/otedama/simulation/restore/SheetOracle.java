@@ -9,10 +9,13 @@ import io.otedama.simulation.world.SheetDraft;
 import io.otedama.simulation.world.World;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** Translates between one coin's sheets, which list accounts, and the oracle, which knows miners. */
 final class SheetOracle {
+    private static final Pattern UNLISTED_BLOCKS = Pattern.compile("The chain has (\\d+) lost block");
+
     private final World world;
     private final Coin coin;
 
@@ -57,6 +60,10 @@ final class SheetOracle {
     }
 
     void onApproved(Reconciliation sheet) {
+        UNLISTED_BLOCKS.matcher(String.join(" ", sheet.notes())).results().forEach(note -> {
+            world.note("the sheet names " + note.group(1) + " lost blocks that no wallet shows");
+            world.oracle().onReported(Map.of(coin, Integer.parseInt(note.group(1))));
+        });
         world.oracle().onApproved(coin, translate(sheet));
     }
 

@@ -1,0 +1,125 @@
+package io.otedama.coin;
+
+import io.otedama.accounting.Accounting;
+import io.otedama.accounting.JournalScan;
+import io.otedama.accounting.LastJob;
+import io.otedama.accounting.RestoreGap;
+import io.otedama.block.ChainCoinbase;
+import io.otedama.block.ChainCoinbase.Tip;
+import io.otedama.chain.Address;
+import io.otedama.chain.Hash256;
+import io.otedama.error.PoolException;
+import io.otedama.ledger.HistoryGap;
+import io.otedama.payout.PayoutBook;
+import io.otedama.payout.PayoutBook.DirectPayment;
+import io.otedama.spi.BootRecord;
+import io.otedama.spi.ChainView;
+import io.otedama.spi.JobRecord;
+import io.otedama.spi.JournalSource;
+import io.otedama.spi.RecordType;
+import io.otedama.spi.RecordView;
+import io.otedama.traits.FamilyTraits;
+import io.otedama.traits.FamilyTraits.Feature;
+import java.util.Arrays;
+import java.util.List;
+import java.util.function.LongPredicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reads the chain for the blocks that an old copy lacks, where neither a wallet nor the check of coinbase payouts shows them. Such a
+ * block pays the pool's address, and has the number of the backup's last start or of a lost one. Not thread-safe.
+ */
+final class LostBlockSearch {
+    private final CoinContext context;
+    private long lastBoot;
+    private @Nullable Tip lastTip;
+
+    /** Null until the chain has been read. A restore opens at most once in a run. */
+    private @Nullable List<ChainCoinbase> found;
+
+    LostBlockSearch(CoinContext context) {
+        this.context = context;
+    }
+
+    /** Returns those of the open first sheet that are still in the chain, lowest first. The search ends at a pruned block. */
+    List<ChainCoinbase> list() {
+        String address = context.coin().rewardAddress();
+        if (context.coin().wallet() != null
+                || address == null
+                || !FamilyTraits.of(context.coin().chain()).supports(Feature.COINBASE_PAYOUTS)
+                || !context.gate().journal().isPoolPaid()
+                || !context.gate().ask(LostBlockSearch::isNeeded)) {
+            return List.of();
+        }
+        if (found == null) {
+            found = search(Address.parse(address, context.coin().chain()).script());
+        }
+        return found.stream()
+                .filter(coinbase -> context.gate().ask(ledger -> ledger.blocks().find(coinbase.block()) == null))
+                .filter(coinbase -> context.coin()
+                                .view()
+                                .find(coinbase.block(), coinbase.height())
+                                .state()
+                        == ChainView.State.IN_CHAIN)
+                .toList();
+    }
+
+    private static boolean isNeeded(Accounting ledger) {
+        PayoutBook book = ledger.book();
+        return ledger.reconciliations().awaitsFirstSheet()
+                && !ledger.reconciliations().lacksHeight()
+                && book != null
+                && book.weighsShares()
+                && ledger.schemes().direct() == DirectPayment.NONE;
+    }
+
+    private List<ChainCoinbase> search(byte[] poolScript) {
+        JournalSource journal = context.gate().journal();
+        HistoryGap period =
+                context.gate().ask(ledger -> ledger.restores().openGap()).orElseThrow();
+        long opened = context.gate().ask(ledger -> ledger.restores().openedSequence());
+        JournalScan.withoutShares(journal, journal.firstSequence(), opened, record -> {
+            if (record.epochMillis() <= period.fromMillis()) {
+                readBackup(record);
+            }
+        });
+        Tip from = lastTip;
+        if (from == null) {
+            return List.of();
+        }
+        LastJob newest = LastJob.upTo(journal, context.gate().ask(Accounting::lastSequence))
+                .orElseThrow();
+        if (newest.tipHeight()
+                < context.gate()
+                        .ask(ledger -> ledger.reconciliations()
+                                .gap()
+                                .map(RestoreGap::height)
+                                .orElse(0))) {
+            throw new PoolException("the pool has no job on the chain's tip yet");
+        }
+        // Regional servers have boot numbers of their own, and send their blocks themselves.
+        long newestBoot =
+                context.gate().ask(ledger -> ledger.regions().hasServers() ? lastBoot : ledger.bootNumber() - 1);
+        LongPredicate isBootNumber = boot -> boot >= lastBoot && boot <= newestBoot;
+        return ChainCoinbase.since(
+                        from,
+                        new Tip(newest.tip(), newest.tipHeight()),
+                        context.coin().view()::block,
+                        isBootNumber)
+                .stream()
+                .filter(coinbase ->
+                        coinbase.outputs().stream().anyMatch(output -> Arrays.equals(output.script(), poolScript)))
+                .toList();
+    }
+
+    private void readBackup(RecordView record) {
+        if (record.type() == RecordType.BOOT) {
+            lastBoot = BootRecord.of(record).bootNumber();
+        } else if (record.type() == RecordType.JOB) {
+            JobRecord job = JobRecord.of(record);
+            if (job.hasTemplate() && !job.ownTip().equals(Hash256.ZERO)) {
+                lastTip = new Tip(job.ownTip(), job.height() - 1);
+            }
+        }
+    }
+}
