@@ -157,37 +157,81 @@ class PackagingTest {
         assertThat(upgrade.inputReader(StandardCharsets.UTF_8).lines()).containsExactly(actions.split(" "));
     }
 
-    /** dpkg records {@code newconffile} for a package that was unpacked, but never configured. */
+    @Test
+    void packageUpgradeRestartsAWitnessWhichCannotReload(@TempDir Path directory) throws IOException {
+        Files.writeString(directory.resolve("cmdline"), "java\0-Dotedama.command=/opt/otedama/bin/otedama\0");
+        String functions =
+                Files.readString(FILES.resolve("debian/control/postinst")).replace("/proc", directory.toString());
+        String call = """
+                systemctl() { case $* in *CanReload*) echo no ;; show*) echo . ;; reload*) false ;; *) echo "$1" ;; esac; }
+                replace_running_pool 0.0.1
+                """;
+
+        Process upgrade = new ProcessBuilder("sh", "-c", functions + call).start();
+
+        assertThat(upgrade.inputReader(StandardCharsets.UTF_8).lines()).containsExactly("try-restart");
+    }
+
+    /** Returns a maintainer script that works below a directory, and prints the diversions that it would change. */
+    private static String maintainerScript(String name, Path root, String diverter) throws IOException {
+        return "divert() { if [ $1 = --listpackage ]; then echo " + diverter + "; else echo \"$*\"; fi; }\n"
+                + Files.readString(FILES.resolve("debian/control/" + name))
+                        .replaceAll("(?<=[ \"=])/(etc|var|opt|run)/", root + "$0")
+                        .replace("dpkg-query", "query")
+                        .replace("dpkg-divert", "divert");
+    }
+
+    private static List<String> runScript(String script, String action, int exitCode) throws Exception {
+        Process process = new ProcessBuilder("sh", "-c", script, "script", action).start();
+        List<String> lines = process.inputReader(StandardCharsets.UTF_8).lines().toList();
+        assertThat(process.waitFor()).isEqualTo(exitCode);
+        return lines;
+    }
+
+    /** After {@code failed-upgrade}, dpkg continues with the step that needs the diversions. */
     @ParameterizedTest
-    @ValueSource(strings = {"d41d8cd98f00b204e9800998ecf8427e", "newconffile", "newconffile obsolete"})
-    void packageDisownsTheSettingsWhateverTheirRecordedHash(String hash, @TempDir Path directory) throws IOException {
-        String script = Files.readString(FILES.resolve("debian/control/preinst"))
-                .replace("/var/lib/otedama-pool", directory.toString())
-                .replace("dpkg-query", "query")
-                .replace("dpkg-divert", "echo");
-        String query = "query() { echo ' /etc/otedama/pool.yaml " + hash + "'; }\n";
-
-        Process preinst = new ProcessBuilder("sh", "-c", query + script, "preinst", "upgrade").start();
-
-        assertThat(preinst.inputReader(StandardCharsets.UTF_8).lines())
-                .singleElement()
-                .asString()
-                .endsWith("--add /etc/otedama/pool.yaml");
+    @CsvSource({"abort-upgrade, otedama-settings, 2", "failed-upgrade, otedama-settings, 0", "remove, LOCAL, 0"})
+    void packageRemovesOnlyItsOwnFinishedDiversions(String action, String diverter, int removed, @TempDir Path root)
+            throws Exception {
+        assertThat(runScript(maintainerScript("postrm", root, diverter), action, 0))
+                .hasSize(removed);
     }
 
     @Test
-    void packageWithAnUnusableRuntimeLeavesNoDiversion() throws Exception {
-        String script = Files.readString(FILES.resolve("debian/control/postinst"))
-                .replace("/opt/otedama/runtime/bin/java", "false")
-                .replace("dpkg-divert", "echo");
+    void packagePurgeKeepsLinksToSettings(@TempDir Path root) throws Exception {
+        Path settings = Files.createDirectory(root.resolve("etc")).resolve("otedama");
+        Files.createSymbolicLink(settings, Files.createDirectory(root.resolve("volume")));
+        Files.createSymbolicLink(settings.resolve("secrets"), root.resolve("unmounted"));
 
+        runScript(maintainerScript("prerm", root, ""), "remove", 0);
+        Files.delete(settings); // As dpkg does.
+        runScript(maintainerScript("postrm", root, ""), "remove", 0);
+        runScript(maintainerScript("postrm", root, ""), "purge", 0);
+
+        assertThat(settings.resolve("secrets")).isSymbolicLink();
+    }
+
+    /** dpkg records {@code newconffile} for a package that was unpacked, but never configured. */
+    @ParameterizedTest
+    @ValueSource(strings = {"d41d8cd98f00b204e9800998ecf8427e", "newconffile", "newconffile obsolete"})
+    void packageDisownsTheSettingsWhateverTheirRecordedHash(String hash, @TempDir Path root) throws Exception {
+        Path settings = root.resolve("etc/otedama/pool.yaml");
+        String query = "query() { echo ' " + settings + " " + hash + "'; }\n";
+
+        assertThat(runScript(query + maintainerScript("preinst", root, ""), "upgrade", 0))
+                .singleElement()
+                .asString()
+                .endsWith("--add " + settings);
+        assertThat(runScript(query + maintainerScript("preinst", root, "LOCAL"), "upgrade", 0))
+                .isEmpty();
+    }
+
+    @Test
+    void packageWithAnUnusableRuntimeLeavesNoDiversion(@TempDir Path root) throws Exception {
         // Without a PATH, the script cannot change this host.
-        Process postinst = new ProcessBuilder("sh", "-c", "PATH=/dev/null\n" + script, "postinst", "configure").start();
+        String script = "PATH=/dev/null\n" + maintainerScript("postinst", root, "otedama-settings");
 
-        assertThat(postinst.inputReader(StandardCharsets.UTF_8).lines())
-                .hasSize(2)
-                .allMatch(line -> line.contains("--remove"));
-        assertThat(postinst.waitFor()).isOne();
+        assertThat(runScript(script, "configure", 1)).hasSize(2).allMatch(line -> line.contains("--remove"));
     }
 
     @Test
