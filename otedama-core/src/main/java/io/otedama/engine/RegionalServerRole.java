@@ -1,6 +1,7 @@
 package io.otedama.engine;
 
 import io.otedama.chain.Hash256;
+import io.otedama.health.CoveredOutage;
 import io.otedama.health.HealthCode;
 import io.otedama.job.Job;
 import io.otedama.job.JobFactory;
@@ -17,6 +18,7 @@ import io.otedama.spi.RegionNoteRecord.Span;
 import io.otedama.spi.ShareJournal;
 import io.otedama.watch.outcome.RegionTally;
 import io.otedama.watch.outcome.ShareEvidence;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -33,7 +35,7 @@ final class RegionalServerRole implements RegionRole {
     private final long sequenceAtStart;
 
     // Used only while the link sends.
-    private String issue = "";
+    private Optional<ComponentHealth> issue = Optional.empty();
     private long issueNs;
 
     RegionalServerRole(MainPoolLink link, Engine engine) {
@@ -101,6 +103,7 @@ final class RegionalServerRole implements RegionRole {
     }
 
     private ServerReport report(SharePipeline pipeline, ShareEvidence shares) {
+        refreshIssue();
         Job job = engine.jobs().newest();
         return new ServerReport(
                 link.settings().chainId(),
@@ -110,22 +113,26 @@ final class RegionalServerRole implements RegionRole {
                 pipeline.hashrate().hashesPerSecond(HashrateWindow.FIVE_MINUTES, clock.epochMillis()),
                 shares.acceptedShares(),
                 shares.acceptedWork(),
-                issue());
+                issue.map(health -> health.component() + ": "
+                                + (health.cause().isEmpty() ? health.detail() : health.cause()))
+                        .orElse(""),
+                issue.filter(RegionalServerRole::isCoveredOutage).isPresent());
     }
 
-    /** Leaves out the link's own health, which the main pool judges by what arrives. */
-    private String issue() {
+    /** Leaves out the link's own health, which the main pool judges by what arrives. A covered outage hides no other issue. */
+    private void refreshIssue() {
         if (clock.nanoTime() - issueNs >= ISSUE_REFRESH_NS) {
             issueNs = clock.nanoTime();
             List<String> own = List.of(MainPoolLink.NAME, link.transportHealth().component());
             issue = engine.health().components().stream()
                     .filter(health -> health.status() != ComponentHealth.Status.UP && !own.contains(health.component()))
-                    .map(health ->
-                            health.component() + ": " + (health.cause().isEmpty() ? health.detail() : health.cause()))
-                    .findFirst()
-                    .orElse("");
+                    .sorted(Comparator.comparing(RegionalServerRole::isCoveredOutage))
+                    .findFirst();
         }
-        return issue;
+    }
+
+    private static boolean isCoveredOutage(ComponentHealth health) {
+        return CoveredOutage.is(health.code(), health.status() == ComponentHealth.Status.DOWN);
     }
 
     /** Unlike the name, the random run also tells two copies of one server apart, and fits every coin's work. */

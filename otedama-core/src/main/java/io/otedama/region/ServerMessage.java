@@ -57,16 +57,20 @@ record ServerMessage(
         out.putLong(clockOffsetMillis);
         if (mainPools != null) {
             out.putAll(mainPools, (boot, silence) -> out.putLong(boot).putLong(silence));
+            out.putBoolean(batch != null && batch.report.isOutageCovered());
         }
     }
 
     static ServerMessage read(StateReader in) {
-        return new ServerMessage(
-                Stamp.read(in),
-                in.getLong(),
-                in.getList(in::getLong),
-                in.getBoolean() ? new Batch(ServerReport.read(in), JournalRange.read(in), in.getBytes()) : null,
-                in.hasMore() ? in.getLong() : 0,
-                in.hasMore() ? in.getMap(in::getLong, in::getLong) : null);
+        Stamp stamp = Stamp.read(in);
+        long mainBoot = in.getLong();
+        List<Long> accountDigests = in.getList(in::getLong);
+        Batch batch = in.getBoolean() ? new Batch(ServerReport.read(in), JournalRange.read(in), in.getBytes()) : null;
+        long clockOffsetMillis = in.hasMore() ? in.getLong() : 0;
+        Map<Long, Long> mainPools = in.hasMore() ? in.getMap(in::getLong, in::getLong) : null;
+        if (in.hasMore() && in.getBoolean() && batch != null) {
+            batch = new Batch(batch.report.withOutageCovered(), batch.range, batch.entries);
+        }
+        return new ServerMessage(stamp, mainBoot, accountDigests, batch, clockOffsetMillis, mainPools);
     }
 }

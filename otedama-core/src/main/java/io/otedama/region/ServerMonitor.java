@@ -4,6 +4,7 @@ import static io.otedama.operation.Operation.REGIONS_ACCEPT_LOSS;
 
 import io.otedama.RegionStatus;
 import io.otedama.accounting.BookedServer;
+import io.otedama.health.CoveredOutage;
 import io.otedama.internal.RecentMap;
 import io.otedama.spi.ComponentHealth;
 import io.otedama.spi.PoolClock;
@@ -214,7 +215,9 @@ final class ServerMonitor {
     private Optional<ComponentHealth> reportedIssue(String component) {
         return report.issue().isEmpty()
                 ? Optional.empty()
-                : Optional.of(RegionIssue.SERVER_UNHEALTHY.degraded(component, report.issue()));
+                : Optional.of(RegionIssue.SERVER_UNHEALTHY
+                        .degraded(component, report.issue())
+                        .with(CoveredOutage.FACT, report.isOutageCovered()));
     }
 
     static String period(Span span) {

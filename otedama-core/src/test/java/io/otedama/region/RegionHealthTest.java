@@ -6,7 +6,9 @@ import io.otedama.block.BlockListener.TrackedBlock;
 import io.otedama.chain.Hash256;
 import io.otedama.chain.Sha256d;
 import io.otedama.coin.CoinAccounting;
+import io.otedama.health.HealthCode;
 import io.otedama.spi.BlockRecord;
+import io.otedama.spi.ComponentHealth;
 import io.otedama.spi.MergedRecord;
 import io.otedama.testkit.InMemoryLedgerStore;
 import io.otedama.testkit.Tags;
@@ -50,6 +52,18 @@ class RegionHealthTest extends RegionFixture {
 
         main.awaitCode("region eu", "REGION_STALE_WORK");
         assertThat(main.health("region eu").detail()).contains("100 %");
+    }
+
+    @Test
+    void theOutageOfASpareNodeIsMarkedAndHidesNoOtherIssue() {
+        start();
+        eu.node.health = ComponentHealth.degraded("node", "").dueTo(HealthCode.NODE_UNAVAILABLE, "Start it.");
+        main.awaitCode("region eu", "REGION_UNHEALTHY");
+        assertThat(main.health("region eu").facts()).containsEntry("outageCovered", "true");
+
+        eu.pool.addHealth(() -> ComponentHealth.down("fan", "stopped"));
+        rig.await("the other issue", () -> main.health("region eu").detail().contains("fan"));
+        assertThat(main.health("region eu").facts()).containsEntry("outageCovered", "false");
     }
 
     private void awaitReport() {

@@ -1,6 +1,7 @@
 package io.otedama.gateway.notify;
 
 import io.otedama.PoolHealth;
+import io.otedama.health.CoveredOutage;
 import io.otedama.health.HealthCode;
 import io.otedama.spi.ComponentHealth;
 import io.otedama.spi.ComponentHealth.Status;
@@ -34,8 +35,6 @@ final class GracePeriods {
             Set.of(HealthCode.FUNDS_UNVERIFIED, HealthCode.EARNINGS_UNVERIFIED, HealthCode.CLUSTER_NODE_CANNOT_LEAD);
     private static final Set<HealthCode> NEEDS_NODE =
             Set.of(HealthCode.BLOCK_STATUS_UNKNOWN, HealthCode.NODE_STALE_TEMPLATES, HealthCode.TRIAL_NO_VERDICT);
-    private static final Set<HealthCode> FAILED_OVER =
-            Set.of(HealthCode.NODE_UNAVAILABLE, HealthCode.TEMPLATE_PROVIDER_DOWN);
     private static final Set<String> OWN_SOURCE_DOWN =
             Set.of(HealthCode.NODE_NO_TEMPLATES.name(), HealthCode.NODE_BEHIND_UPSTREAM.name());
 
@@ -73,17 +72,27 @@ final class GracePeriods {
     private boolean isDue(CurrentIssue issue, PoolHealth health, long nowMillis) {
         boolean isNoTemplates = issue.is(HealthCode.NODE_NO_TEMPLATES);
         boolean isOwnSource = issue.is(HealthCode.UPSTREAM_DOWN) && lacksOnlyOwnSource(health);
-        boolean isOutage = isNoTemplates || isOwnSource || issue.isAnyOf(NO_WALLET) || issue.isAnyOf(FAILED_OVER);
+        boolean isCovered = isCovered(issue, health);
+        boolean isOutage = isNoTemplates || isOwnSource || isCovered || issue.isAnyOf(NO_WALLET);
         long since = isOutage
                 ? noteOutage(issue.path(), nowMillis)
                 : unhealthySince.computeIfAbsent(issue.path(), first -> nowMillis);
-        // While the nodes are only degraded, miners continue on a recent job.
-        boolean stopsMiners = isNoTemplates
-                && issue.trouble().status() == Status.DOWN
-                && workingUpstreams(health).isEmpty();
+        boolean stopsMiners =
+                isNoTemplates && !isCovered && workingUpstreams(health).isEmpty();
         Duration alone = isOutage && !stopsMiners ? RESTART : USUAL;
         boolean isEffect = recent.values().stream().anyMatch(seen -> explains(seen.issue, issue, isOwnSource));
         return nowMillis - since >= (isEffect ? MAX_FOR_EFFECT : alone).toMillis();
+    }
+
+    /** Returns whether something is down that miners do not need now: a spare daemon here or in a region, or a follower. */
+    private static boolean isCovered(CurrentIssue issue, PoolHealth health) {
+        if (issue.is(HealthCode.REGION_UNHEALTHY)) {
+            return health.components().stream()
+                    .filter(server -> server.component().equals(issue.component()))
+                    .anyMatch(server -> Boolean.parseBoolean(server.facts().get(CoveredOutage.FACT)));
+        }
+        return issue.is(HealthCode.CLUSTER_NODE_CANNOT_LEAD)
+                || CoveredOutage.is(issue.trouble().code(), issue.trouble().status() == Status.DOWN);
     }
 
     /** Returns when the outage began. */

@@ -109,6 +109,22 @@ class DaemonOutageTest {
     }
 
     @Test
+    void aFollowersDaemonMayRestart() {
+        ComponentHealth follower = issue("replica", HealthCode.CLUSTER_NODE_CANNOT_LEAD);
+        assertThat(minutes(10, follower)).isEmpty();
+        assertThat(minutes(1, follower)).containsExactly("CLUSTER_NODE_CANNOT_LEAD");
+    }
+
+    @Test
+    void aRegionalServersSpareNodeMayRestartButItsOtherIssuesDoNotWait() {
+        ComponentHealth eu = issue("region eu", HealthCode.REGION_UNHEALTHY).with("outageCovered", true);
+        ComponentHealth us = issue("region us", HealthCode.REGION_UNHEALTHY);
+        assertThat(minutes(1, eu, us)).containsExactly("REGION_UNHEALTHY");
+        assertThat(minutes(9, eu, us)).isEmpty();
+        assertThat(minutes(1, eu, us)).containsExactly("REGION_UNHEALTHY");
+    }
+
+    @Test
     void alternatingCausesAddUp() {
         List<Object> codes = new ArrayList<>();
         for (int i = 0; i < 6; i++) {
