@@ -35,7 +35,7 @@ final class BackupHost implements AutoCloseable {
 
     private final Path data;
     private final Path config;
-    private final int stratumPort = FreePort.find();
+    private final int stratumPort;
     private final int httpPort = FreePort.find();
     private String settings = "";
     private String adminKey = "";
@@ -49,6 +49,11 @@ final class BackupHost implements AutoCloseable {
     }
 
     BackupHost(Path data, String settings) throws IOException {
+        this(data, FreePort.find(), settings);
+    }
+
+    BackupHost(Path data, int stratumPort, String settings) throws IOException {
+        this.stratumPort = stratumPort;
         this.data = data;
         this.config = Path.of(data + ".yaml");
         configure(settings);

@@ -13,6 +13,7 @@ import io.otedama.pool.testkit.TestMiner;
 import io.otedama.pow.ProofOfWorks;
 import io.otedama.testkit.FreePort;
 import io.otedama.testkit.Tags;
+import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
@@ -29,7 +30,9 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag(Tags.PROCESS)
 @Timeout(600)
 class StandbyReadinessIT {
-    private static final String HANDOVER_SECONDS = "otedama.handoverSeconds";
+    /** The longest with which a follower checks its daemon every two seconds. */
+    private static final String SHORT_WAITS = "startTimeout: 11\n";
+
     private static final int RPC_IN_WARMUP = -28;
 
     private final RegtestChain chain = RegtestChain.builder().build();
@@ -49,8 +52,8 @@ class StandbyReadinessIT {
         join(key).awaitErr("ready to take over");
     }
 
+    /** A voting follower has the leader's Stratum port, which a handover must pass on. */
     private String found(boolean votes) throws Exception {
-        System.setProperty(HANDOVER_SECONDS, "8");
         String settings = """
                 address: %s
                 payout: pplns
@@ -64,8 +67,12 @@ class StandbyReadinessIT {
                         BackupHost.backupTo(directory.resolve("target")),
                         FreePort.find(),
                         FreePort.find());
-        leader = new BackupHost(directory.resolve("a"), settings.formatted(leadersDaemon.url(), "a"));
-        follower = new BackupHost(directory.resolve("b"), settings.formatted(daemon.url(), "b, votes: " + votes));
+        leader = new BackupHost(
+                directory.resolve("a"), settings.formatted(leadersDaemon.url(), "a") + (votes ? SHORT_WAITS : ""));
+        follower = new BackupHost(
+                directory.resolve("b"),
+                votes ? leader.stratumPort() : FreePort.find(),
+                settings.formatted(daemon.url(), "b, votes: " + votes) + SHORT_WAITS);
         return leader.run("replica", "found");
     }
 
@@ -77,7 +84,6 @@ class StandbyReadinessIT {
 
     @AfterEach
     void stopCluster() {
-        System.clearProperty(HANDOVER_SECONDS);
         Stream.of(follower, leader, leadersDaemon, daemon, wallet).forEach(SafeClose::close);
     }
 
@@ -153,6 +159,19 @@ class StandbyReadinessIT {
         CommandRun run = follower.attempt("replica", "take-over");
         assertThat(run.exitCode()).as("%s", run).isEqualTo(ExitCode.FAILURE);
         assertThat(run.err()).contains("nothing was changed", reason);
+    }
+
+    @Test
+    void aLeaderOnAStaleTipHandsOver() throws Exception {
+        daemon.close();
+        daemon = RegtestServer.start(RegtestChain.builder().build());
+        daemon.chain().mineBlocks(2);
+        startCluster(true);
+
+        await().until(() -> follower.pool().out().contains("replica: b leads"));
+        assertThat(follower.pool().awaitPort()).isEqualTo(leader.stratumPort());
+        await().ignoreExceptionsInstanceOf(IOException.class)
+                .untilAsserted(() -> assertThat(follower.health()).contains("\"workHeight\":\"3\""));
     }
 
     @Test

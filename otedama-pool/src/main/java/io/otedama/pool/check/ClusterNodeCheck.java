@@ -8,6 +8,7 @@ import io.otedama.pool.settings.MergedSettings;
 import io.otedama.pool.settings.PoolSettings;
 import io.otedama.pool.settings.WalletSettings;
 import io.otedama.spi.Wallet;
+import java.util.function.IntPredicate;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -21,9 +22,9 @@ public record ClusterNodeCheck(PoolSettings settings, UnaryOperator<String> keyN
     private static final int MAX_BLOCKS_BEHIND = 2;
 
     @Override
-    public @Nullable Network requireDaemon(int clusterHeight) {
+    public Daemon requireDaemon(int clusterHeight) {
         if (settings.isWithoutNodes()) {
-            return settings.upstreams().chainWithoutNodes();
+            return new Daemon(settings.upstreams().chainWithoutNodes(), 0);
         }
         Problems problems = new Problems(keyNames);
         StartCheck check = new StartCheck(settings, problems, new Problems(keyNames));
@@ -36,7 +37,7 @@ public record ClusterNodeCheck(PoolSettings settings, UnaryOperator<String> keyN
                     "Check that the daemon has peers and follows the same chain as the leader's, and let it catch up");
         }
         problems.throwIfAny();
-        return chain;
+        return new Daemon(chain, check.bestHeight());
     }
 
     @Override
@@ -68,12 +69,18 @@ public record ClusterNodeCheck(PoolSettings settings, UnaryOperator<String> keyN
     }
 
     @Override
-    public void requireHost() {
+    public void requireFiles() {
         Problems problems = new Problems(keyNames);
         Problems hints = new Problems(keyNames);
         new FilesCheck(settings, System.getProperty("user.name"), problems, hints).checkInputs();
         new CertificateCheck(settings, problems, hints).checkReadable();
-        new ListenCheck(settings).tryLeadersPorts(problems);
+        problems.throwIfAny();
+    }
+
+    @Override
+    public void requirePorts(IntPredicate selected) {
+        Problems problems = new Problems(keyNames);
+        new ListenCheck(settings).tryLeadersPorts(selected, problems);
         problems.throwIfAny();
     }
 

@@ -1,6 +1,5 @@
 package io.otedama.pool.check;
 
-import io.otedama.internal.HostPorts;
 import io.otedama.pool.input.ListenAddress;
 import io.otedama.pool.input.Problems;
 import io.otedama.pool.settings.DataDirectory;
@@ -11,13 +10,16 @@ import io.otedama.storage.journal.FileJournal;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.Proxy;
 import java.net.ServerSocket;
+import java.net.Socket;
 import java.net.SocketAddress;
 import java.nio.file.Path;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.IntPredicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -54,11 +56,13 @@ final class ListenCheck {
     }
 
     /** Binds each port that a follower leaves closed, except on an address that this host may get only as the leader. */
-    void tryLeadersPorts(Problems problems) {
+    void tryLeadersPorts(IntPredicate selected, Problems problems) {
         Map<String, InetSocketAddress> addresses = settings.listenAddresses();
         addresses.remove("http");
         addresses.values().removeIf(address -> bindError(new InetSocketAddress(address.getAddress(), 0)) != null);
         synchronized (ListenCheck.class) { // A takeover's probe must not meet the follower's.
+            // The selection may resolve a lost node's name, which must not delay a failover to free ports.
+            addresses.values().removeIf(address -> bindError(address) == null || !selected.test(address.getPort()));
             addresses.forEach((key, address) -> tryPort(key, address, Set.of(), problems, problems));
         }
     }
@@ -114,8 +118,10 @@ final class ListenCheck {
 
     /** Returns the operating system's error message, or null if the port can be bound. */
     private static @Nullable String bindError(SocketAddress address) {
-        try {
-            HostPorts.requireFree(address);
+        // On Linux, a socket that does not listen is no obstacle to a pool that binds the port at the same moment.
+        try (Socket probe = new Socket(Proxy.NO_PROXY)) {
+            probe.setReuseAddress(true);
+            probe.bind(address);
             return null;
         } catch (IOException e) {
             return String.valueOf(e.getMessage());

@@ -8,7 +8,6 @@ import io.otedama.storage.replica.Readiness;
 import java.time.Duration;
 import java.util.EnumMap;
 import java.util.Map;
-import java.util.Objects;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
@@ -16,6 +15,9 @@ import java.util.stream.Collectors;
 final class CheckResults {
     /** A check of a hung daemon takes long to fail, so its previous result expires. */
     static final Duration MAX_DAEMON_AGE = Duration.ofSeconds(40);
+
+    /** From this many failures in quick succession, a service is crashing and not being restarted. */
+    private static final int CRASH_LOOP_FAILURES = 5;
 
     private static final Log LOG = Log.of(CheckResults.class);
 
@@ -31,12 +33,15 @@ final class CheckResults {
     /**
      * @param failure empty if it has passed
      * @param sinceNs when this run of failures began
+     * @param runs how many runs of failures have followed each other closely
+     * @param failedNs when it last failed
      */
-    private record Result(String failure, long sinceNs, long atNs) {}
+    private record Result(String failure, long sinceNs, long atNs, int runs, long failedNs) {}
 
     private final Map<Check, Result> results = new EnumMap<>(Check.class);
     private final Duration grace;
     private final PoolClock clock;
+    private int daemonHeight;
 
     /** @param grace how long a check may fail before that is a health issue */
     CheckResults(Duration grace, PoolClock clock) {
@@ -67,8 +72,15 @@ final class CheckResults {
         long now = clock.nanoTime();
         boolean wasReady = isReady();
         boolean hadFailed = hasFailed(check);
-        results.put(
-                check, new Result(failure, hadFailed ? Objects.requireNonNull(results.get(check)).sinceNs : now, now));
+        Result last = results.getOrDefault(check, new Result("", now, now, 0, now));
+        if (failure.isEmpty()) {
+            results.put(check, new Result("", now, now, last.runs, last.failedNs));
+        } else if (hadFailed) {
+            results.put(check, new Result(failure, last.sinceNs, now, last.runs, now));
+        } else {
+            boolean hadRecovered = now - last.failedNs >= 2 * grace.toNanos();
+            results.put(check, new Result(failure, now, now, hadRecovered ? 1 : last.runs + 1, now));
+        }
         if (!failure.isEmpty() && !hadFailed) {
             LOG.info("This follower could not lead now; checking again: {}", failure);
         } else if (isReady() && !wasReady) {
@@ -90,6 +102,10 @@ final class CheckResults {
         return results.containsKey(check) && !hasPassed(check);
     }
 
+    synchronized void onDaemonHeight(int height) {
+        daemonHeight = height;
+    }
+
     synchronized Readiness readiness() {
         Result daemon = results.get(Check.DAEMON);
         boolean isCurrent = daemon != null && clock.nanoTime() - daemon.atNs <= MAX_DAEMON_AGE.toNanos();
@@ -99,12 +115,14 @@ final class CheckResults {
                         && hasPassed(Check.LEDGER)
                         && hasPassed(Check.START)
                         && hasPassed(Check.HOST),
-                failures(result -> true));
+                failures(result -> true),
+                daemonHeight);
     }
 
-    /** Returns the failures that have outlasted a restart of their service; empty if there are none. */
+    /** Returns the failures that have outlasted a restart of their service, or keep returning; empty if there are none. */
     synchronized String lastingFailures() {
-        return failures(result -> result.atNs - result.sinceNs >= grace.toNanos());
+        return failures(
+                result -> result.atNs - result.sinceNs >= grace.toNanos() || result.runs >= CRASH_LOOP_FAILURES);
     }
 
     private String failures(Predicate<Result> filter) {

@@ -28,6 +28,7 @@ import io.otedama.storage.replica.ReplicaConfig;
 import io.otedama.storage.replica.ReplicatedJournal;
 import io.otedama.watch.ProblemTimes;
 import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -118,6 +119,9 @@ public final class ClusterNode implements AutoCloseable {
                         : Replica.join(config, journal);
         started.leaveNotes(() -> BlockNotes.pending(data));
         started.compareSettings(moneySettings);
+        started.reportPorts(settings.listenAddresses().values().stream()
+                .map(InetSocketAddress::getPort)
+                .toList());
         return started;
     }
 
@@ -199,6 +203,7 @@ public final class ClusterNode implements AutoCloseable {
         }
         requireNotFenced();
         finishFounding();
+        newHandover().awaitSharedPorts(() -> stop.isRequested() || !isLeader());
         output.printResult("replica: " + name + " leads");
         CompletableFuture<String> ended = leaderJournal.ended();
         PoolAssembly assembly =

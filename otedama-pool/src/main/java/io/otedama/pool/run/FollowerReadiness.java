@@ -89,16 +89,29 @@ final class FollowerReadiness implements AutoCloseable {
     }
 
     private Duration checkDaemon() {
-        if (results.run(Check.DAEMON, () -> chain = checks.requireDaemon(tip.height()))
-                && replica.role() == Role.FOLLOWS) {
+        if (results.run(Check.DAEMON, this::requireDaemon) && replica.role() == Role.FOLLOWS) {
             savedBlocks.submit();
         }
         return limits.daemonInterval();
     }
 
+    private void requireDaemon() {
+        LeaderChecks.Daemon daemon = checks.requireDaemon(tip.height());
+        chain = daemon.chain();
+        results.onDaemonHeight(daemon.height());
+    }
+
+    private void requireHost() {
+        checks.requireFiles();
+        checks.requirePorts(port -> !replica.sharesPort(port));
+    }
+
     /** Excludes {@link #close}, after which this node's pool may bind the ports. */
     private synchronized Duration checkHost() {
-        boolean hasPassed = closed.getCount() > 0 && results.run(Check.HOST, checks::requireHost);
+        if (replica.role() != Role.FOLLOWS) {
+            return POLL_INTERVAL; // A leader that this node has not heard of yet may hold the ports.
+        }
+        boolean hasPassed = closed.getCount() > 0 && results.run(Check.HOST, this::requireHost);
         return hasPassed ? limits.slowInterval() : limits.daemonInterval();
     }
 

@@ -1,6 +1,7 @@
 package io.otedama.pool.run;
 
 import io.otedama.chain.Network;
+import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -9,12 +10,19 @@ import org.jspecify.annotations.Nullable;
  */
 public interface LeaderChecks {
     /**
-     * Requires a daemon that supplies block templates. Returns its chain; null if the settings name neither.
+     * The best daemon that supplies block templates.
+     *
+     * @param chain null if the settings name neither a daemon nor a chain
+     * @param height the height of its tip; 0 for a pool without daemons
+     */
+    record Daemon(@Nullable Network chain, int height) {}
+
+    /**
+     * Requires a daemon that supplies block templates.
      *
      * @param clusterHeight the height of the last tip that the cluster has mined on; 0 accepts a daemon at any height
      */
-    @Nullable
-    Network requireDaemon(int clusterHeight);
+    Daemon requireDaemon(int clusterHeight);
 
     /**
      * Requires the wallets.
@@ -26,12 +34,16 @@ public interface LeaderChecks {
     /** Requires the files and plug-ins, and a ledger that suits the settings. It replays the journal. */
     void requireStart();
 
-    /** Requires the keys and other files that a leader reads, and binds its ports briefly. No pool may be starting here. */
-    void requireHost();
+    /** Requires the keys and other files that a leader reads. */
+    void requireFiles();
+
+    /** Requires those of a leader's ports that are selected to be free. No pool may be starting in this process. */
+    void requirePorts(IntPredicate selected);
 
     /** Requires what can have failed since this node has started. */
     default void requireServices(int clusterHeight) {
-        requireWallets(requireDaemon(clusterHeight), true);
-        requireHost();
+        requireWallets(requireDaemon(clusterHeight).chain(), true);
+        requireFiles();
+        requirePorts(port -> true);
     }
 }

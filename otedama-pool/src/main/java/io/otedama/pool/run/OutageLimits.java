@@ -6,7 +6,7 @@ import java.time.Duration;
 /**
  * How a cluster tells a daemon's restart from its failure. The operator's {@code startTimeout} says how long a daemon may take.
  *
- * @param handoverSeconds how long a leader goes without templates while another node has them
+ * @param handoverSeconds how long a leader goes without current templates while another node has them
  */
 record OutageLimits(long handoverSeconds) {
     private static final long MAX_HANDOVER_SECONDS = 300;
@@ -16,9 +16,7 @@ record OutageLimits(long handoverSeconds) {
     private static final int CHECKS_PER_HANDOVER = 4;
 
     static OutageLimits of(PoolSettings settings) {
-        long startTimeout = settings.engine().startTimeout().toSeconds();
-        // Tests shorten these waits without limiting the pool's start.
-        long seconds = Long.getLong("otedama.handoverSeconds", startTimeout);
+        long seconds = settings.engine().startTimeout().toSeconds();
         return new OutageLimits(Math.max(CHECKS_PER_HANDOVER, Math.min(seconds, MAX_HANDOVER_SECONDS)));
     }
 

@@ -36,11 +36,11 @@ class CertificateCheckTest {
                             node.url(), node.newWalletAddress(), tls.certificates(), tls.key()));
             ClusterNodeCheck check =
                     new ClusterNodeCheck(PoolOptions.ofFile(file).load(), key -> key);
-            check.requireHost();
+            check.requireFiles();
 
             Files.delete(tls.key());
 
-            assertThatThrownBy(check::requireHost)
+            assertThatThrownBy(check::requireFiles)
                     .hasMessageContaining(tls.key().toString());
         }
     }

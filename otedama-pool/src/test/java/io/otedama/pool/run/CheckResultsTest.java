@@ -45,6 +45,19 @@ class CheckResultsTest {
     }
 
     @Test
+    void aDaemonThatKeepsCrashingIsAnIssueUntilItStaysUp() {
+        for (int crash = 1; crash <= 6; crash++) {
+            fail(Check.DAEMON);
+            assertThat(results.lastingFailures()).isEqualTo(crash < 5 ? "" : "down");
+            pass(Check.DAEMON);
+            clock.advance(GRACE);
+        }
+        clock.advance(GRACE);
+        fail(Check.DAEMON);
+        assertThat(results.lastingFailures()).isEmpty();
+    }
+
+    @Test
     void miningNeedsACurrentProofButNoWallet() {
         pass(Check.DAEMON, Check.LEDGER);
         assertThat(results.readiness().canMine()).isFalse();

@@ -6,6 +6,9 @@ import io.otedama.spi.ComponentHealth.Status;
 import io.otedama.storage.replica.ClusterProblem.Occurrence;
 import io.otedama.storage.replica.Membership.Role;
 import io.otedama.storage.replica.ReplicaConfig.Member;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.NetworkInterface;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -60,6 +63,7 @@ final class ClusterHealth {
     private volatile Map<String, String> settings = Map.of();
     private volatile @Nullable Occurrence cannotLeadProblem;
     private volatile @Nullable Supplier<Readiness> readiness;
+    private volatile @Nullable List<Integer> ports;
     private final Map<String, ReceivedReport> reports = new ConcurrentHashMap<>();
     private volatile boolean isBehind;
     private final LagTimer catchUp = new LagTimer();
@@ -104,6 +108,32 @@ final class ClusterHealth {
         readiness = source;
     }
 
+    /** Implements {@link Replica#reportPorts}. */
+    void reportPorts(List<Integer> leadersPorts) {
+        ports = List.copyOf(leadersPorts);
+    }
+
+    /** Implements {@link Replica#sharesPort}. A report of any age counts, because a former leader may still be closing its ports. */
+    boolean sharesPort(Division group, int port) {
+        return RaftPeers.current(group.getRaftConf()).stream()
+                .map(RaftPeers::toMember)
+                .filter(node -> !node.isWitness() && !node.name().equals(self))
+                .filter(node -> Optional.ofNullable(reports.get(node.name()))
+                        .map(last -> last.report.ports() == null
+                                || last.report.ports().contains(port))
+                        .orElseGet(() -> node.equals(leader(group))))
+                .anyMatch(ClusterHealth::isOnThisHost);
+    }
+
+    private static boolean isOnThisHost(Member node) {
+        try {
+            InetAddress address = InetAddress.getByName(node.host());
+            return address.isLoopbackAddress() || NetworkInterface.getByInetAddress(address) != null;
+        } catch (IOException e) {
+            return false;
+        }
+    }
+
     /** Implements {@link Replica#cannotLead}. */
     void cannotLead(String reason) {
         cannotLeadProblem = reason.isEmpty() ? null : ClusterProblem.CANNOT_LEAD.withDetail(reason);
@@ -124,7 +154,8 @@ final class ClusterHealth {
                 problem == null ? cannotLeadProblem : problem,
                 settings,
                 null,
-                Optional.ofNullable(readiness).map(Supplier::get).orElse(null));
+                Optional.ofNullable(readiness).map(Supplier::get).orElse(null),
+                ports);
     }
 
     void onFollowerReport(ReplicaReport follower, long applied) {
@@ -269,14 +300,17 @@ final class ClusterHealth {
     /** Implements {@link Replica#hasReadyFollower} on the leader. */
     boolean hasReadyFollower(Division group) {
         return electable(group)
-                .anyMatch(node -> canMine(node)
+                .anyMatch(node -> readinessOf(node)
+                        .map(Readiness::canMine)
                         .orElse(node.problem == null || node.problem.problem() != ClusterProblem.CANNOT_LEAD));
     }
 
     /** Returns a follower that has proved that it can mine, if possible one without any problem. */
-    Optional<String> successor(Division group) {
+    Optional<String> successor(Division group, int minHeight) {
         return electable(group)
-                .filter(node -> canMine(node).orElse(false))
+                .filter(node -> readinessOf(node)
+                        .filter(proof -> proof.canMine() && proof.height() >= minHeight)
+                        .isPresent())
                 .filter(node -> node.problem == null || TOLERATED_IN_SUCCESSOR.contains(node.problem.problem()))
                 .min(Comparator.comparing(node -> node.problem != null))
                 .map(node -> node.member.name());
@@ -287,10 +321,8 @@ final class ClusterHealth {
                 .filter(node -> node.role == Role.FOLLOWS && node.member.kind() == ReplicaConfig.Kind.MACHINE);
     }
 
-    private Optional<Boolean> canMine(NodeState node) {
-        return Optional.ofNullable(recentReport(node.member.name()))
-                .map(last -> last.report.readiness())
-                .map(Readiness::canMine);
+    private Optional<Readiness> readinessOf(NodeState node) {
+        return Optional.ofNullable(recentReport(node.member.name())).map(last -> last.report.readiness());
     }
 
     /** Returns the state of all nodes as the leader sees them, sorted by name. */

@@ -89,7 +89,7 @@ public final class Membership {
     public Readiness readinessOf(Member node) {
         try (ReplicaClient client = new ReplicaClient(config, List.of(RaftPeers.toPeer(node)), null)) {
             // Without a name, it replaces no node's report.
-            ReplicaReport anonymous = new ReplicaReport("", 0, null, Map.of(), null, null);
+            ReplicaReport anonymous = new ReplicaReport("", 0, null, Map.of(), null, null, null);
             return Objects.requireNonNullElse(
                     client.exchangeReports(node.name(), anonymous).readiness(), Readiness.UNKNOWN);
         } catch (IOException e) {

@@ -199,10 +199,26 @@ public final class Replica implements AutoCloseable {
         server.clusterHealth().reportReadiness(source);
     }
 
-    /** Returns a voting follower that is up to date and has proved that it can mine; empty unless this node is the leader. */
+    /** Reports to the other nodes which ports this one binds as the leader. */
     @Internal
-    public Optional<String> successor() {
-        return server.successor();
+    public void reportPorts(List<Integer> ports) {
+        server.clusterHealth().reportPorts(ports);
+    }
+
+    /** Returns whether another node on this host may bind a port as the leader. It may resolve host names. */
+    @Internal
+    public boolean sharesPort(int port) {
+        return server.clusterHealth().sharesPort(server.division(), port);
+    }
+
+    /**
+     * Returns a voting follower that is up to date and has proved that it can mine; empty unless this node is the leader.
+     *
+     * @param minHeight the tip height that its daemon must have
+     */
+    @Internal
+    public Optional<String> successor(int minHeight) {
+        return server.successor(minHeight);
     }
 
     /**

@@ -5,6 +5,7 @@ import java.io.StringReader;
 import java.io.StringWriter;
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Properties;
 import java.util.stream.Collectors;
@@ -19,6 +20,7 @@ import org.jspecify.annotations.Nullable;
  * @param settings the settings that must match on all nodes; empty on a witness
  * @param backedUpMark see {@link io.otedama.storage.journal.BackedUpMark#export}; null from a witness or an earlier version
  * @param readiness null from a node that runs no such checks: a witness, or an earlier version
+ * @param ports the ports that it binds as the leader; null from a witness or an earlier version
  */
 record ReplicaReport(
         String name,
@@ -26,7 +28,8 @@ record ReplicaReport(
         ClusterProblem.@Nullable Occurrence problem,
         Map<String, String> settings,
         @Nullable String backedUpMark,
-        @Nullable Readiness readiness) {
+        @Nullable Readiness readiness,
+        @Nullable List<Integer> ports) {
     private static final String SETTING_PREFIX = "setting.";
     private static final String UNSET = "not set";
 
@@ -50,12 +53,18 @@ record ReplicaReport(
                 properties.containsKey("canMine")
                         ? new Readiness(
                                 Boolean.parseBoolean(properties.getProperty("canMine")),
-                                properties.getProperty("failure", ""))
+                                properties.getProperty("failure", ""),
+                                Integer.parseInt(properties.getProperty("height", "0")))
+                        : null,
+                properties.containsKey("ports")
+                        ? Arrays.stream(properties.getProperty("ports", "").split(","))
+                                .map(Integer::valueOf)
+                                .toList()
                         : null);
     }
 
     ReplicaReport withBackedUpMark(String mark) {
-        return new ReplicaReport(name, applied, problem, settings, mark, readiness);
+        return new ReplicaReport(name, applied, problem, settings, mark, readiness, ports);
     }
 
     String toText() throws IOException {
@@ -72,6 +81,10 @@ record ReplicaReport(
         if (readiness != null) {
             properties.setProperty("canMine", Boolean.toString(readiness.canMine()));
             properties.setProperty("failure", readiness.failure());
+            properties.setProperty("height", Integer.toString(readiness.height()));
+        }
+        if (ports != null && !ports.isEmpty()) {
+            properties.setProperty("ports", ports.stream().map(String::valueOf).collect(Collectors.joining(",")));
         }
         settings.forEach((key, value) -> properties.setProperty(SETTING_PREFIX + key, value));
         StringWriter text = new StringWriter();

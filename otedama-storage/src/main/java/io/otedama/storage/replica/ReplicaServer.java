@@ -370,8 +370,8 @@ final class ReplicaServer implements AutoCloseable {
     }
 
     /** Implements {@link Replica#successor}. */
-    Optional<String> successor() {
-        return role() == Role.LEADS ? health.successor(division()) : Optional.empty();
+    Optional<String> successor(int minHeight) {
+        return role() == Role.LEADS ? health.successor(division(), minHeight) : Optional.empty();
     }
 
     /** Implements {@link Replica#handOver}. */
