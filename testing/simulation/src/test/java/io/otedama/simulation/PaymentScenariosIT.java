@@ -46,6 +46,18 @@ class PaymentScenariosIT extends FixedScenarios {
     }
 
     @Test
+    void signerReportsEachForeignSpendOfASignedInputOnce() {
+        Result result = simulate(
+                1,
+                "signer=true,signerFromHour=0,scheme=pplns,direct=false,miners=2",
+                "20:replaced-payment,45:stolen-input");
+
+        assertThat(result.notes())
+                .filteredOn(note -> note.contains("notifies UNSIGNED_SEND"))
+                .hasSize(2);
+    }
+
+    @Test
     void perSharePoolNoticesEmptiedWalletAndMissingVolume() {
         Result result = simulate(3, "scheme=fpps,miners=2", "30:empty-volume,50:emptied-wallet");
 

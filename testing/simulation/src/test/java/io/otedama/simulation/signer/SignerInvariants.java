@@ -166,6 +166,7 @@ final class SignerInvariants {
             case UNDIVIDED -> isRecent(poolDownStep) || isRecent(outageStep) || isRecent(uncreditedStep);
             case UNSIGNED_SEND ->
                 namesWithdrawal(notice.message())
+                        || coin.replacements().stream().map(String::valueOf).anyMatch(notice.message()::contains)
                         || coin.thefts().stream().map(String::valueOf).anyMatch(notice.message()::contains)
                         || (world.excuses().covers(DEEP_REORGANISATION)
                                 && host.earlierSends().stream().anyMatch(notice.message()::contains));

@@ -72,6 +72,7 @@ public final class RegtestCoin implements Coin {
 
     private int builtBlocks;
     private final List<Hash256> thefts = new ArrayList<>();
+    private final List<Hash256> replacements = new ArrayList<>();
 
     /** The operator's transactions, each with the base units of it that are the operator's to book. */
     private final Map<Hash256, Long> operatorSends = new HashMap<>();
@@ -432,8 +433,17 @@ public final class RegtestCoin implements Coin {
                 .filter(payment ->
                         payment.outputs().stream().filter(this::isChange).count() == 1)
                 .findFirst();
-        pending.ifPresent(payment -> confirm(signed(payment.inputs(), halved(payment.outputs()))));
+        pending.ifPresent(payment -> {
+            RegtestTransaction replacement = signed(payment.inputs(), halved(payment.outputs()));
+            replacements.add(replacement.txid());
+            confirm(replacement);
+        });
         return pending.isPresent();
+    }
+
+    /** Returns the transactions of {@link #replacePendingPayment}, which no signer has signed. */
+    public List<Hash256> replacements() {
+        return List.copyOf(replacements);
     }
 
     private List<TxOutput> halved(List<TxOutput> outputs) {
