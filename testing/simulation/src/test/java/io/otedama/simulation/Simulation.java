@@ -1,6 +1,7 @@
 package io.otedama.simulation;
 
 import io.otedama.simulation.Violation.Kind;
+import io.otedama.simulation.time.SimulatedTime;
 import io.otedama.simulation.world.Choices;
 import io.otedama.simulation.world.CrashImage;
 import io.otedama.simulation.world.Fleet.Submission;
@@ -50,6 +51,7 @@ final class Simulation {
         boolean isYear = scenario.choices().containsKey(OrdinaryYear.CHOICE);
         if (isYear) {
             OrdinaryYear.choose(choices);
+            SimulatedTime.instance().resetDate();
         }
         this.world = new World(choices, directory);
         this.course = isYear ? new YearCourse(world) : new FaultCourse(world);

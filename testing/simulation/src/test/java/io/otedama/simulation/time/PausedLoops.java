@@ -13,17 +13,24 @@ final class PausedLoops {
     /** A thread that has ended notifies nobody. */
     private static final long EXIT_CHECK_MS = 2;
 
-    private final LongSupplier nanoTime;
+    private final LongSupplier skippedNs;
     private final Map<Thread, Loop> loops = new HashMap<>();
 
     private static final class Loop {
         private boolean isPaused;
         private boolean isWoken;
         private long dueNs;
+
+        /** All the time that had been skipped when the current iteration began. */
+        private long earlierSkipsNs;
+
+        Loop(long earlierSkipsNs) {
+            this.earlierSkipsNs = earlierSkipsNs;
+        }
     }
 
-    PausedLoops(LongSupplier nanoTime) {
-        this.nanoTime = nanoTime;
+    PausedLoops(LongSupplier skippedNs) {
+        this.skippedNs = skippedNs;
     }
 
     boolean pause(long pauseNs, Signal signal) throws InterruptedException {
@@ -41,10 +48,11 @@ final class PausedLoops {
         return isSignalled;
     }
 
+    /** Time that was skipped during an iteration counts towards its pause, or a slow thread would miss its turn after a jump. */
     private synchronized Loop enter(long pauseNs) {
-        Loop loop = loops.computeIfAbsent(Thread.currentThread(), thread -> new Loop());
+        Loop loop = loops.computeIfAbsent(Thread.currentThread(), thread -> new Loop(skippedNs.getAsLong()));
         loop.isPaused = true;
-        loop.dueNs = nanoTime.getAsLong() + pauseNs;
+        loop.dueNs = System.nanoTime() + loop.earlierSkipsNs + pauseNs;
         notifyAll();
         return loop;
     }
@@ -52,6 +60,7 @@ final class PausedLoops {
     /** Returns whether {@link #runDue} ended the pause. Its interrupt must not reach the pool's code. */
     private synchronized boolean leave(Loop loop) {
         boolean wasWoken = loop.isWoken;
+        loop.earlierSkipsNs = skippedNs.getAsLong();
         loop.isPaused = false;
         loop.isWoken = false;
         if (wasWoken) {
@@ -63,7 +72,7 @@ final class PausedLoops {
     /** Runs one iteration of each loop that is due, and returns when all are paused again. */
     synchronized void runDue() {
         awaitPaused();
-        long now = nanoTime.getAsLong();
+        long now = System.nanoTime() + skippedNs.getAsLong();
         loops.forEach((thread, loop) -> {
             if (now - loop.dueNs >= 0) {
                 loop.isWoken = true;

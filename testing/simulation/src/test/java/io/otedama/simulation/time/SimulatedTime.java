@@ -23,9 +23,10 @@ public final class SimulatedTime extends Timeline {
     private static final long POLL_NS = 200_000;
 
     private final AtomicLong skippedNs = new AtomicLong();
-    private final PausedLoops loops = new PausedLoops(this::nanoTime);
+    private final PausedLoops loops = new PausedLoops(skippedNs::get);
     private final PeriodicTasks tasks = new PeriodicTasks(this::nanoTime);
     private volatile long clockErrorMillis;
+    private volatile long rewoundNs;
 
     public static SimulatedTime instance() {
         return (SimulatedTime) Timeline.current();
@@ -44,7 +45,12 @@ public final class SimulatedTime extends Timeline {
 
     /** Returns the time of the rest of the world, in epoch milliseconds. */
     public long trueMillis() {
-        return System.currentTimeMillis() + skippedNs.get() / 1_000_000;
+        return System.currentTimeMillis() + (skippedNs.get() - rewoundNs) / 1_000_000;
+    }
+
+    /** Sets the date back to the real one, so that a run does not depend on the years before it. No pool may be running. */
+    public void resetDate() {
+        rewoundNs = skippedNs.get();
     }
 
     /** Returns a clock with the true time. */

@@ -109,6 +109,12 @@ public final class Wallets {
         return ask(path, "getnewaddress").asText();
     }
 
+    /** Returns all that a wallet has received in blocks, mature or not. */
+    public long holdings(String path) {
+        JsonNode balances = ask(path, "getbalances").path("mine");
+        return Json.baseUnits(balances.path("trusted")) + Json.baseUnits(balances.path("immature"));
+    }
+
     /** Returns whether the selected wallet can spend all its coins, and each has more than this many confirmations. */
     public boolean isSettled(int confirmations) {
         JsonNode balances = ask(current, "getbalances").path("mine");

@@ -96,7 +96,7 @@ public final class Agenda {
         world.on(World.Hook.STARTED, this::keepBusy);
         world.on(World.Hook.STEP_ENDED, this::work);
         world.on(World.Hook.FINISHED, () -> {
-            String tally = "events: " + executed + "; never possible: "
+            String tally = world.choices() + "; events: " + executed + "; never possible: "
                     + waiting.stream().map(Task::kind).toList();
             world.note(tally);
             System.out.println(tally);

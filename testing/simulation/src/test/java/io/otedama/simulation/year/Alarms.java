@@ -3,10 +3,8 @@ package io.otedama.simulation.year;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.sun.net.httpserver.HttpServer;
 import io.otedama.Trouble;
 import io.otedama.health.HealthCode;
-import io.otedama.node.regtest.rpc.Json;
 import io.otedama.payment.PayoutRun;
 import io.otedama.payment.PayoutStatus;
 import io.otedama.pool.WatchedSettings;
@@ -14,21 +12,13 @@ import io.otedama.simulation.time.SimulatedTime;
 import io.otedama.simulation.world.Issue;
 import io.otedama.simulation.world.RegtestCoin;
 import io.otedama.simulation.world.World;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
-import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Queue;
 import java.util.Set;
-import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -52,10 +42,10 @@ final class Alarms {
 
     private final World world;
     private final List<Truth> truths = new ArrayList<>();
-    private final Queue<JsonNode> messages = new ConcurrentLinkedQueue<>();
+    private final Webhook webhook;
 
-    /** The last step in which each code was true. */
-    private final Map<String, Integer> notifiable = new HashMap<>();
+    /** The codes that were true at the last check, or have been since. */
+    private final Set<String> notifiable = new HashSet<>();
 
     private WatchedSettings settings;
     private boolean awaitsOperator;
@@ -65,12 +55,13 @@ final class Alarms {
 
     Alarms(World world) {
         this.world = world;
+        this.webhook = new Webhook(world);
     }
 
     void install() {
         world.excuses().replaceWith(issue -> truthOf(issue).isPresent());
         world.operator().on(Set.of(HealthCode.values()), this::follow);
-        world.settings().set("notify", openWebhook());
+        webhook.install();
         world.on(World.Hook.STARTED, () -> {
             settings =
                     new WatchedSettings(world.host().pool(), world.directory().resolve("pool.yaml"));
@@ -83,6 +74,7 @@ final class Alarms {
         }
         world.on(World.Hook.BEFORE_TIMERS, this::awaitBackup);
         world.on(World.Hook.BEFORE_MINING, this::check);
+        world.on(World.Hook.FINISHED, this::watch);
     }
 
     /** The backup works in real time. A notifier that looked at it just after two jumps would see it late for all the time between. */
@@ -105,23 +97,6 @@ final class Alarms {
         world.time().runTasks("otedama-jobs");
     }
 
-    private String openWebhook() {
-        try {
-            HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-            server.createContext("/", exchange -> {
-                try (exchange) {
-                    messages.add(Json.parse(exchange.getRequestBody().readAllBytes()));
-                    exchange.sendResponseHeaders(200, -1);
-                }
-            });
-            server.start();
-            world.onClose(() -> server.stop(0));
-            return "http://127.0.0.1:" + server.getAddress().getPort() + "/";
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-    }
-
     void declare(HealthCode code, Predicate<Issue> isTrue, Consumer<Issue> remedy) {
         truths.add(new Truth(code, isTrue, remedy));
     }
@@ -133,7 +108,7 @@ final class Alarms {
 
     /** Allows the notification of an issue that has ended before health is checked. */
     void allowNotification(HealthCode code) {
-        notifiable.put(code.name(), world.step());
+        notifiable.add(code.name());
     }
 
     private Optional<Truth> truthOf(Issue issue) {
@@ -181,45 +156,38 @@ final class Alarms {
     private void check() {
         world.time().awaitQueuedTasks("otedama-backup-base");
         for (int seconds : GRACE_SECONDS) {
-            if (!falseAlarms().isEmpty()) {
-                pass(Duration.ofSeconds(seconds));
+            List<Issue> unexplained = falseAlarms();
+            if (unexplained.isEmpty()) {
+                break;
             }
+            world.note("not an alarm yet: " + unexplained);
+            pass(Duration.ofSeconds(seconds));
         }
         if (!SimulatedTime.waitFor(() -> falseAlarms().isEmpty(), THREAD_WAIT)) {
             throw new AssertionError("false alarm: " + falseAlarms());
         }
-        awaitsOperator = false;
-        for (Issue issue : issues()) {
-            truthOf(issue).ifPresent(truth -> {
-                allowNotification(truth.code);
-                awaitsOperator |= truth.remedy != null;
-            });
-        }
+        List<Truth> current =
+                issues().stream().flatMap(issue -> truthOf(issue).stream()).toList();
+        awaitsOperator = current.stream().anyMatch(truth -> truth.remedy != null);
         world.host().pool().payouts().map(PayoutRun::status).ifPresent(status -> {
             if (status.state() == PayoutStatus.State.HELD
                     && find(HealthCode.PAYMENTS_PAUSED).isEmpty()) {
                 throw new AssertionError("needless hold: " + status);
             }
         });
-        while (!messages.isEmpty()) {
-            checkNotification(messages.remove());
-        }
+        checkNotifications(current.stream().map(truth -> truth.code.name()).toList());
     }
 
-    private void checkNotification(JsonNode message) {
-        String kind = message.path("kind").asText();
-        if (!Set.of("alarm", "component-down", "payments-held", "block-orphaned", "events-lost")
-                .contains(kind)) {
-            return;
-        }
-        for (JsonNode event : message.path("newest")) {
-            Integer trueStep = notifiable.get(event.path("code").asText());
-            if (trueStep == null
-                    || Instant.parse(event.path("time").asText()).toEpochMilli() >= world.startMillisOf(trueStep + 2)) {
+    private void checkNotifications(List<String> trueCodes) {
+        notifiable.addAll(trueCodes);
+        for (JsonNode event : webhook.takeProblems()) {
+            String code = event.path("code").asText();
+            if (!notifiable.contains(code)) {
                 throw new AssertionError("false notification: " + event);
             }
-            world.note("the operator is notified of " + event.path("code").asText());
+            world.note("the operator is notified of " + code);
         }
+        notifiable.retainAll(trueCodes);
     }
 
     private void follow(Issue issue) {

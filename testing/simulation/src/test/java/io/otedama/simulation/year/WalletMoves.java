@@ -25,6 +25,14 @@ final class WalletMoves {
     private int pauseStep;
     private boolean isMoving;
 
+    /** Null unless a move has begun, and the pool still pays from the old wallet. */
+    private Move paying;
+
+    private long advanced;
+
+    /** @param fundsOldWallet whether the operator advances the new wallet's rewards, instead of pausing at the first */
+    private record Move(String path, boolean fundsOldWallet, int pauseSteps) {}
+
     WalletMoves(World world, Agenda agenda, Installation installation, Optional<SignerRoutine> signer) {
         this.world = world;
         this.agenda = agenda;
@@ -35,19 +43,20 @@ final class WalletMoves {
     }
 
     void install() {
+        world.on(World.Hook.STEP_ENDED, this::coverNewRewards);
         agenda.alarms().declareIntended(HealthCode.PAYMENTS_PAUSED, () -> isPaused);
         // A balance is overdue after three intervals, and may have waited for one before the pause.
         int overdueSteps = 2 * world.paymentTerms(world.coin()).intervalSteps();
         agenda.alarms()
                 .declareIntended(
                         HealthCode.OVERDUE_BALANCES, () -> isPaused && world.step() - pauseStep >= overdueSteps);
-        agenda.offer("pause-payouts", () -> !isPaused, random -> {
+        agenda.offer("pause-payouts", () -> !isPaused && !isMoving, random -> {
             pause();
             agenda.after(anyDelay(random), this::resume);
         });
         agenda.offer(
                 signer.isPresent() ? Agenda.MOVE_TO_SIGNER : "move-wallet",
-                () -> !isPaused && !agenda.alarms().awaitsOperator(),
+                () -> !isPaused && !isMoving && !agenda.alarms().awaitsOperator(),
                 this::beginMove);
         agenda.offer(
                 installation.upstream().isPresent() ? "change-pays-to" : "change-pool-address",
@@ -104,8 +113,31 @@ final class WalletMoves {
         settings.set("address", wallets.newAddress(path));
         settings.section("payments").put("externalAddress", true);
         installation.apply();
-        pause();
-        agenda.after(anyDelay(random), this::isSettled, () -> moveCoins(path));
+        Move move = new Move(path, random.nextBoolean(), anyDelay(random));
+        paying = move;
+        advanced = 0;
+        agenda.after(anyDelay(random), () -> stopPaying(move));
+    }
+
+    /** The old wallet cannot pay a reward that went to the new one, so the operator acts before that matures. */
+    private void coverNewRewards() {
+        long uncovered = paying == null ? 0 : wallets.holdings(paying.path) - advanced;
+        if (uncovered > 0 && paying.fundsOldWallet) {
+            world.note("the operator advances " + uncovered + " to the old wallet");
+            world.fundWallet(world.coin(), uncovered);
+            advanced += uncovered;
+        } else if (uncovered > 0) {
+            stopPaying(paying);
+            agenda.alarms().watch();
+        }
+    }
+
+    private void stopPaying(Move move) {
+        if (move.equals(paying)) {
+            paying = null;
+            pause();
+            agenda.after(move.pauseSteps, this::isSettled, () -> moveCoins(move.path));
+        }
     }
 
     private boolean isSettled() {
