@@ -44,6 +44,20 @@ class RestoreScenariosIT extends FixedScenarios {
                 .hasSize(2);
     }
 
+    /** Without a wallet, nothing reports the lost blocks before the next backup is taken and restored. */
+    @Test
+    @Tag(Tags.LONG)
+    void sharesBetweenTwoRestoresCountIfOnlyTheFirstHasLostABlock() {
+        Result result = simulate(
+                4,
+                "scheme=prop,direct=false,payer=operator,miners=3,backups=true,backupHours=6",
+                "53:restore,55:restore");
+
+        assertThat(result.notes())
+                .filteredOn(note -> note.contains("lost blocks that no wallet shows"))
+                .hasSize(1);
+    }
+
     @Test
     void coinbasePayoutsSinceBackupAreNotRepeated() {
         Result result = simulate(
