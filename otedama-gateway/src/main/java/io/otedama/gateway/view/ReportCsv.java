@@ -1,7 +1,6 @@
 package io.otedama.gateway.view;
 
 import de.siegmar.fastcsv.writer.CsvWriter;
-import io.otedama.chain.CoinUnit;
 import io.otedama.gateway.csv.SpreadsheetText;
 import java.io.IOException;
 import java.io.StringWriter;
@@ -36,10 +35,7 @@ public final class ReportCsv {
 
     private static List<String> row(ReportView report, String kind, ReportView.Line line, String note) {
         return row(
-                List.of(
-                        kind,
-                        SpreadsheetText.escape(line.account()),
-                        SpreadsheetText.escape(CoinUnit.symbolOf(report.ticker()))),
+                List.of(kind, SpreadsheetText.escape(line.account()), SpreadsheetText.escape(report.ticker())),
                 line.cells(report.ticker()),
                 note);
     }

@@ -40,7 +40,7 @@ public final class StatementCsv {
                 csv.writeRecord(
                         Instant.ofEpochMilli(item.at()).toString(),
                         escape(statement.account()),
-                        escape(CoinUnit.symbolOf(statement.ticker())),
+                        escape(statement.ticker()),
                         item.kind().name(),
                         CoinUnit.ofTicker(statement.ticker()).format(item.amount()),
                         CoinUnit.ofTicker(statement.ticker()).format(item.balance()),
@@ -66,7 +66,7 @@ public final class StatementCsv {
         return List.of(
                 Instant.ofEpochMilli(at).toString(),
                 escape(statement.account()),
-                escape(CoinUnit.symbolOf(statement.ticker())),
+                escape(statement.ticker()),
                 kind,
                 "",
                 CoinUnit.ofTicker(statement.ticker()).format(units),

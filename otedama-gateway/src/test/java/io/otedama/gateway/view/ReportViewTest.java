@@ -29,6 +29,12 @@ class ReportViewTest {
     }
 
     @Test
+    void theCoinColumnIsTheTickerByWhichScriptsSelectRows() {
+        assertThat(ReportCsv.of(ReportView.of(new PeriodReport(0, 1, true, ROWS), List.of(), "XEC")))
+                .contains("TOTAL,,XEC,");
+    }
+
+    @Test
     void payoutAddressIsNoCustomer() {
         assertThat(view(true).customers()).isEqualTo(2);
         assertThat(view(true).payoutAddresses().closing()).isEqualTo(40);

@@ -75,6 +75,18 @@ class StatementCsvTest {
     }
 
     @Test
+    void theCoinColumnIsTheTickerByWhichScriptsSelectRows() {
+        StatementLine line = new StatementLine(new EntryEvent(5, 1, EntryKind.CORRECTION, "", 0, "refund"), 20);
+        Statement statement = new Statement("alice", 0, 10, true, 0, List.of(line));
+
+        assertThat(StatementCsv.of(StatementView.of(statement, List.of(), "XEC", true))
+                        .lines()
+                        .skip(1))
+                .isNotEmpty()
+                .allMatch(row -> row.contains(",alice,XEC,"));
+    }
+
+    @Test
     void escapesFormulaAfterASemicolonSeparator() {
         assertThat(rows("a;=1+1").get(2).getField(1)).isEqualTo("a;'=1+1");
     }
