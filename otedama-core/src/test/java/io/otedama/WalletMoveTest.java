@@ -110,6 +110,25 @@ class WalletMoveTest extends WalletFixture {
     }
 
     @Test
+    void aBookingThatWasPrintedBeforeTheSweepWasChargedDoesNotChargeItAgain() {
+        beginMove();
+        payouts().release();
+        sweepWhileStopped(FEE);
+        start();
+        assertThat(issuesIn(6)).containsExactly(OUTFLOW);
+        String alarm = fundsDetail();
+        payouts().hold("securing the wallet");
+        start();
+        assertThat(issuesIn(6)).containsExactly("PAYMENTS_PAUSED");
+
+        runPrintedBooking(alarm);
+        payouts().release();
+
+        assertQuiet();
+        assertThat(fees()).isEqualTo(4 * COIN - FEE);
+    }
+
+    @Test
     void aSweepExplainsOnlyOneGap() {
         beginMove();
         sweepWhileStopped(FEE);

@@ -294,7 +294,14 @@ final class SendClassifier {
         return booking.txid().equals(Hash256.ZERO)
                 || BookingMatcher.names(booking, send)
                 || wallet.conflicts(send.txid()).contains(booking.txid())
-                || (!send.isTransfer() && wallet.find(booking.txid()).isEmpty());
+                || ((!send.isTransfer() || isFeeOfFormerWallet(booking, send))
+                        && wallet.find(booking.txid()).isEmpty());
+    }
+
+    /** The fee of a {@linkplain #classifySweep sweep} is a gap until it is charged, and health may have printed its booking by then. */
+    private boolean isFeeOfFormerWallet(OpenBooking booking, OutsideSend transfer) {
+        return booking.amount() == transfer.fee()
+                && wallet.find(transfer.txid()).filter(own -> own.fee() > 0).isEmpty();
     }
 
     private List<TxOutPoint> inputs(Hash256 txid) {
