@@ -221,6 +221,49 @@ class ReconciledSchemesTest {
                 .hasSize(isOwnBlock ? 1 : 0);
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void withoutAWalletOnlyAFinalBlockEndsTheRound(boolean isOrphaned) {
+        rig.hasWallet = false;
+        rig.tip = hash(BOUNDARY);
+        backUp("prop:fee=10%");
+        Hash256 block = rig.extendChain(RestoreRig.POOL, REWARD);
+        rig.setConfirmations(block, 5);
+        rig.restore();
+        rig.mine(BOB, 4);
+        assertThat(rig.sheet().waitsFor()).singleElement().asString().contains(block.toString(), "6 confirmations");
+
+        rig.pool.node.setPosition(block, isOrphaned ? BlockPosition.STALE : BlockPosition.inChain(6));
+        rig.approve(rig.sheet());
+        rig.matureBlock(hash(1), rig.height + 1, 1, REWARD);
+
+        assertPayable(isOrphaned ? 3 * COIN : 0, isOrphaned ? 6 * COIN : 9 * COIN);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void theSheetSaysIfLaterEarningsAreSetAgainstALostPayment(boolean isMarkedLate) {
+        rig.scheme = "pps:fee=0,reserve=" + 100 * COIN;
+        rig.start();
+        rig.wallet.fund(100 * COIN);
+        rig.credit(ALICE, COIN);
+        rig.backUp();
+        rig.credit(ALICE, 3 * COIN);
+        rig.pay();
+        rig.putBackCopy(!isMarkedLate);
+        rig.start();
+        rig.credit(ALICE, 2 * COIN);
+        if (isMarkedLate) {
+            rig.mark();
+        }
+
+        Reconciliation sheet = rig.sheet();
+
+        assertThat(sheet.notes())
+                .filteredOn(note -> note.contains("ledger statement") && note.contains(RestoreRig.RESERVE))
+                .hasSize(isMarkedLate ? 1 : 0);
+    }
+
     @Test
     void aCommandPaysFromAnOldCopyOnlyAfterTheApproval() {
         rig.start();

@@ -128,7 +128,8 @@ public final class RestoredSchemes {
         return blocks;
     }
 
-    boolean hasRounds() {
+    /** Returns whether a scheme pays by rounds. */
+    public boolean hasRounds() {
         return !state.schemes.rounds().isEmpty();
     }
 

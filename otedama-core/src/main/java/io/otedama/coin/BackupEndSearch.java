@@ -52,7 +52,7 @@ final class BackupEndSearch {
         this.foundBeforeMillis = isMerged
                 ? context.coin()
                         .view()
-                        .block(lostBlock)
+                        .header(lostBlock)
                         .map(raw -> ChainCoinbase.timeOf(raw) + HEADER_PRECISION_MS)
                         .orElse(Long.MAX_VALUE)
                 : Long.MAX_VALUE;

@@ -46,6 +46,18 @@ public final class SchemeUpdates {
         return withoutWallet.list();
     }
 
+    /** Describes what the first lost block lacks before it may end a round, which an orphan would pass on. */
+    public Optional<String> whyRoundWaits(ChainCoinbase first) {
+        int required = context.coin().payments().confirmations();
+        boolean waits = context.gate()
+                        .ask(ledger -> ledger.reconciliations().schemes().hasRounds())
+                && context.coin().view().find(first.block(), first.height()).confirmations() < required;
+        return waits
+                ? Optional.of("The lost block " + first.block() + " needs " + required
+                        + " confirmations to end the backup's round.")
+                : Optional.empty();
+    }
+
     /**
      * Keeps the shares after the last lost block out of the schemes' update and the sheet's estimate. Call it before either.
      *

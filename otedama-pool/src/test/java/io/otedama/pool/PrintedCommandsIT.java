@@ -419,6 +419,7 @@ class PrintedCommandsIT {
                 .matcher(line.replace("--csv FILE", "--csv new.csv").replace("--edits FILE", "--edits edits.csv"))
                 .replaceAll(found -> samples.getOrDefault(found.group(), found.group()))
                 .replace("--from VALUE --reference", "--from pool:fee --reference")
+                .replace("--from VALUE --to VALUE", "--from 2026-01-01T12:00:00.500Z --to 2026-01-02T12:00:00Z")
                 .replace("--reference VALUE", "--reference sample" + line.hashCode())
                 .replace(
                         "--data VALUE",

@@ -182,6 +182,7 @@ public final class Reconciler {
             unlisted.forEach(coinbase -> lost.put(coinbase.height(), coinbase.block()));
             if (!unlisted.isEmpty()) {
                 noteUnlistedRewards(unlisted, findings);
+                coin.schemes().whyRoundWaits(unlisted.get(0)).ifPresent(findings::waitFor);
             }
             return !findings.isWaiting() && coin.schemes().locateBackupEnd(lost);
         } catch (PoolException e) {

@@ -1,13 +1,16 @@
 package io.otedama.recovery.sheet;
 
 import static io.otedama.operation.Operation.ACCOUNT_RESUME;
+import static io.otedama.operation.Operation.LEDGER_STATEMENT;
 
 import io.otedama.Reconciliation;
 import io.otedama.Reconciliation.Edits;
 import io.otedama.Reconciliation.Row;
 import io.otedama.Reconciliation.WalletBalance;
+import io.otedama.accounting.LastJob;
 import io.otedama.accounting.MinerScripts;
 import io.otedama.accounting.SheetApproval;
+import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -129,6 +132,12 @@ final class Sheet {
                     "The pool cannot see the corrections that you made since the backup, opening balances that you"
                             + " imported since, or payments from another wallet. Add them to the sheet, because nothing is"
                             + " offset after the approval.");
+            payments.transactions.stream()
+                    .filter(transaction -> transaction.kind() == Reconciliation.Kind.PAYMENT)
+                    .map(Reconciliation.Transaction::epochMillis)
+                    .min(Long::compare)
+                    .filter(this::hasCopyMinedAfter)
+                    .ifPresent(this::noteLaterEarnings);
         }
         if (wallet != null && wallet.difference() < 0) {
             findings.note("The wallet holds " + coin.format(-wallet.difference()) + " less than the ledger will"
@@ -139,6 +148,27 @@ final class Sheet {
                     + ". Repeat the account changes that the backup lacks before you"
                     + " approve, because the payout addresses decide whose row is debited.");
         }
+    }
+
+    /** It has if it was marked late, or restored again before an approval. */
+    private boolean hasCopyMinedAfter(long epochMillis) {
+        long opened = coin.ledger().ask(accounting -> accounting.restores().openedSequence());
+        return LastJob.upTo(coin.ledger().journal(), opened)
+                .filter(job -> job.epochMillis() > epochMillis)
+                .isPresent();
+    }
+
+    private void noteLaterEarnings(long paidMillis) {
+        findings.note(
+                "This copy mined between a lost payment and this restore. The restored balances include what miners"
+                        + " earned in that time, so it is set against payments for earlier work. See it with "
+                        + LEDGER_STATEMENT
+                                .command()
+                                .with("--from", Instant.ofEpochMilli(paidMillis))
+                                .with("--to", Instant.ofEpochMilli(ledger.boundaryMillis + 1))
+                                .coin(coin.chain())
+                        + ". If an account's balance on this sheet is less, it loses the difference unless you move that to its part from "
+                        + (ledger.paysPerShare ? "that of " + PoolAccounts.RESERVE : "the estimated parts") + ".");
     }
 
     private void addNotesOnEarlierRestores() {
