@@ -134,7 +134,7 @@ public final class PoolBuilder {
     /** Sets, by upstream name, a former address whose unsettled work joins that upstream's earnings account. */
     @Internal
     public PoolBuilder formerPaysTo(Map<String, String> addresses) {
-        setup.formerPaysTo = Map.copyOf(addresses);
+        setup.formerPaysTo = Map.copyOf(Objects.requireNonNull(addresses, "formerPaysTo"));
         return this;
     }
 

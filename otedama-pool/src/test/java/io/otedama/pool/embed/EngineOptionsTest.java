@@ -39,6 +39,8 @@ class EngineOptionsTest {
             "wallet",
             "authenticatorByChain",
             "login",
+            "formerPaysTo",
+            "upstream",
             "config",
             "set");
 
