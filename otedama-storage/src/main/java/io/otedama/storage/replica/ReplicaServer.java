@@ -15,6 +15,7 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -25,6 +26,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.apache.ratis.protocol.ClientId;
 import org.apache.ratis.protocol.Message;
@@ -37,6 +39,7 @@ import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.protocol.TransferLeadershipRequest;
 import org.apache.ratis.server.DivisionInfo;
+import org.apache.ratis.server.RaftConfiguration;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.storage.RaftStorage.StartupOption;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
@@ -65,6 +68,11 @@ final class ReplicaServer implements AutoCloseable {
 
     private static final long CLOSE_TIMEOUT_MS = 10_000;
     private static final long CLOSE_POLL_MS = 20;
+
+    /** How long a joining node may take to fetch the last Raft entries, after which its join fails. */
+    private static final Duration MEMBERSHIP_TIMEOUT = Duration.ofMinutes(2);
+
+    private static final long MEMBERSHIP_POLL_NS = 20_000_000;
 
     /** A leader commits one entry at a time, so more wait only after timeouts or interrupts. Further commits fail. */
     private static final int MAX_WAITING_COMMITS = 16;
@@ -199,19 +207,39 @@ final class ReplicaServer implements AutoCloseable {
         membership.removeSelf();
         directory.startJoin();
         ServerInstance joining = startInstance(StartMode.JOIN);
+        boolean isObserver = config.localNode().kind() == ReplicaConfig.Kind.OBSERVER;
         try {
             membership.addSelf();
-        } catch (PoolException e) {
+            if (isObserver) {
+                awaitStoredMembership(joining.server().getDivision(group));
+            }
+        } catch (IOException | PoolException e) {
             stopInstance(joining);
             throw e;
         }
         directory.finishJoin();
         // Restarts the server, which started as a voter and would otherwise request votes.
-        if (config.localNode().kind() == ReplicaConfig.Kind.OBSERVER) {
+        if (isObserver) {
             stopInstance(joining);
             return startInstance(StartMode.GO_ON);
         }
         return joining;
+    }
+
+    /**
+     * The leader confirms a join without waiting for a node that has no vote. If Ratis restarts before its own log lists it, it
+     * replicates, but rejects every request and never notices that the leader is lost.
+     */
+    private static void awaitStoredMembership(RaftServer.Division node) {
+        BooleanSupplier isStored = () -> {
+            RaftConfiguration membership = node.getRaftConf();
+            return RaftPeers.current(membership).stream()
+                            .anyMatch(peer -> peer.getId().equals(node.getId()))
+                    && node.getRaftLog().getFlushIndex() >= membership.getLogEntryIndex();
+        };
+        if (!Threads.poll(isStored, MEMBERSHIP_TIMEOUT, MEMBERSHIP_POLL_NS)) {
+            throw new PoolException("the leader has accepted this node, but has not sent it the new membership");
+        }
     }
 
     private void check() {

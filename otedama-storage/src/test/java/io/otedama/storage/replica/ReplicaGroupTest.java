@@ -15,6 +15,7 @@ import io.otedama.error.PoolException;
 import io.otedama.internal.Directories;
 import io.otedama.internal.JournalEndedException;
 import io.otedama.internal.LittleEndian;
+import io.otedama.internal.Threads;
 import io.otedama.security.TlsFiles;
 import io.otedama.spi.ShareRecord;
 import io.otedama.spi.StorePosition;
@@ -44,6 +45,7 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import org.apache.ratis.util.CodeInjectionForTesting;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -100,6 +102,30 @@ class ReplicaGroupTest {
             var unused = journal.append(new WorkerRecord().encode(LittleEndian.bytes(256), 1, 1, "w" + i, "account"));
         }
         journal.flush();
+    }
+
+    @Test
+    void distantStandbyReportsItsReadinessAndALostLeader() throws Exception {
+        Replica leader = Replica.found(config("a", 1), journal("a"));
+        resources.add(0, leader);
+        write(leader.awaitLeadership(), 1);
+        // With this latency, the leader confirms the join before the standby has the new membership.
+        String append = "RaftServerImpl.appendEntries";
+        CodeInjectionForTesting.put(append, (local, remote, arguments) -> Threads.sleep(200));
+        Replica standby;
+        try {
+            standby = Replica.join(config("b", 2), journal("b"));
+        } finally {
+            CodeInjectionForTesting.remove(append);
+        }
+        resources.add(0, standby);
+        Readiness failed = new Readiness(false, "its daemon is down", 0);
+        standby.reportReadiness(() -> failed);
+        await().until(() -> standby.role() == Role.FOLLOWS);
+
+        assertThat(new Membership(config("a", 1)).readinessOf(members.get(1))).isEqualTo(failed);
+        leader.close();
+        await().until(() -> standby.role() == Role.WAITS);
     }
 
     @Test
