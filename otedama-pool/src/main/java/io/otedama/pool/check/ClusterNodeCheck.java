@@ -47,22 +47,36 @@ public record ClusterNodeCheck(PoolSettings settings, UnaryOperator<String> keyN
             new StartCheck(settings, problems, new Problems(keyNames)).checkWalletsAndMergedCoins(chain, false);
             problems.throwIfAny();
         }
-        // Those checks pass a wallet that is still loading.
-        askWallet("wallet", settings.wallet(), chain, problems);
+        // Those checks pass a wallet that is still loading, is behind or lacks the pool's address.
+        askWallet("wallet", settings.wallet(), settings.address(), chain, problems);
         for (MergedSettings coin : settings.merged()) {
-            askWallet(coin.key() + ".wallet", coin.wallet(), coin.chain(), problems);
+            askWallet(coin.key() + ".wallet", coin.wallet(), coin.address(), coin.chain(), problems);
         }
         problems.throwIfAny();
     }
 
     private static void askWallet(
-            String key, @Nullable WalletSettings named, @Nullable Network chain, Problems problems) {
+            String key,
+            @Nullable WalletSettings named,
+            @Nullable String address,
+            @Nullable Network chain,
+            Problems problems) {
         if (named == null || chain == null) {
             return;
         }
         Wallet wallet = named.open(null, chain);
+        Runnable questions = () -> {
+            var unused = wallet.spendable();
+            wallet.lag(null, 0).ifPresent(reason -> problems.add(key, reason, "Let the wallet catch up"));
+            if (address != null && !named.policy().externalAddress() && !wallet.ownsAddress(address)) {
+                problems.add(
+                        key,
+                        "does not own the pool's address " + address,
+                        "Replace it with a copy of the leader's wallet. If you fund the wallet yourself, set payments.externalAddress to true");
+            }
+        };
         try {
-            problems.tryStep(key, wallet::spendable, "Start its daemon or signer, and load the wallet");
+            problems.tryStep(key, questions, "Start its daemon or signer, and load the wallet");
         } finally {
             SafeClose.close(wallet instanceof AutoCloseable closeable ? closeable : null);
         }

@@ -272,7 +272,8 @@ final class WalletCheck {
                     WALLET,
                     "there is no wallet '" + walletName + "'",
                     "Name one that exists: " + quoteNames(available)
-                            + ". Or create it with the RPC call: createwallet \"" + walletName + "\"");
+                            + ". If the pool has run before, load a copy of its wallet. For a new pool, use the RPC call: createwallet \""
+                            + walletName + "\"");
         }
     }
 
