@@ -101,9 +101,12 @@ final class Alarms {
         truths.add(new Truth(code, isTrue, remedy));
     }
 
-    /** Declares an issue that describes what the operator is doing on purpose. */
+    /** Declares an issue that describes what the operator is doing on purpose, and asks for nothing else. */
     void declareIntended(HealthCode code, BooleanSupplier isTrue) {
-        declare(code, issue -> isTrue.getAsBoolean(), null);
+        declare(
+                code,
+                issue -> isTrue.getAsBoolean() && commandsIn(issue.detail()).isEmpty(),
+                null);
     }
 
     /** Allows the notification of an issue that has ended before health is checked. */
@@ -190,7 +193,8 @@ final class Alarms {
         notifiable.retainAll(trueCodes);
     }
 
-    private void follow(Issue issue) {
+    /** Carries out the remedy of a true issue, if it has one. */
+    void follow(Issue issue) {
         truthOf(issue).map(Truth::remedy).ifPresent(remedy -> {
             remedy.accept(issue);
             watch();

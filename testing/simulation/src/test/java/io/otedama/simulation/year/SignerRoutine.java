@@ -89,7 +89,7 @@ final class SignerRoutine {
         return pattern.matcher(text).results().map(match -> match.group(1)).toList();
     }
 
-    private boolean asksForMoves(Issue issue) {
+    boolean asksForMoves(Issue issue) {
         List<String> commands = Alarms.commandsIn(issue.detail());
         List<String> accounts = find(CHANGE, issue.detail());
         return !accounts.isEmpty()
@@ -105,7 +105,7 @@ final class SignerRoutine {
                 && unmoved.values().stream().flatMap(Set::stream).toList().containsAll(named);
     }
 
-    private void move(Issue issue) {
+    void move(Issue issue) {
         checkNotices();
         for (String command : Alarms.commandsIn(issue.detail())) {
             world.note("the operator runs " + command);

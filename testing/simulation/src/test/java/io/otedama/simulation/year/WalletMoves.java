@@ -30,8 +30,14 @@ final class WalletMoves {
 
     private long advanced;
 
+    /** What the operator has added to the wallets in all moves, which no account owns. */
+    private long surplus;
+
+    /** Null unless the pool is stopped while its coins move. */
+    private Move swept;
+
     /** @param fundsOldWallet whether the operator advances the new wallet's rewards, instead of pausing at the first */
-    private record Move(String path, boolean fundsOldWallet, int pauseSteps) {}
+    private record Move(String path, boolean fundsOldWallet, int pauseSteps, boolean stopsPool) {}
 
     WalletMoves(World world, Agenda agenda, Installation installation, Optional<SignerRoutine> signer) {
         this.world = world;
@@ -44,7 +50,17 @@ final class WalletMoves {
 
     void install() {
         world.on(World.Hook.STEP_ENDED, this::coverNewRewards);
+        world.on(World.Hook.BEFORE_START, () -> {
+            if (swept != null) {
+                switchWallet(swept);
+                swept = null;
+                installation.run("check");
+            }
+        });
         agenda.alarms().declareIntended(HealthCode.PAYMENTS_PAUSED, () -> isPaused);
+        // A pause keeps its code, and lists the signer's commands in its detail.
+        signer.ifPresent(routine -> agenda.alarms()
+                .declare(HealthCode.PAYMENTS_PAUSED, issue -> isPaused && routine.asksForMoves(issue), routine::move));
         // A balance is overdue after three intervals, and may have waited for one before the pause.
         int overdueSteps = 2 * world.paymentTerms(world.coin()).intervalSteps();
         agenda.alarms()
@@ -85,11 +101,15 @@ final class WalletMoves {
         installation.run("payout", "hold", "--reason", "maintenance");
     }
 
-    private void resume() {
-        Issue pause = agenda.alarms()
+    private Issue pauseIssue() {
+        return agenda.alarms()
                 .find(HealthCode.PAYMENTS_PAUSED)
                 .orElseThrow(() -> new AssertionError("the pause has ended by itself"));
-        installation.run(agenda.alarms().printedCommand(pause));
+    }
+
+    private void resume() {
+        agenda.alarms().follow(pauseIssue());
+        installation.run(agenda.alarms().printedCommand(pauseIssue()));
         isPaused = false;
     }
 
@@ -113,7 +133,7 @@ final class WalletMoves {
         settings.set("address", wallets.newAddress(path));
         settings.section("payments").put("externalAddress", true);
         installation.apply();
-        Move move = new Move(path, random.nextBoolean(), anyDelay(random));
+        Move move = new Move(path, random.nextBoolean(), anyDelay(random), random.nextBoolean());
         paying = move;
         advanced = 0;
         agenda.after(anyDelay(random), () -> stopPaying(move));
@@ -126,6 +146,7 @@ final class WalletMoves {
             world.note("the operator advances " + uncovered + " to the old wallet");
             world.fundWallet(world.coin(), uncovered);
             advanced += uncovered;
+            surplus += uncovered;
         } else if (uncovered > 0) {
             stopPaying(paying);
             agenda.alarms().watch();
@@ -136,7 +157,7 @@ final class WalletMoves {
         if (move.equals(paying)) {
             paying = null;
             pause();
-            agenda.after(move.pauseSteps, this::isSettled, () -> moveCoins(move.path));
+            agenda.after(move.pauseSteps, this::isSettled, () -> moveCoins(move));
         }
     }
 
@@ -146,23 +167,50 @@ final class WalletMoves {
     }
 
     /** Repeats itself until the old wallet stays empty, because an upstream may pay meanwhile. */
-    private void moveCoins(String path) {
-        long fee = wallets.sweep((String) settings.get("address"));
-        if (fee == 0) {
-            finishMove(path);
-            return;
+    private void moveCoins(Move move) {
+        long earnedFees =
+                world.poolCoin(world.coin()).treasury().finances().join().fees();
+        // The pool must run to book what an upstream pays to the old wallet at midnight.
+        if (move.stopsPool && world.step() % World.STEPS_PER_DAY + CONFIRMATIONS + 1 < World.STEPS_PER_DAY) {
+            world.note("the operator stops the pool for the move");
+            world.host().stop();
+            long fee = sweep(move, earnedFees);
+            // The new wallet does not know that fee, so the pool charges only what the wallet lacks.
+            addSurplus(-Math.min(fee, surplus));
+            swept = move;
+            world.keepDown(CONFIRMATIONS + 1);
+            agenda.after(0, this::finishMove);
+        } else if (sweep(move, earnedFees) > 0) {
+            agenda.after(CONFIRMATIONS, this::isSettled, () -> moveCoins(move));
+        } else {
+            world.host().stop();
+            switchWallet(move);
+            installation.apply();
+            finishMove();
         }
-        world.note("the operator sends the whole balance to the new wallet");
-        if (world.poolCoin(world.coin()).treasury().finances().join().fees() < fee) {
-            world.coin().send(wallets.newAddress(path), fee);
-            world.addOutsideFunds(world.coin(), fee);
-        }
-        agenda.after(CONFIRMATIONS, this::isSettled, () -> moveCoins(path));
     }
 
-    private void finishMove(String path) {
-        world.host().stop();
-        wallets.select(path);
+    /** Returns the fee; 0 if the old wallet is empty. */
+    private long sweep(Move move, long earnedFees) {
+        long fee = wallets.sweep((String) settings.get("address"));
+        if (fee == 0) {
+            return 0;
+        }
+        world.note("the operator sends the whole balance to the new wallet");
+        if (earnedFees < fee) {
+            world.coin().send(wallets.newAddress(move.path), fee);
+            addSurplus(fee);
+        }
+        return fee;
+    }
+
+    private void addSurplus(long amount) {
+        surplus += amount;
+        world.addOutsideFunds(world.coin(), amount);
+    }
+
+    private void switchWallet(Move move) {
+        wallets.select(move.path);
         if (installation.upstream().isPresent()) {
             takeNewAddress(false);
         }
@@ -172,9 +220,11 @@ final class WalletMoves {
                 () -> settings.set(
                         "wallet",
                         URI.create((String) settings.get("wallet"))
-                                .resolve(path)
+                                .resolve(move.path)
                                 .toString()));
-        installation.apply();
+    }
+
+    private void finishMove() {
         resume();
         isMoving = false;
         world.note("the pool pays from its new wallet");

@@ -59,7 +59,14 @@ final class WalletSends {
                     send(amount);
                     book(amount);
                 }));
-        offer("unbooked-withdrawal-while-stopped", amount -> whileStopped(() -> leaveUnbooked(send(amount))));
+        offer("unbooked-withdrawal-while-stopped", amount -> {
+            if (installation.holdsForUnseenSends()) {
+                world.note("the pool keeps running, because its backup could not prove that it is no old copy");
+                leaveUnbooked(send(amount));
+            } else {
+                whileStopped(() -> leaveUnbooked(send(amount)));
+            }
+        });
         offerUnnamed("cold-storage", this::store);
         agenda.offer("cold-storage-return", () -> cold > 0 && !moves.isMoving(), random -> fetch());
         agenda.alarms()
