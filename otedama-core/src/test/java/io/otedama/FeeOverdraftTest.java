@@ -70,6 +70,17 @@ class FeeOverdraftTest extends WalletFixture {
     }
 
     @Test
+    void aBookingDoesNotLowerWhatIsWithdrawableAgain() {
+        open();
+        assertReported(send(COIN - FEE));
+        long before = treasury().withdrawable().join();
+
+        book(COIN);
+
+        assertThat(treasury().withdrawable().join()).isPositive().isEqualTo(before);
+    }
+
+    @Test
     void whatIsWithdrawableLeavesEnoughForThePayout() {
         open();
         long amount = treasury().withdrawable().join();

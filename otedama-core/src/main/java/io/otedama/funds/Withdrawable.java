@@ -2,11 +2,13 @@ package io.otedama.funds;
 
 import io.otedama.accounting.Accounting;
 import io.otedama.accounting.OutsideSend;
+import io.otedama.accounting.OutsideSendBook;
 import io.otedama.chain.Network;
 import io.otedama.ledger.AccountTable;
 import io.otedama.ledger.Bucket;
 import io.otedama.ledger.PaymentBook.Payment;
 import io.otedama.payment.PaymentPolicy;
+import io.otedama.payment.repair.BookingMatcher;
 import java.util.Comparator;
 import java.util.List;
 
@@ -23,11 +25,17 @@ public final class Withdrawable {
         // Payouts cannot spend cold storage.
         long spare = owed.total() - owed.balances() - accounting.outsideSends().coldStorage();
         long own = Math.min(bookable(accounting, AccountTable.POOL), spare);
-        long taken = accounting.outsideSends().unexplained().stream()
-                .mapToLong(OutsideSend::unbooked)
-                .sum();
         long margin = RewardScan.hasSeenWallet(accounting) ? minMargin(chain) + recentFees(accounting) : 0;
-        return Math.max(0, own - taken - margin);
+        return Math.max(0, own - unbookedOutflows(accounting.outsideSends()) - margin);
+    }
+
+    /** A booking lowers its account at once, but is matched with its outflow only by the next funds check. */
+    private static long unbookedOutflows(OutsideSendBook book) {
+        long justBooked = BookingMatcher.match(book.sends(), book.bookings()).stream()
+                .filter(match -> match.send().isUnexplained())
+                .mapToLong(BookingMatcher.Match::amount)
+                .sum();
+        return book.unexplained().stream().mapToLong(OutsideSend::unbooked).sum() - justBooked;
     }
 
     /** Returns the least that a pool with a wallet should keep. It bears fee bumps even if its miners pay the fees. */
