@@ -44,6 +44,9 @@ final class GracePeriods {
     /** Also by path, but apart, because a node that is being upgraded may have been degraded by its old version for weeks. */
     private final Map<String, Outage> outages = new HashMap<>();
 
+    /** Apart as well, because a cluster node's restart is the remedy for several of its issues. */
+    private final Map<String, Long> nodeDownSince = new HashMap<>();
+
     /** The issues of the last {@link #RECOVERY}, because an effect may first show after its cause has ended. */
     private final Map<Key, Sighting> recent = new HashMap<>();
 
@@ -63,6 +66,12 @@ final class GracePeriods {
         recent.values().removeIf(seen -> nowMillis - seen.atMillis >= RECOVERY.toMillis());
         List<String> paths = issues.stream().map(CurrentIssue::path).toList();
         unhealthySince.keySet().retainAll(paths);
+        nodeDownSince
+                .keySet()
+                .retainAll(issues.stream()
+                        .filter(issue -> issue.is(HealthCode.CLUSTER_NODE_DOWN))
+                        .map(CurrentIssue::path)
+                        .toList());
         List<CurrentIssue> due =
                 issues.stream().filter(issue -> isDue(issue, health, nowMillis)).toList();
         outages.values().removeIf(outage -> nowMillis - outage.seenMillis >= RECOVERY.toMillis());
@@ -74,9 +83,7 @@ final class GracePeriods {
         boolean isOwnSource = issue.is(HealthCode.UPSTREAM_DOWN) && lacksOnlyOwnSource(health);
         boolean isCovered = isCovered(issue, health);
         boolean isOutage = isNoTemplates || isOwnSource || isCovered || issue.isAnyOf(NO_WALLET);
-        long since = isOutage
-                ? noteOutage(issue.path(), nowMillis)
-                : unhealthySince.computeIfAbsent(issue.path(), first -> nowMillis);
+        long since = isOutage ? noteOutage(issue.path(), nowMillis) : noteIssue(issue, nowMillis);
         boolean stopsMiners =
                 isNoTemplates && !isCovered && workingUpstreams(health).isEmpty();
         Duration alone = isOutage && !stopsMiners ? RESTART : USUAL;
@@ -93,6 +100,14 @@ final class GracePeriods {
         }
         return issue.is(HealthCode.CLUSTER_NODE_CANNOT_LEAD)
                 || CoveredOutage.is(issue.trouble().code(), issue.trouble().status() == Status.DOWN);
+    }
+
+    /** Returns when the wait began for an issue that is no daemon's outage. */
+    private long noteIssue(CurrentIssue issue, long nowMillis) {
+        long sinceMillis = unhealthySince.computeIfAbsent(issue.path(), first -> nowMillis);
+        return issue.is(HealthCode.CLUSTER_NODE_DOWN)
+                ? nodeDownSince.computeIfAbsent(issue.path(), first -> nowMillis)
+                : sinceMillis;
     }
 
     /** Returns when the outage began. */

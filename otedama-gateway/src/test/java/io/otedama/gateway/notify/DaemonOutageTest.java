@@ -39,11 +39,15 @@ class DaemonOutageTest {
         return ComponentHealth.degraded("outcomes", "").with(issue(check, code));
     }
 
-    /** Returns the notified codes, and UP for each resolution. */
     private List<Object> minutes(int minutes, ComponentHealth... components) {
+        return seconds(minutes * 60, components);
+    }
+
+    /** Returns the notified codes, and UP for each resolution. */
+    private List<Object> seconds(int seconds, ComponentHealth... components) {
         PoolHealth health = new PoolHealth(PoolState.RUNNING, true, true, true, List.of(), List.of(components));
         List<Object> codes = new ArrayList<>();
-        for (long end = nowMillis + minutes * 60_000L; nowMillis < end; nowMillis += 10_000) {
+        for (long end = nowMillis + seconds * 1_000L; nowMillis < end; nowMillis += 10_000) {
             notifications
                     .check(health, nowMillis)
                     .forEach(sent -> codes.add(sent.facts().getOrDefault("code", "UP")));
@@ -113,6 +117,16 @@ class DaemonOutageTest {
         ComponentHealth follower = issue("replica", HealthCode.CLUSTER_NODE_CANNOT_LEAD);
         assertThat(minutes(10, follower)).isEmpty();
         assertThat(minutes(1, follower)).containsExactly("CLUSTER_NODE_CANNOT_LEAD");
+    }
+
+    @Test
+    void aClusterNodeMayRestartToResolveAnotherIssue() {
+        ComponentHealth differs = issue("replica", HealthCode.CLUSTER_SETTINGS_DIFFER);
+        ComponentHealth down = issue("replica", HealthCode.CLUSTER_NODE_DOWN);
+        assertThat(minutes(5, differs)).containsExactly("CLUSTER_SETTINGS_DIFFER");
+        assertThat(seconds(20, down)).isEmpty();
+        assertThat(minutes(5, differs)).isEmpty();
+        assertThat(minutes(1, down)).containsExactly("CLUSTER_NODE_DOWN");
     }
 
     @Test
