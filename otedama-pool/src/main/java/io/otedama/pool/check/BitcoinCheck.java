@@ -52,6 +52,7 @@ final class BitcoinCheck implements CoinCheck {
     public @Nullable Network checkEveryNode() {
         List<NodeReport> reports = askNodes();
         NodeReport.addFailures(reports, problems, hints);
+        NodeReport.warnOfTemplates(reports);
         return commonChain(reports);
     }
 

@@ -185,13 +185,20 @@ record NodeReport(
                         "nodes[" + i + "]",
                         problem.startsWith(report.name()) ? problem : report.name() + ": " + problem,
                         failure.remedy());
-            } else if (report.work().none() != null) {
+            }
+            addVersionWarning(report.age(), "nodes[" + i + "]", report.name(), problems, hints);
+        }
+    }
+
+    /** Logs what the reachable nodes' templates lack. A follower's repeated checks leave that out. */
+    static void warnOfTemplates(List<NodeReport> reports) {
+        reports.stream().filter(report -> report.failure() == null).forEach(report -> {
+            if (report.work().none() != null) {
                 LOG.warn("No block template yet: {}", report.work().none());
             } else if (!report.work().note().isEmpty()) {
                 LOG.warn("{}: {}", report.name(), report.work().note());
             }
-            addVersionWarning(report.age(), "nodes[" + i + "]", report.name(), problems, hints);
-        }
+        });
     }
 
     /** Reports a node that is too old as a problem, and an upcoming or uncertain version issue as a hint. */

@@ -103,6 +103,7 @@ public final class PoolCheck {
                 Problems ofNodes = new Problems(options::written);
                 List<NodeReport> reports = NodeReport.queryAll(options.nodes(), null, ProposedCoinbase.PLAIN);
                 NodeReport.lines(reports).forEach(this::print);
+                NodeReport.warnOfTemplates(reports);
                 NodeReport.addFailures(reports, ofNodes, new Problems(options::written));
                 throw new ConfigurationException(Stream.concat(e.problems().stream(), ofNodes.list().stream())
                         .toList());
