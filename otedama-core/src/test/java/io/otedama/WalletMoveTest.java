@@ -68,7 +68,7 @@ class WalletMoveTest extends WalletFixture {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"paused", "paid at once", "booked anyway"})
+    @ValueSource(strings = {"paused", "paid at once", "restarted at once", "booked anyway"})
     void aSweepThatOnlyTheNewWalletShowsCostsItsFeeOnce(String how) {
         beginMove();
         sweepWhileStopped(FEE);
@@ -79,6 +79,8 @@ class WalletMoveTest extends WalletFixture {
         payouts().release();
         if (how.equals("paid at once")) {
             assertPays();
+        } else if (how.equals("restarted at once")) {
+            start();
         }
         assertQuiet();
         if (how.equals("booked anyway")) {
@@ -126,6 +128,20 @@ class WalletMoveTest extends WalletFixture {
 
         assertQuiet();
         assertThat(fees()).isEqualTo(4 * COIN - FEE);
+    }
+
+    @Test
+    void aBriefGapThatARewardCouldExplainIsNoFee() {
+        beginMove();
+        sweepWhileStopped(FEE);
+        Hash256 reward = Hash256.ofDisplay("cd".repeat(32));
+        wallet.incoming.put(
+                reward, new WalletReceipt(reward, "another", FEE, Hash256.ZERO, 1, rig.clock.epochMillis(), true, 100));
+        start();
+        wallet.fund(FEE);
+
+        assertThat(issuesIn(6)).containsExactly("PAYMENTS_PAUSED");
+        assertThat(fees()).isEqualTo(4 * COIN);
     }
 
     @Test

@@ -50,15 +50,24 @@ final class UnseenSweep {
             return false;
         }
         long gap = owed.missingFrom(funds - owed.early()) - coin.policy().coldStorage();
-        boolean isSeenTwice = gap == lastGap; // Ledger and wallet learn of a block at different moments.
+        boolean isSeenTwice = gap == lastGap;
         lastGap = gap;
-        if (!isSeenTwice || gap == judgedGap || gap <= 0 || gap > coin.policy().maxFee()) {
+        if (gap == judgedGap || gap <= 0 || gap > coin.policy().maxFee()) {
+            return false;
+        }
+        // A restart would forget the pause, so only a doubtful gap waits for a second reading.
+        if (!isSeenTwice && mayBeReward(access.wallet(), gap)) {
             return false;
         }
         Optional<WalletReceipt> sweep = isNew(access, start) ? findSweep(access.wallet()) : Optional.empty();
         boolean isCharged = sweep.isPresent() && access.classifySweep(sweep.get(), gap);
         judgedGap = gap;
         return isCharged;
+    }
+
+    /** Ledger and wallet learn at different moments that a reward has matured. */
+    private static boolean mayBeReward(Wallet wallet, long gap) {
+        return wallet.rewards(Integer.MAX_VALUE).orElse(List.of()).stream().anyMatch(reward -> reward.amount() <= gap);
     }
 
     /** Whether the wallet has sent nothing but the payments since the start. */
