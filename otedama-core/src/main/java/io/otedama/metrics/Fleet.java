@@ -2,6 +2,7 @@ package io.otedama.metrics;
 
 import io.otedama.annotation.Internal;
 import java.util.List;
+import java.util.Set;
 
 /** The workers of a running pool that need attention. Thread-safe. */
 @Internal
@@ -27,9 +28,14 @@ public interface Fleet {
      * @param previousRunMillis the last share of any worker before this run, which dates the end of the previous one; 0 if unknown
      * @param mining the number of workers that show no problem
      * @param findings the others, unless they are dismissed; also those that are only just overdue
+     * @param dismissed the workers that have left the findings without having recovered
      */
     @Internal
-    record Scan(long epochMillis, long previousRunMillis, int mining, List<Finding> findings) {}
+    record Scan(long epochMillis, long previousRunMillis, int mining, List<Finding> findings, Set<String> dismissed) {
+        public Scan(long epochMillis, long previousRunMillis, int mining, List<Finding> findings) {
+            this(epochMillis, previousRunMillis, mining, findings, Set.of());
+        }
+    }
 
     /**
      * @param lastShareMillis 0 if it has never had a share accepted
