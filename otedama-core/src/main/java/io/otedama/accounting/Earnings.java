@@ -16,6 +16,7 @@ import io.otedama.payout.PayoutTerms;
 import io.otedama.spi.AssignmentRecord;
 import io.otedama.spi.EarningsRecord;
 import io.otedama.spi.JobRecord;
+import io.otedama.spi.PaidDays;
 import io.otedama.spi.ShareRecord;
 import io.otedama.spi.WalletReceipt;
 import io.otedama.spi.WriteOffRecord;
@@ -408,6 +409,24 @@ public final class Earnings {
     /** Returns how the latest receipt was divided, if this instance applied the record that distributed it. */
     public Optional<ReceiptShares> lastShared() {
         return Optional.ofNullable(lastShared);
+    }
+
+    /** Returns the days of work for which this record, the one just applied, has shared a receipt. */
+    public Optional<PaidDays> daysPaidBy(long sequence) {
+        return lastShared()
+                .filter(shares -> Objects.requireNonNull(find(
+                                        shares.receipt().txid(),
+                                        shares.receipt().address()))
+                                .sharedAt()
+                        == sequence)
+                .map(shares -> {
+                    int cutoff = accountOf(shares.receipt()).rule().cutoffHour();
+                    return new PaidDays(dayOf(shares.fromMillis(), cutoff), dayOf(shares.toMillis() - 1, cutoff));
+                });
+    }
+
+    private static long dayOf(long epochMillis, int cutoffHour) {
+        return Math.floorDiv(EarningsPeriod.hourOf(epochMillis) - cutoffHour, EarningsPeriod.HOURS_PER_DAY);
     }
 
     boolean isEmpty() {

@@ -169,8 +169,13 @@ public final class StatementEntries implements PostingListener {
         }
         RecordSubject subject = RecordSubject.of(record, accounting);
         long number = kind != EntryKind.CORRECTION || confirmsOrUndoesPayment(record) ? subject.number() : 0;
-        return new EntryEvent(
-                record.epochMillis(), record.sequence(), kind, subject.reference(), number, subject.reason());
+        String reason = accounting
+                .earnings()
+                .daysPaidBy(record.sequence())
+                .filter(days -> kind == EntryKind.RECEIPT)
+                .map(days -> days.appendTo(subject.reason()))
+                .orElse(subject.reason());
+        return new EntryEvent(record.epochMillis(), record.sequence(), kind, subject.reference(), number, reason);
     }
 
     /**

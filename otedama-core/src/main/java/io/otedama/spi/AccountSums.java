@@ -56,6 +56,11 @@ public final class AccountSums {
         return net + adjustments - payments;
     }
 
+    /** Returns null if no worker was expected to mine. */
+    public @Nullable Long uptimeBasisPoints() {
+        return expected == 0 ? null : online * 10_000 / expected;
+    }
+
     /** Returns the account's row; empty if the report omits it. */
     public Optional<PeriodReport.Row> toRow(
             String account, boolean isMiner, boolean isRegistered, boolean receivesTransfers, long closing) {
@@ -72,6 +77,6 @@ public final class AccountSums {
                 isMiner && unknownFees > 0 ? null : commission,
                 adjustments,
                 payments,
-                expected == 0 ? null : online * 10_000 / expected));
+                uptimeBasisPoints()));
     }
 }

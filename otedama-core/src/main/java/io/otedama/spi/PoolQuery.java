@@ -1,5 +1,6 @@
 package io.otedama.spi;
 
+import io.otedama.annotation.Internal;
 import io.otedama.chain.Hash256;
 import java.util.Collection;
 import java.util.List;
@@ -166,6 +167,17 @@ public interface PoolQuery {
      * @param limit 1 to {@link #MAX_PAGE}
      */
     default List<StatementLine> shareCredits(String account, long before, int limit) {
+        return List.of();
+    }
+
+    /**
+     * Returns an account's uptime on those days for which it is known, oldest first.
+     *
+     * @param fromDay inclusive, in days since 1970
+     * @param toDay exclusive; at most {@link #MAX_PAGE} days later
+     */
+    @Internal
+    default List<StoredUptime> uptime(String account, long fromDay, long toDay) {
         return List.of();
     }
 

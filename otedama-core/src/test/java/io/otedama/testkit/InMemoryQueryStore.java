@@ -15,6 +15,7 @@ import io.otedama.spi.StoredBlockCredit;
 import io.otedama.spi.StoredCredits;
 import io.otedama.spi.StoredPayment;
 import io.otedama.spi.StoredRound;
+import io.otedama.spi.StoredUptime;
 import io.otedama.spi.StoredWork;
 import io.otedama.spi.StoredWorker;
 import io.otedama.spi.TransferLinks;
@@ -224,6 +225,14 @@ public final class InMemoryQueryStore implements QueryStore, PoolQuery {
                                 && line.event().number() < before)
                         .sorted(Comparator.comparingLong(line -> -line.event().number())),
                 limit);
+    }
+
+    @Override
+    public List<StoredUptime> uptime(String account, long fromDay, long toDay) {
+        return rows().uptime.values().stream()
+                .filter(row -> row.account().equals(account) && row.day() >= fromDay && row.day() < toDay)
+                .sorted(Comparator.comparingLong(StoredUptime::day))
+                .toList();
     }
 
     private Stream<StatementLine> lines(String account) {

@@ -12,6 +12,7 @@ import io.otedama.spi.StoredEntry;
 import io.otedama.spi.StoredPayment;
 import io.otedama.spi.StoredRound;
 import io.otedama.spi.StoredTransfer;
+import io.otedama.spi.StoredUptime;
 import io.otedama.spi.StoredWork;
 import io.otedama.spi.StoredWorker;
 import java.util.ArrayList;
@@ -38,6 +39,7 @@ final class StoreRows {
 
     final List<StoredTransfer> transfers = new ArrayList<>();
     final Map<Long, Long> cancellations = new HashMap<>();
+    final Map<List<?>, StoredUptime> uptime = new HashMap<>();
     private long newestMillis;
 
     StoreRows() {}
@@ -54,6 +56,7 @@ final class StoreRows {
         entries.putAll(other.entries);
         transfers.addAll(other.transfers);
         cancellations.putAll(other.cancellations);
+        uptime.putAll(other.uptime);
         newestMillis = other.newestMillis;
     }
 
@@ -80,6 +83,12 @@ final class StoreRows {
         batch.entries().forEach(entry -> entries.merge(entry.event(), entry, StoredEntry::plus));
         transfers.addAll(batch.transfers());
         cancellations.putAll(batch.cancellations());
+        batch.uptime()
+                .forEach(row -> uptime.merge(
+                        List.of(row.account(), row.day()),
+                        row,
+                        (a, b) -> new StoredUptime(
+                                a.account(), a.day(), a.online() + b.online(), a.expected() + b.expected())));
         position = batch.position();
     }
 

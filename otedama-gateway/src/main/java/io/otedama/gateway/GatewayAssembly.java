@@ -30,6 +30,7 @@ import io.otedama.gateway.route.ActivityRecorder;
 import io.otedama.gateway.route.ActivityRoutes;
 import io.otedama.gateway.route.ContactRoutes;
 import io.otedama.gateway.route.ControlRoutes;
+import io.otedama.gateway.route.CustomerRoutes;
 import io.otedama.gateway.route.FleetRoutes;
 import io.otedama.gateway.route.FundsRoutes;
 import io.otedama.gateway.route.HealthProbe;
@@ -169,6 +170,7 @@ final class GatewayAssembly implements AutoCloseable {
         Stream<ApiRoute> routes = Stream.of(
                         new PoolRoutes(pool, views).routes(),
                         new MinerRoutes(views, history, charts).routes(),
+                        new CustomerRoutes(pool, views, parts.clock()).routes(),
                         new PublicPoolRoutes(views).routes(),
                         new OtherPoolsRoutes(views, parts.clock()).routes(),
                         new ControlRoutes(pool).routes(),

@@ -157,7 +157,7 @@ class AccessTableTest {
     private static boolean grants(Permission permission, String scope) {
         return switch (permission) {
             case OPEN -> true;
-            case POOL, ACCOUNT, ACCOUNT_OF_WHAT_IS_FOUND -> scope.equals("read") || scope.equals("miner");
+            case POOL, POOL_OR_LINK, ACCOUNT, ACCOUNT_OF_WHAT_IS_FOUND -> scope.equals("read") || scope.equals("miner");
             case MINERS -> scope.equals("read");
             case OWNER -> false;
             case OWN_ACCOUNT -> scope.equals("miner");

@@ -108,6 +108,7 @@ class OpenApiTest {
                 "payments")) {
             get("/api/v1/" + path);
         }
+        get("/api/v1/site");
         get("/api/v1/events");
         get("/api/v1/events", "/api/v1/events?after=x", 400);
         get("/api/v1/blocks", "/api/v1/blocks?limit=501", 400);
@@ -141,7 +142,8 @@ class OpenApiTest {
     private static void minerCases() {
         get("/api/v1/miners");
         get("/api/v1/miners", "/api/v1/miners?sort=wealth", 400);
-        for (String part : List.of("", "/workers", "/payments", "/credits", "/statement", "/hashrate", "/merged")) {
+        for (String part :
+                List.of("", "/workers", "/payments", "/credits", "/statement", "/days", "/hashrate", "/merged")) {
             String template = "/api/v1/miners/{account}" + part;
             get(template, "/api/v1/miners/" + RigPool.ALICE + part, 200);
             get(template, "/api/v1/miners/nobody" + part, 404);
@@ -187,6 +189,7 @@ class OpenApiTest {
         addCase("PUT", difficulty, rigs, "{\"difficulty\":", 400);
         addCase("PUT", difficulty, admin + "workers/nobody/difficulty", "{\"difficulty\":\"1\"}", 404);
         get(admin + "pins");
+        get(admin + "address-changes");
         get(admin + "fleet");
         String dismiss = admin + "fleet/dismiss";
         addCase("POST", dismiss, dismiss, "{\"worker\":\"nobody\"}", 200);

@@ -220,7 +220,7 @@ class PrivateAccountsTest {
                         .merge(MergedCoin.of(namecoin, daemon, address)));
         try (GatewayRig rig = new GatewayRig(merging, builder -> builder.pool(merging.pool))) {
             merging.pool.accounts().put(Account.named(CUSTOMER)).join();
-            mineMergedBlock(merging);
+            mineMergedBlock(merging, CUSTOMER + "." + WORKER);
             String merged = "/api/v1/miners/" + CUSTOMER + "/merged";
             await().atMost(TIMEOUT)
                     .until(() -> GatewayRig.json(rig.admin("GET", merged, null))
@@ -241,8 +241,8 @@ class PrivateAccountsTest {
     }
 
     /** Submits blocks until one is on a job that carries the merged coin's work. */
-    private static void mineMergedBlock(RigPool merging) {
-        FakeMiner miner = merging.connect(CUSTOMER + "." + WORKER);
+    static void mineMergedBlock(RigPool merging, String worker) {
+        FakeMiner miner = merging.connect(worker);
         AtomicInteger extranonce = new AtomicInteger();
         await().atMost(TIMEOUT).until(() -> {
             MiningJob job = merging.frontEnd.ingress().currentJob();

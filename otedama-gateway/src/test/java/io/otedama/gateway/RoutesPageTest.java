@@ -41,7 +41,7 @@ class RoutesPageTest {
     private static String access(Permission permission) {
         return switch (permission) {
             case OPEN -> "open";
-            case POOL -> "pool";
+            case POOL, POOL_OR_LINK -> "pool";
             case MINERS, ACCOUNT, ACCOUNT_OF_WHAT_IS_FOUND -> "miners";
             case OWNER -> "owner";
             case OWN_ACCOUNT -> "miner";

@@ -75,7 +75,8 @@ public final class AccessRule {
     public boolean allows(Permission permission, Caller caller, @Nullable String account) {
         return switch (permission) {
             case OPEN -> true;
-            case POOL -> publicAccess != PublicAccess.NONE || caller.has(Scope.READ) || caller.has(Scope.MINER);
+            case POOL -> !isConfined(caller) && allows(Permission.POOL_OR_LINK, caller, null);
+            case POOL_OR_LINK -> publicAccess != PublicAccess.NONE || caller.has(Scope.READ) || caller.has(Scope.MINER);
             case MINERS -> (listsMiners() && !rebindingSuspected) || caller.has(Scope.READ);
             case ACCOUNT ->
                 publicAccess == PublicAccess.MINERS
@@ -90,6 +91,11 @@ public final class AccessRule {
             case OWN_ACCOUNT -> caller.has(Scope.MINER);
             case OWNER -> Watchers.isOwner(caller);
         };
+    }
+
+    /** Returns whether the caller is a customer's link on a private pool, which reads nothing but its own account. */
+    public boolean isConfined(Caller caller) {
+        return publicAccess == PublicAccess.NONE && Watchers.isWatcher(caller);
     }
 
     private boolean listsMiners() {
@@ -163,6 +169,10 @@ public final class AccessRule {
         }
         if (permission == Permission.MINERS && listsMiners()) {
             throw HostRule.unknownHost();
+        }
+        if (isConfined(caller) && permission != Permission.OWNER) {
+            throw new ProblemException(
+                    ProblemType.FORBIDDEN, "This pool is private, so a link reads only its own account");
         }
         throw caller.isAnonymous()
                 ? new ProblemException(ProblemType.UNAUTHORIZED, "Send an API key or a token: Authorization: Bearer …")

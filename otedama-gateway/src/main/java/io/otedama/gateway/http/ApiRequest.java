@@ -57,6 +57,11 @@ public record ApiRequest(
         return caller.has(Scope.READ) || caller.has(Scope.ADMIN_READ);
     }
 
+    /** See {@link AccessRule#isConfined}. */
+    public boolean isConfined() {
+        return access.isConfined(caller);
+    }
+
     /** Returns whether a block or ranking may name this account to the caller. */
     public boolean showsName(String account) {
         return access.showsName(caller, account);

@@ -106,7 +106,7 @@ public final class OpenApi {
     private static List<Map<String, List<String>>> security(Permission permission) {
         return switch (permission) {
             case OPEN -> List.of(ANONYMOUS);
-            case POOL, MINERS, ACCOUNT, ACCOUNT_OF_WHAT_IS_FOUND -> List.of(ANONYMOUS, BEARER);
+            case POOL, POOL_OR_LINK, MINERS, ACCOUNT, ACCOUNT_OF_WHAT_IS_FOUND -> List.of(ANONYMOUS, BEARER);
             default -> List.of(BEARER);
         };
     }

@@ -4,8 +4,12 @@ package io.otedama.gateway.http;
 public enum Permission {
     /** No credential is needed, whatever the public access setting. */
     OPEN,
-    /** Public if public access is POOL or MINERS; otherwise requires the {@code read} or {@code miner} scope. */
+    /**
+     * Public if public access is POOL or MINERS; otherwise requires a key or token with the {@code read} or {@code miner} scope.
+     */
     POOL,
+    /** Like POOL, but also for a {@linkplain AccessRule#isConfined confined} link, which the handler must give no pool-wide figure. */
+    POOL_OR_LINK,
     /**
      * For lists of accounts or workers. Public if public access is MINERS and the leaderboard is enabled; otherwise
      * requires the {@code read} scope.

@@ -13,7 +13,7 @@ import java.util.stream.Collectors;
 /** The JSON Schemas of request and response bodies, which are the resources in {@code openapi/}. Thread-safe. */
 final class Schemas {
     private static final List<String> FILES =
-            List.of("pool", "admin", "accounts", "fleet", "reports", "owner", "contacts");
+            List.of("pool", "admin", "accounts", "fleet", "reports", "owner", "contacts", "customers");
 
     private static final Map<String, JsonNode> BY_NAME = FILES.stream()
             .flatMap(file -> resource(file).properties().stream())

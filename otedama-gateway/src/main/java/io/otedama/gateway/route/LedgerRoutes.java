@@ -140,8 +140,9 @@ public final class LedgerRoutes {
                 ApiRequest.validated(() -> store.statement(account, from, to)).orElseThrow(MinerRoutes::unknownAccount);
         List<HistoryGap> gaps =
                 findCoin(pool, request).map(PoolCoin::historyGaps).orElse(List.of());
-        StatementView view =
+        StatementView whole =
                 StatementView.of(statement, gaps, request.coin().name().ticker(), request.mayReadHealthDetails());
+        StatementView view = request.isConfined() ? whole.withoutIncomeReferences() : whole;
         return isCsv ? Reply.text(StatementCsv.of(view), "text/csv; charset=utf-8") : Reply.ok(view);
     }
 

@@ -41,7 +41,7 @@ public final class MetaRoutes {
     /** @param openApiDocument is first called once all routes exist */
     public List<ApiRoute> routes(Supplier<String> openApiDocument) {
         return List.of(
-                ApiRoute.get("/api/v1/events", Permission.POOL, this::events)
+                ApiRoute.get("/api/v1/events", Permission.POOL_OR_LINK, this::events)
                         .withSummary("Events.")
                         .withParameters(
                                 Parameter.integer(
@@ -55,7 +55,7 @@ public final class MetaRoutes {
                         .returning("Events"),
                 ApiRoute.read(
                                 "/api/v1/openapi.json",
-                                Permission.POOL,
+                                Permission.POOL_OR_LINK,
                                 request -> Reply.text(openApiDocument.get(), "application/json"))
                         .withSummary("This document.")
                         .returning(new Response(
@@ -98,6 +98,7 @@ public final class MetaRoutes {
         List<EventView> found = events.after(lastSeenId.orElse(0L)).events().stream()
                 .filter(event -> allCoins
                         || event.concerns(coin, request.coins().own().name().chain()))
+                .filter(event -> event.needsAccountCredential() || !request.isConfined())
                 .filter(event -> includeJobs || !event.isJob())
                 .filter(event -> includeAlarms || !event.isOperatorOnly())
                 .filter(event -> !event.needsAccountCredential()

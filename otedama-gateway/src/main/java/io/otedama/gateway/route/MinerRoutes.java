@@ -131,7 +131,7 @@ public final class MinerRoutes {
                         .paginated()
                         .withCoins()
                         .returning("PoolPayments"),
-                ApiRoute.get("/api/v1/hashrate", Permission.POOL, this::hashrate)
+                ApiRoute.get("/api/v1/hashrate", Permission.POOL_OR_LINK, this::hashrate)
                         .withSummary("Hashrate history of the pool or of one account.")
                         .withParameters(
                                 Parameter.text("account", ""),
@@ -176,6 +176,9 @@ public final class MinerRoutes {
     private MinerDetailView miner(ApiRequest request) {
         String account = request.param("account");
         MinerDetailView miner = request.coin().miner(account).orElseThrow(MinerRoutes::unknownAccount);
+        if (request.isConfined()) {
+            return miner.withoutPoolFigures();
+        }
         return request.access().hasCredentialFor(request.caller(), account) ? miner : miner.withoutSettings();
     }
 
@@ -242,7 +245,8 @@ public final class MinerRoutes {
         PoolQuery store = storeOfMiner(request);
         String account = request.param("account");
         return request.rows((before, limit) -> store.payments(account, before, limit), StoredPayment::id)
-                .map(PaymentViews.OfAccount::of);
+                .map(PaymentViews.OfAccount::of)
+                .map(payment -> request.isConfined() ? payment.withOwnFee() : payment);
     }
 
     private Page<CreditViews.OfAccount> creditsOf(ApiRequest request) {
@@ -253,7 +257,7 @@ public final class MinerRoutes {
         return request.rows(
                 (before, limit) -> Stream.concat(
                                 store.credits(account, before, limit).stream()
-                                        .map(block -> CreditViews.ofAccount(coin, block)),
+                                        .map(block -> CreditViews.ofAccount(coin, block, !request.isConfined())),
                                 store.shareCredits(account, before, limit).stream()
                                         .map(hour -> CreditViews.ofShares(coin, hour)))
                         .sorted(Comparator.comparingLong(CreditViews.OfAccount::sequence)
@@ -266,6 +270,7 @@ public final class MinerRoutes {
     private SeriesView hashrate(ApiRequest request) {
         Optional<String> account = request.text("account");
         if (account.isEmpty()) {
+            request.access().require(Permission.POOL, request.caller(), null);
             return series(request, null);
         }
         request.access().require(Permission.ACCOUNT, request.caller(), account.get());
@@ -386,18 +391,19 @@ public final class MinerRoutes {
     private MinerCoinView coinView(ApiRequest request, CoinViews coin, MinerTotals miner, int withoutAddress) {
         String account = miner.account();
         MinerView.Balance balance = balance(request, coin, account);
+        Prospects prospects = coin.prospects(miner, balance);
         boolean isVisible = request.access().allows(Permission.ACCOUNT, request.caller(), account);
         return new MinerCoinView(
                 coin.name().chain(),
                 coin.name().ticker(),
                 account,
                 balance,
-                coin.prospects(miner, balance),
+                request.isConfined() ? prospects.withoutNextBlock() : prospects,
                 withoutAddress,
                 isVisible ? coin.notices(account) : List.of(),
                 request.access().hasCredentialFor(request.caller(), account) ? coin.settings(account) : null,
                 isVisible ? coin.terms(account) : null,
-                isVisible ? ownLastBlock(coin, miner) : null);
+                isVisible && !request.isConfined() ? ownLastBlock(coin, miner) : null);
     }
 
     /** Several miners may name one address, and only the finder is told that it found the block. */

@@ -18,7 +18,7 @@ import java.util.regex.Pattern;
 /** A main pool's routes for its regional servers, and the rule for which routes a regional server does not serve. */
 public final class RegionRoutes {
     private static final Pattern NEEDS_LEDGER = Pattern.compile(
-            "/api/v1/(admin/(accounts|balances|earnings|ledger|payout|regions|report).*|owner.*|(.*/)?(credits|payments|statement))");
+            "/api/v1/(admin/(accounts|balances|earnings|ledger|payout|regions|report).*|owner.*|(.*/)?(credits|days|payments|statement))");
 
     private final PoolSource pool;
 

@@ -90,9 +90,10 @@ public final class CoinList {
 
     /**
      * Returns the canonical name of an account or worker, given any spelling that a login accepts. A name that is not an
-     * address is returned unchanged, as is every name before the pool has started.
+     * address only has its worker part percent-encoded, as has every name before the pool has started.
      */
-    public String canonicalName(String name) {
+    public String canonicalName(String spelling) {
+        String name = WorkerNames.withAsciiWorker(spelling);
         try {
             PoolPicture picture = own.picture();
             if (picture.miners().containsKey(name)) {

@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  *     unless the scheme pays per share
  * @param dayFeesPercent the transaction fees of the last day's jobs relative to their subsidy; null if unknown
  * @param windowDays how long the share window lasts at the pool's current hashrate; null without a window or hashrate
+ * @param feeBasisPoints the pool's fee; null without a payout scheme, and on a regional server
  */
 public record CoinView(
         String ticker,
@@ -29,4 +30,5 @@ public record CoinView(
         @Nullable Explorer explorer,
         @Nullable Double hashPrice,
         @Nullable Double dayFeesPercent,
-        @Nullable Double windowDays) {}
+        @Nullable Double windowDays,
+        @Nullable Integer feeBasisPoints) {}

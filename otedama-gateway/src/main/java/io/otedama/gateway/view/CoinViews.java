@@ -279,11 +279,7 @@ public final class CoinViews {
     public Prospects prospects(MinerTotals miner, MinerView.@Nullable Balance balance) {
         BlockForecast nextBlock = miner.account().isEmpty() ? BlockForecast.NONE : forecast.get();
         RegisteredAccount registered = pool.knownAccounts().directory().find(miner.account());
-        Integer ownFee = registered == null ? null : registered.settings().feeBasisPoints();
-        CoinOutlook coin = outlook()
-                .filter(local -> !role.isRegionalServer())
-                .map(usual -> ownFee == null ? usual : usual.withFee(ownFee))
-                .orElse(null);
+        CoinOutlook coin = outlookOf(miner.account()).orElse(null);
         long now = clock.epochMillis();
         Prospects.Payout payout = coin == null
                 ? null
@@ -355,7 +351,25 @@ public final class CoinViews {
                         .map(CoinOutlook.BlockValue::dayFeeRatio)
                         .map(ratio -> Math.round(ratio * 10_000) / 100.0)
                         .orElse(null),
-                windowDays());
+                windowDays(),
+                feeBasisPoints(""));
+    }
+
+    /** Returns an account's own fee, or else the pool's; null if this server credits nothing. */
+    @Nullable
+    Integer feeBasisPoints(String account) {
+        return outlookOf(account)
+                .filter(coin -> !coin.scheme().isEmpty())
+                .map(CoinOutlook::feeBasisPoints)
+                .orElse(null);
+    }
+
+    private Optional<CoinOutlook> outlookOf(String account) {
+        RegisteredAccount registered = pool.knownAccounts().directory().find(account);
+        Integer ownFee = registered == null ? null : registered.settings().feeBasisPoints();
+        return outlook()
+                .filter(local -> !role.isRegionalServer())
+                .map(usual -> ownFee == null ? usual : usual.withFee(ownFee));
     }
 
     /** A regional server knows only its own part of the hashrate that fills the window. */

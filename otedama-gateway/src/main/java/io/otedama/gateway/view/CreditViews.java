@@ -103,13 +103,16 @@ public final class CreditViews {
                 .sum();
     }
 
-    public static OfAccount ofAccount(CoinViews coin, StoredBlockCredit credit) {
+    /** @param withValue whether the reader may know what the whole block was worth */
+    public static OfAccount ofAccount(CoinViews coin, StoredBlockCredit credit, boolean withValue) {
         long value = credit.block().value();
         long earned = credit.owed() + credit.direct();
-        Double percent = DifficultyExplanation.percent((double) earned, (double) value);
+        Double percent = withValue ? DifficultyExplanation.percent((double) earned, (double) value) : null;
         Status status = credit.block().status();
-        String explanation = "Block " + credit.block().height() + " was worth " + coin.format(value)
-                + ". Your shares earned "
+        String explanation = (withValue
+                        ? "Block " + credit.block().height() + " was worth " + coin.format(value) + ". "
+                        : "")
+                + "Your shares earned "
                 + coin.format(earned) + (percent == null ? "" : String.format(Locale.ROOT, " (%.2f%%)", percent)) + "."
                 + (credit.direct() > 0 ? " The coinbase paid you " + coin.format(credit.direct()) + " directly." : "")
                 + caveat(status);

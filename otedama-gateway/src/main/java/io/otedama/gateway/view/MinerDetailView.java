@@ -62,6 +62,21 @@ public record MinerDetailView(
                 lastBlock);
     }
 
+    /** Leaves out what reveals the pool's income or hashrate. */
+    public MinerDetailView withoutPoolFigures() {
+        return new MinerDetailView(
+                miner,
+                prospects.withoutNextBlock(),
+                silent,
+                silentCount,
+                notices,
+                droppedCount,
+                settings,
+                terms,
+                trialBlock,
+                null);
+    }
+
     public MinerDetailView withoutSettings() {
         return new MinerDetailView(
                 miner, prospects, silent, silentCount, notices, droppedCount, null, terms, trialBlock, lastBlock);

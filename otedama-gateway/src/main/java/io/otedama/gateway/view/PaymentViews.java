@@ -19,6 +19,11 @@ public final class PaymentViews {
      * A payment transaction as one miner sees it, with only that miner's amounts.
      */
     public record OfAccount(long id, long decidedAt, String status, String txid, long fee, long debited, long sent) {
+        /** Replaces the whole transaction's fee with the part that this miner bore. */
+        public OfAccount withOwnFee() {
+            return new OfAccount(id, decidedAt, status, txid, Math.max(0, debited - sent), debited, sent);
+        }
+
         public static OfAccount of(StoredPayment payment) {
             return new OfAccount(
                     payment.id(),

@@ -161,6 +161,12 @@ public record Prospects(
         }
     }
 
+    /** An account's part of the next block reveals the pool's hashrate. */
+    public Prospects withoutNextBlock() {
+        return new Prospects(
+                bestShare, blockSeconds, dayEarnings, scheme, maturity, nextPayout, null, upstreamPercent, unsettled);
+    }
+
     static Prospects of(
             @Nullable CoinOutlook coin,
             BlockForecast forecast,

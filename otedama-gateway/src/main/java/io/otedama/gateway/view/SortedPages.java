@@ -1,6 +1,7 @@
 package io.otedama.gateway.view;
 
 import io.otedama.WorkerSnapshot;
+import io.otedama.security.WorkerNames;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
@@ -54,7 +55,8 @@ public final class SortedPages {
 
     /** Returns a test for a case-insensitive substring of the worker or account name. An empty one matches all. */
     public static Predicate<WorkerSnapshot> matching(String search) {
-        String searchTerm = search.toLowerCase(Locale.ROOT);
+        String searchTerm =
+                WorkerNames.withAsciiWorker("." + search).substring(1).toLowerCase(Locale.ROOT);
         return worker -> searchTerm.isEmpty()
                 || worker.name().toLowerCase(Locale.ROOT).contains(searchTerm)
                 || worker.account().toLowerCase(Locale.ROOT).contains(searchTerm);

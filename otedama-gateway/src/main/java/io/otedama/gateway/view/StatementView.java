@@ -6,6 +6,7 @@ import io.otedama.ledger.HistoryGap;
 import io.otedama.spi.AccountSums;
 import io.otedama.spi.EntryEvent;
 import io.otedama.spi.EntryKind;
+import io.otedama.spi.PaidDays;
 import io.otedama.spi.Statement;
 import io.otedama.spi.StatementLine;
 import java.time.DateTimeException;
@@ -103,6 +104,7 @@ public record StatementView(
             EntryEvent event = line.event();
             if (line.parts().isEmpty()) {
                 balance += line.change();
+                String reason = PaidDays.operatorsReason(event);
                 items.add(new Item(
                         event.epochMillis(),
                         event.kind(),
@@ -110,7 +112,7 @@ public record StatementView(
                         balance,
                         event.reference(),
                         describe(line, ticker),
-                        withReasons && !event.reason().isEmpty() ? event.reason() : null,
+                        withReasons && !reason.isEmpty() ? reason : null,
                         line.fee() == null ? null : line.amount() + line.fee(),
                         line.fee()));
             }
@@ -148,6 +150,39 @@ public record StatementView(
                 fee);
     }
 
+    /** Keeps only the references of payments to the account. The others lead to the pool's whole income on the chain. */
+    public StatementView withoutIncomeReferences() {
+        List<Item> own = items.stream()
+                .map(item -> item.kind.category() == EntryKind.Category.PAYMENT
+                        ? item
+                        : new Item(
+                                item.at,
+                                item.kind,
+                                item.amount,
+                                item.balance,
+                                "",
+                                item.description,
+                                item.reason,
+                                item.gross,
+                                item.fee))
+                .toList();
+        return new StatementView(
+                account,
+                ticker,
+                from,
+                to,
+                complete,
+                opening,
+                credits,
+                corrections,
+                payments,
+                closing,
+                own,
+                gaps,
+                gross,
+                fee);
+    }
+
     /** Formats a gross amount or fee of a line in coins; empty if the line has none. */
     public String format(Item item, @Nullable Long amount) {
         return item.kind.isEarning() && !AccountTable.isOwn(account) ? ReportView.format(amount, ticker) : "";
@@ -160,7 +195,8 @@ public record StatementView(
             case BLOCK -> "Share of the reward for block " + number;
             case SHARES -> isDebit ? "Paid out for shares in this hour" : "Shares credited in this hour";
             case RECEIPT ->
-                isDebit ? "Upstream payment assigned to miners" : "Share of a payment from an upstream pool";
+                (isDebit ? "Upstream payment assigned to miners" : "Share of a payment from an upstream pool")
+                        + PaidDays.of(line.event()).map(StatementView::describe).orElse("");
             case FUNDING -> "Reserve deposit";
             case ORPHAN ->
                 "Block " + number + " was orphaned; its immature credit of "
@@ -179,6 +215,13 @@ public record StatementView(
             case TRANSFER_RETURNED -> "Unpaid transfer returned to the customer account";
             case SETTLEMENT -> "Settled outside the pool";
         };
+    }
+
+    private static String describe(PaidDays days) {
+        LocalDate first = LocalDate.ofEpochDay(days.first());
+        return days.first() == days.last()
+                ? " for work on " + first
+                : " for work from " + first + " to " + LocalDate.ofEpochDay(days.last());
     }
 
     private static String describe(StatementLine.Part part) {

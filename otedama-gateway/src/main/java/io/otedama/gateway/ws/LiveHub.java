@@ -147,7 +147,7 @@ public final class LiveHub {
      *
      * @param hasCredential whether their credential covers the topic's account
      */
-    private record Audience(String topic, boolean hasCredential) {}
+    private record Audience(String topic, boolean hasCredential, boolean isConfined) {}
 
     /**
      * Offers a client the current state of each topic.
@@ -160,7 +160,8 @@ public final class LiveHub {
             return; // The next tick disconnects it.
         }
         for (String topic : topics) {
-            Audience audience = new Audience(topic, hasCredential(caller, topic));
+            Audience audience = new Audience(
+                    topic, hasCredential(caller, topic), apiContext.access().isConfined(caller));
             client.offerState(topic, states.computeIfAbsent(audience, this::state));
         }
     }
@@ -187,7 +188,8 @@ public final class LiveHub {
                         : views.coin()
                                 .miner(access.accountToRead(Caller.ANONYMOUS, account))
                                 .map(MinerDetailView::withoutSettings);
-                return miner.map(view -> LiveMessage.update(events.lastId(), topic, "miner", view))
+                return miner.map(view -> audience.isConfined() ? view.withoutPoolFigures() : view)
+                        .map(view -> LiveMessage.update(events.lastId(), topic, "miner", view))
                         .orElse("");
             }
             return topic.equals(LiveTopic.POOL) ? LiveMessage.update(events.lastId(), topic, "pool", views.pool()) : "";
@@ -204,7 +206,7 @@ public final class LiveHub {
         long nowNs = clock.nanoTime();
         long now = clock.epochMillis();
         forEachClient(client -> {
-            boolean unauthorized = !access.allows(Permission.POOL, client.caller(), null);
+            boolean unauthorized = !access.allows(Permission.POOL_OR_LINK, client.caller(), null);
             if (client.stalledNs(nowNs) > STALL_TIMEOUT_NS) {
                 client.close(TRY_AGAIN_LATER, "the client is not reading updates");
             } else if (now >= client.caller().untilMillis()) {

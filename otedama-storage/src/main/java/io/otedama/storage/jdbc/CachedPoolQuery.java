@@ -17,6 +17,7 @@ import io.otedama.spi.StoredCredits;
 import io.otedama.spi.StoredPayment;
 import io.otedama.spi.StoredPaymentTotal;
 import io.otedama.spi.StoredRound;
+import io.otedama.spi.StoredUptime;
 import io.otedama.spi.StoredWork;
 import io.otedama.spi.StoredWorker;
 import java.time.Duration;
@@ -202,6 +203,11 @@ public final class CachedPoolQuery implements PoolQuery {
     public List<StatementLine> shareCredits(String account, long before, int limit) {
         return cached(
                 "shareCredits", List.of(account, before, limit), () -> store.shareCredits(account, before, limit));
+    }
+
+    @Override
+    public List<StoredUptime> uptime(String account, long fromDay, long toDay) {
+        return cached("uptime", List.of(account, fromDay, toDay), () -> store.uptime(account, fromDay, toDay));
     }
 
     /** Not cached, because a report has a row for every account. */

@@ -1,5 +1,6 @@
 package io.otedama.storage.jdbc;
 
+import io.otedama.annotation.Internal;
 import io.otedama.chain.Hash256;
 import io.otedama.chain.Work;
 import io.otedama.spi.BlockRecord;
@@ -15,6 +16,7 @@ import io.otedama.spi.StoredCredits;
 import io.otedama.spi.StoredPayment;
 import io.otedama.spi.StoredPaymentTotal;
 import io.otedama.spi.StoredRound;
+import io.otedama.spi.StoredUptime;
 import io.otedama.spi.StoredWork;
 import io.otedama.spi.StoredWorker;
 import java.sql.ResultSet;
@@ -302,6 +304,23 @@ class JdbcQuery implements PoolQuery {
             throw new IllegalArgumentException("the period ends before it starts");
         }
         return Optional.of(reader.readAtLength(sql -> new ReportQuery(sql).read(fromMillis, toMillis)));
+    }
+
+    /** Rows are ordered by day, with other accounts' rows in between, so each day is looked up separately. */
+    @Internal
+    @Override
+    public List<StoredUptime> uptime(String account, long fromDay, long toDay) {
+        int days = checkPageSize(Math.toIntExact(toDay - fromDay));
+        return list(
+                "WITH RECURSIVE days (number) AS (SELECT CAST(? AS BIGINT) UNION ALL SELECT number + 1 FROM days WHERE number < ?)"
+                        + " SELECT t.first_day, t.online, t.expected FROM days CROSS JOIN account_total t"
+                        + " WHERE t.monthly = " + TotalTables.DAILY + " AND t.first_day = days.number"
+                        + " AND t.account_id = (SELECT id FROM account WHERE name = ?) AND t.expected > 0"
+                        + " AND days.number >= coalesce((SELECT first_day FROM total_start), 0) ORDER BY days.number",
+                row -> new StoredUptime(account, row.getLong(1), row.getLong(2), row.getLong(3)),
+                fromDay,
+                fromDay + days - 1,
+                account);
     }
 
     private static long firstBucket(long fromMillis, long toMillis) {

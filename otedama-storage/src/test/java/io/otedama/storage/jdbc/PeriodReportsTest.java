@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.otedama.StoreProjector;
 import io.otedama.contract.internal.Seeds;
 import io.otedama.offline.ReplayedReport;
+import io.otedama.spi.AccountSums;
 import io.otedama.spi.PeriodReport;
 import io.otedama.spi.PeriodReport.Row;
 import io.otedama.spi.PoolQuery;
@@ -56,7 +57,12 @@ class PeriodReportsTest {
         }
         assertThat(query.periodReport(0, START + 17 * DAY).orElseThrow().rows())
                 .as("a month that ended two months ago")
-                .anyMatch(row -> row.uptimeBasisPoints() != null);
+                .anyMatch(row -> row.uptimeBasisPoints() != null)
+                .allSatisfy(row -> {
+                    AccountSums days = new AccountSums();
+                    query.uptime(row.account(), START / DAY, START / DAY + 17).forEach(days::add);
+                    assertThat(days.uptimeBasisPoints()).isEqualTo(row.uptimeBasisPoints());
+                });
     }
 
     /** Each round takes four days, and resumes from the state that the last one saved. */
