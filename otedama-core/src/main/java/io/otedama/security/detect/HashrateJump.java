@@ -16,6 +16,9 @@ package io.otedama.security.detect;
  * <p>The test counts shares rather than work, since variance comes from their number; at one share per 5 s, eight
  * times the usual rate is just enough. It starts after {@code learnMs} and {@value #LEARN_SHARES} shares, because
  * farms start up one ASIC at a time.
+ *
+ * <p>Curtailing most ASICs of a shared login, or a restart loop, lowers the baseline. R is therefore at least half of the
+ * worker's former peak, which fades over a week. That leaves the test of a steady worker unchanged.
  */
 final class HashrateJump {
     static final long SHORT_MS = 600_000;
@@ -24,6 +27,13 @@ final class HashrateJump {
     static final double MIN_SHARES = 30;
     static final double LEARN_SHARES = 100;
 
+    private static final long PEAK_MS = 7 * 24 * 3_600_000L;
+
+    /** The highest recent work up to now, up to the start of this {@link #MIDDLE_MS}, and up to that of the previous one. */
+    private double peakWork;
+
+    private double pendingPeakWork;
+    private double formerPeakWork;
     private double recentShares;
     private double recentWork;
     private double longWork;
@@ -43,9 +53,19 @@ final class HashrateJump {
             longWork = longWork * Math.exp(-(double) elapsedMs / LONG_MS) + work;
             middleWork = middleWork * Math.exp(-(double) elapsedMs / MIDDLE_MS) + work;
             totalShares += shares;
+            trackPeak(elapsedMs);
             activeMs += elapsedMs;
         }
         return ratio;
+    }
+
+    private void trackPeak(long elapsedMs) {
+        peakWork = Math.max(
+                peakWork * Math.exp(-(double) elapsedMs / PEAK_MS), recentShares >= MIN_SHARES ? recentWork : 0);
+        if ((activeMs + elapsedMs) / MIDDLE_MS > activeMs / MIDDLE_MS) {
+            formerPeakWork = pendingPeakWork;
+            pendingPeakWork = peakWork;
+        }
     }
 
     private boolean isJump(JumpConfig config, long elapsedMs, double shares, double work) {
@@ -61,7 +81,8 @@ final class HashrateJump {
 
     /** Returns the baseline rate, in work per millisecond. */
     private double baselineRate() {
-        return (longWork - middleWork) / (observedMs(LONG_MS) - observedMs(MIDDLE_MS));
+        double mean = (longWork - middleWork) / (observedMs(LONG_MS) - observedMs(MIDDLE_MS));
+        return Math.max(mean, formerPeakWork / SHORT_MS / 2);
     }
 
     /** Returns the effective time that an exponential window of the given length has observed. */

@@ -8,6 +8,12 @@ final class WorkerWatch {
     /** The length of the exponential window for the storm tests. */
     static final long STORM_WINDOW_MS = 600_000;
 
+    /** After this long without a share, vardiff has lowered a connected miner's difficulty far below its hashrate. */
+    private static final long ASLEEP_MS = 300_000;
+
+    /** How long vardiff then has to raise it again, before the shares count as a flood. */
+    private static final long WAKING_MS = 30_000;
+
     static final int STALE = 0;
     static final int DUPLICATE = 1;
     static final int LOW_DIFFICULTY = 2;
@@ -33,6 +39,8 @@ final class WorkerWatch {
     double connections;
     final LastSample last = new LastSample();
     private long lastMillis;
+    private long silentMs;
+    private long wakingMsLeft;
 
     /** The blocks expected since the previous sample. {@code newBlocks} is the number found. */
     double newExpected;
@@ -87,7 +95,9 @@ final class WorkerWatch {
         long shares = sample.shares() - previous.shares;
         add(ALL, decay, shares);
         double floodDecay = Math.exp(-(double) elapsedMs / ShareFlood.WINDOW_MS);
-        floodShares = floodShares * floodDecay + (double) shares;
+        floodShares = floodShares * floodDecay + (wakingMsLeft > 0 ? 0 : (double) shares);
+        silentMs = shares == 0 && sample.connections() > 0 ? silentMs + elapsedMs : 0;
+        wakingMsLeft = silentMs >= ASLEEP_MS ? WAKING_MS : Math.max(0, wakingMsLeft - elapsedMs);
         connections = Math.max(
                 sample.connections(),
                 connections
