@@ -15,6 +15,7 @@ import io.otedama.testkit.FakeFrontEnd;
 import io.otedama.testkit.FakeMiner;
 import io.otedama.testkit.FakeNode;
 import io.otedama.testkit.PlainPool;
+import io.otedama.testkit.VirtualClock;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -84,6 +85,24 @@ class AttackAlarmsIT {
         await().until(() -> !alarms().isEmpty());
         assertThat(alarms().get(0).kind()).isEqualTo("LOGIN_ENUMERATION");
         assertThat(alarms().get(0).subject()).isEqualTo("192.0.2.1");
+    }
+
+    @Test
+    void idleBackupConnectionsAreNotCountedButProbesAre() {
+        VirtualClock clock = new VirtualClock(1_700_000_100);
+        pool = builder().detection(FAST_SAMPLING).clock(clock).build();
+        pool.start();
+        for (int i = 0; i < 40; i++) {
+            new FakeMiner(frontEnd, "standby" + i, "x");
+        }
+        FakeMiner prober = new FakeMiner(frontEnd, "first", "x");
+        for (int i = 0; i < 15; i++) {
+            assertThat(prober.session.authorize("further" + i, "x")).isNotNull();
+            frontEnd.lane().disconnect(new FakeMiner(frontEnd, "brief" + i, "x").session);
+        }
+        clock.advance(Duration.ofMinutes(6));
+        await().until(() -> !alarms().isEmpty());
+        assertThat(alarms().get(0).detail()).startsWith("31 accounts");
     }
 
     @Test

@@ -28,6 +28,7 @@ import io.otedama.job.JobTable;
 import io.otedama.job.TemplateFollower;
 import io.otedama.merged.MergedMining;
 import io.otedama.metrics.Fleet;
+import io.otedama.metrics.RejectedLogin;
 import io.otedama.operator.OperatorLedger;
 import io.otedama.pipeline.PipelineIngress;
 import io.otedama.pipeline.SharePipeline;
@@ -59,6 +60,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -446,7 +448,7 @@ final class EngineAssembly {
                 new UpstreamEvents(meters.sink(), events, attacks, settings.clock),
                 settings.vardiff.startDifficulty().max(settings.floor()),
                 clients::highestMinimum);
-        PoolUpstreams upstreams = new PoolUpstreams(settings.upstreams, context, follower);
+        PoolUpstreams upstreams = new PoolUpstreams(settings.upstreams, context, clients, follower);
         SourceSwitch sourceSwitch = upstreams.sources();
         sources = sourceSwitch;
         health.attach(sourceSwitch);
@@ -474,9 +476,14 @@ final class EngineAssembly {
                 "Workers that are offline and not dismissed, for at most 30 days",
                 watch::silentWorkers);
         watch.allowForRegions(role::currentSinceMillis);
-        Fleet fleet = new PoolFleet(watch, accounting, settings.clock, settings.activity);
+        Fleet fleet = new PoolFleet(watch, this::rejectedLogins, accounting, settings.clock, settings.activity);
         watch.start(errors);
         return fleet;
+    }
+
+    private Stream<RejectedLogin> rejectedLogins() {
+        return Stream.concat(
+                workers.rejectedLogins().list(settings.clock.epochMillis()).stream(), role.rejectedLogins().stream());
     }
 
     private void startPayouts(PoolAccounting accounting) {

@@ -4,6 +4,7 @@ import io.otedama.MergedCoin;
 import io.otedama.RegionStatus;
 import io.otedama.chain.Network;
 import io.otedama.coin.CoinAccounting;
+import io.otedama.metrics.RejectedLogin;
 import io.otedama.region.LedgerIdentity;
 import io.otedama.region.MainConfig;
 import io.otedama.region.MainLedger;
@@ -70,6 +71,11 @@ final class MainPoolRole implements RegionRole {
     @Override
     public long currentSinceMillis(String server) {
         return Objects.requireNonNull(intake).currentSinceMillis(server);
+    }
+
+    @Override
+    public List<RejectedLogin> rejectedLogins() {
+        return Objects.requireNonNull(intake).rejectedLogins();
     }
 
     @Override

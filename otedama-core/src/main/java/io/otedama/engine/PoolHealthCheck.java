@@ -140,7 +140,9 @@ final class PoolHealthCheck implements AutoCloseable {
 
     /** Returns whether miners can connect, get fresh work and have their shares accepted. */
     boolean isServing() {
-        return whyNotServing(node().health(), journal()).isEmpty();
+        SourceSwitch upstreams = sources;
+        return whyNotServing(node().health(), journal()).isEmpty()
+                && (upstreams == null || !upstreams.turnsMostMinersAway());
     }
 
     private List<String> whyNotServing(ComponentHealth node, ComponentHealth journal) {

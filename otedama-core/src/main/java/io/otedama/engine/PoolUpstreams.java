@@ -4,6 +4,7 @@ import io.otedama.host.PoolMeters;
 import io.otedama.job.TemplateFollower;
 import io.otedama.metrics.HashrateEstimate;
 import io.otedama.metrics.HashrateWindow;
+import io.otedama.session.ClientCensus;
 import io.otedama.spi.PoolClock;
 import io.otedama.upstream.SourceContext;
 import io.otedama.upstream.SourceSwitch;
@@ -18,9 +19,9 @@ final class PoolUpstreams {
     private final SourceSwitch sources;
     private final AtomicBoolean stepQueued = new AtomicBoolean();
 
-    PoolUpstreams(WorkSources config, SourceContext context, TemplateFollower follower) {
+    PoolUpstreams(WorkSources config, SourceContext context, ClientCensus miners, TemplateFollower follower) {
         this.follower = follower;
-        this.sources = new SourceSwitch(config, context, this::requestStep);
+        this.sources = new SourceSwitch(config, context, miners, this::requestStep);
     }
 
     /** Returns the pool's hashes per second, averaged over five minutes. */

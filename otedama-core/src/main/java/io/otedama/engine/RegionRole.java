@@ -3,6 +3,7 @@ package io.otedama.engine;
 import io.otedama.RegionStatus;
 import io.otedama.host.PoolMeters;
 import io.otedama.job.JobTable;
+import io.otedama.metrics.RejectedLogin;
 import io.otedama.session.WorkerTable;
 import java.util.List;
 
@@ -41,6 +42,11 @@ interface RegionRole {
     /** Returns since when the shares of a regional server have been arriving on time. */
     default long currentSinceMillis(String server) {
         return 0;
+    }
+
+    /** Returns the names that regional servers keep rejecting. */
+    default List<RejectedLogin> rejectedLogins() {
+        return List.of();
     }
 
     default List<RegionStatus> statuses() {

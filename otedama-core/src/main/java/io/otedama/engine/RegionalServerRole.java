@@ -57,6 +57,7 @@ final class RegionalServerRole implements RegionRole {
                 pipeline.ask(ledger -> ledger.regions().unclaimedRuns()),
                 () -> pipeline.write(
                         RegionNoteRecord.of(clock.epochMillis(), Kind.LEDGER_JOINED, link.name(), Span.NONE)));
+        link.report(engine.workers().rejectedLogins());
         link.startExport(
                 pipeline.ask(ledger -> new JournalExport(journal, ledger)),
                 () -> report(pipeline, shares),

@@ -24,6 +24,12 @@ public interface Fleet {
     /** Dismisses an account's stopped and offline workers, and returns their number. */
     int dismissAccount(String account);
 
+    /** Returns the names that keep being rejected, those first that are most likely the pool's own miners. */
+    List<RejectedLogin> rejectedLogins();
+
+    /** Hides a rejected name, or all for {@link #ALL_ACCOUNTS}, until the pool restarts. Returns the number of entries. */
+    int dismissRejected(String name);
+
     /**
      * @param previousRunMillis the last share of any worker before this run, which dates the end of the previous one; 0 if unknown
      * @param mining the number of workers that show no problem

@@ -46,7 +46,8 @@ final class BatchEncoder {
     static final int MAX_ENTRIES = 8_192;
 
     /** Leaves room for one more entry and for the rest of the message. */
-    private static final int FULL_BYTES = RegionTransport.MAX_MESSAGE_BYTES - 16_384;
+    private static final int FULL_BYTES =
+            RegionTransport.MAX_MESSAGE_BYTES - ServerMessage.MAX_REJECTED_LOGINS_BYTES - 16_384;
 
     /** Where a share record has the fields of a TARGET entry. */
     private static final int TARGET_OFFSET = 72;

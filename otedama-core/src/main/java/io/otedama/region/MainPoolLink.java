@@ -7,6 +7,7 @@ import io.otedama.accounting.RunIds;
 import io.otedama.error.PoolException;
 import io.otedama.internal.Log;
 import io.otedama.internal.Threads;
+import io.otedama.session.RejectedLogins;
 import io.otedama.spi.ComponentHealth;
 import io.otedama.spi.PoolClock;
 import io.otedama.spi.RegionTransport;
@@ -159,6 +160,11 @@ public final class MainPoolLink implements AutoCloseable {
         reserveSpent.accept(copy.isReserveSpent());
         bookedUntilMillis = clock.epochMillis();
         sender.startExport(export, reports);
+    }
+
+    /** Passes the names that this server keeps rejecting on to the main pool's fleet. */
+    public synchronized void report(RejectedLogins logins) {
+        sender.reportRejectedLogins(() -> RejectedLogins.ranked(logins.list(clock.epochMillis())));
     }
 
     private synchronized void tick() {

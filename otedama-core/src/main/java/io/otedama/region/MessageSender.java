@@ -1,6 +1,7 @@
 package io.otedama.region;
 
 import io.otedama.internal.SafeClose;
+import io.otedama.metrics.RejectedLogin;
 import io.otedama.spi.PoolClock;
 import io.otedama.spi.RegionTransport;
 import java.util.ArrayDeque;
@@ -25,6 +26,8 @@ final class MessageSender implements AutoCloseable {
 
     private static final long REPLY_TIMEOUT_NS = TimeUnit.MINUTES.toNanos(2);
 
+    private static final long REJECTED_LOGINS_INTERVAL_NS = TimeUnit.SECONDS.toNanos(15);
+
     private final ServerConfig config;
     private final RegionTransport.Endpoint endpoint;
     private final long run;
@@ -34,6 +37,8 @@ final class MessageSender implements AutoCloseable {
     private Supplier<ServerReport> report = () -> ServerReport.NONE;
     private List<Long> accountDigests;
     private Map<Long, Long> mainPools = Map.of();
+    private Supplier<List<RejectedLogin>> rejectedLogins = List::of;
+    private long rejectedLoginsDueNs;
     private long mainBoot;
     private long clockOffsetMillis;
     private long lastNumber;
@@ -69,6 +74,7 @@ final class MessageSender implements AutoCloseable {
         this.accountDigests = accountDigests;
         this.clock = clock;
         this.dueNs = clock.nanoTime();
+        this.rejectedLoginsDueNs = dueNs;
     }
 
     void startExport(JournalExport journal, Supplier<ServerReport> reports) {
@@ -82,6 +88,18 @@ final class MessageSender implements AutoCloseable {
     void flush(long lastSequence) {
         flushUntil = lastSequence;
         hurry();
+    }
+
+    void reportRejectedLogins(Supplier<List<RejectedLogin>> ranked) {
+        rejectedLogins = ranked;
+    }
+
+    private @Nullable List<RejectedLogin> rejectedLoginsIfDue() {
+        if (clock.nanoTime() - rejectedLoginsDueNs < 0) {
+            return null;
+        }
+        rejectedLoginsDueNs = clock.nanoTime() + REJECTED_LOGINS_INTERVAL_NS;
+        return rejectedLogins.get();
     }
 
     /** Sets {@link ServerMessage#mainPools} of the next messages. */
@@ -161,7 +179,14 @@ final class MessageSender implements AutoCloseable {
 
     private void send(ServerMessage.@Nullable Batch batch) {
         ServerMessage.Stamp stamp = new ServerMessage.Stamp(run, ++lastNumber, clock.epochMillis());
-        ServerMessage message = new ServerMessage(stamp, mainBoot, accountDigests, batch, clockOffsetMillis, mainPools);
+        ServerMessage message = new ServerMessage(
+                stamp,
+                mainBoot,
+                accountDigests,
+                batch,
+                clockOffsetMillis,
+                mainPools,
+                batch == null ? null : rejectedLoginsIfDue());
         byte[] bytes = Envelope.TO_MAIN.seal(config.name(), config.key(), message::write);
         dueNs = clock.nanoTime() + INTERVAL_NS;
         if (batch != null) {

@@ -8,6 +8,7 @@ import io.otedama.coin.CoinAccounting;
 import io.otedama.error.PoolException;
 import io.otedama.internal.Threads;
 import io.otedama.ledger.StateReader;
+import io.otedama.metrics.RejectedLogin;
 import io.otedama.region.ServerMonitor.Outcome;
 import io.otedama.spi.ComponentHealth;
 import io.otedama.spi.MetricsSink;
@@ -328,6 +329,12 @@ public final class RegionIntake implements AutoCloseable {
     /** Returns each server's status, in configuration order. */
     public List<RegionStatus> statuses() {
         return monitors.values().stream().map(ServerMonitor::status).toList();
+    }
+
+    public List<RejectedLogin> rejectedLogins() {
+        return monitors.values().stream()
+                .flatMap(monitor -> monitor.rejectedLogins().stream())
+                .toList();
     }
 
     public List<RegionTally> tallies() {

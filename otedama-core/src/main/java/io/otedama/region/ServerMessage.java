@@ -2,6 +2,7 @@ package io.otedama.region;
 
 import io.otedama.ledger.StateReader;
 import io.otedama.ledger.StateWriter;
+import io.otedama.metrics.RejectedLogin;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -14,6 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param batch null from a server that only asks for the settings
  * @param clockOffsetMillis what the latest reply {@linkplain MainReply#clockOffsetAt proved}; 0 from an earlier version
  * @param mainPools the server's {@link ReplySources#duplicates}; null from an earlier version
+ * @param rejectedLogins the names that the server keeps rejecting; null in most messages, and from an earlier version
  */
 record ServerMessage(
         Stamp stamp,
@@ -21,7 +23,22 @@ record ServerMessage(
         List<Long> accountDigests,
         @Nullable Batch batch,
         long clockOffsetMillis,
-        @Nullable Map<Long, Long> mainPools) {
+        @Nullable Map<Long, Long> mainPools,
+        @Nullable List<RejectedLogin> rejectedLogins) {
+    static final int MAX_REJECTED_LOGINS = 100;
+
+    /** Each has three texts of at most 200 characters. */
+    static final int MAX_REJECTED_LOGINS_BYTES = MAX_REJECTED_LOGINS * 640;
+
+    ServerMessage(
+            Stamp stamp,
+            long mainBoot,
+            List<Long> accountDigests,
+            @Nullable Batch batch,
+            long clockOffsetMillis,
+            @Nullable Map<Long, Long> mainPools) {
+        this(stamp, mainBoot, accountDigests, batch, clockOffsetMillis, mainPools, null);
+    }
 
     ServerMessage(Stamp stamp, long mainBoot, List<Long> accountDigests, @Nullable Batch batch) {
         this(stamp, mainBoot, accountDigests, batch, 0, null);
@@ -58,7 +75,32 @@ record ServerMessage(
         if (mainPools != null) {
             out.putAll(mainPools, (boot, silence) -> out.putLong(boot).putLong(silence));
             out.putBoolean(batch != null && batch.report.isOutageCovered());
+            if (rejectedLogins != null) {
+                out.putAll(firstOf(rejectedLogins), login -> writeLogin(login, out));
+            }
         }
+    }
+
+    private static List<RejectedLogin> firstOf(List<RejectedLogin> logins) {
+        return logins.stream().limit(MAX_REJECTED_LOGINS).toList();
+    }
+
+    private static void writeLogin(RejectedLogin login, StateWriter out) {
+        List.of(login.name(), login.reason(), login.address()).forEach(text -> out.putText(Envelope.printable(text)));
+        out.putLong(login.attempts()).putLong(login.firstMillis()).putLong(login.lastMillis());
+        out.putBoolean(login.knownNetwork());
+    }
+
+    private static RejectedLogin readLogin(StateReader in) {
+        return new RejectedLogin(
+                Envelope.printable(in.getText()),
+                Envelope.printable(in.getText()),
+                Envelope.printable(in.getText()),
+                "",
+                in.getLong(),
+                in.getLong(),
+                in.getLong(),
+                in.getBoolean());
     }
 
     static ServerMessage read(StateReader in) {
@@ -71,6 +113,7 @@ record ServerMessage(
         if (in.hasMore() && in.getBoolean() && batch != null) {
             batch = new Batch(batch.report.withOutageCovered(), batch.range, batch.entries);
         }
-        return new ServerMessage(stamp, mainBoot, accountDigests, batch, clockOffsetMillis, mainPools);
+        List<RejectedLogin> rejected = in.hasMore() ? firstOf(in.getList(() -> readLogin(in))) : null;
+        return new ServerMessage(stamp, mainBoot, accountDigests, batch, clockOffsetMillis, mainPools, rejected);
     }
 }

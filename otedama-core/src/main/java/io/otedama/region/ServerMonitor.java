@@ -6,11 +6,13 @@ import io.otedama.RegionStatus;
 import io.otedama.accounting.BookedServer;
 import io.otedama.health.CoveredOutage;
 import io.otedama.internal.RecentMap;
+import io.otedama.metrics.RejectedLogin;
 import io.otedama.spi.ComponentHealth;
 import io.otedama.spi.PoolClock;
 import io.otedama.spi.RegionNoteRecord.Span;
 import io.otedama.watch.outcome.RegionTally;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -29,6 +31,7 @@ final class ServerMonitor {
 
     private ServerReport report = ServerReport.NONE;
     private Booked booked = new Booked(0, 0, 0, Optional.empty(), Optional.empty(), Optional.empty());
+    private List<RejectedLogin> rejectedLogins = List.of();
     private long sender;
     private long heardMillis;
     private long bookedUntilMillis;
@@ -99,6 +102,11 @@ final class ServerMonitor {
         lastNumbers.put(stamp.sender(), stamp.number());
         sender = stamp.sender();
         report = batch.report();
+        if (message.rejectedLogins() != null) {
+            rejectedLogins = message.rejectedLogins().stream()
+                    .map(login -> login.at(server.name()))
+                    .toList();
+        }
         heardMillis = Math.min(now, stamp.sentMillis());
         receivedMillis = now;
         // A message from the future is proof enough. One from the past may only be late, which the server can rule out.
@@ -122,6 +130,10 @@ final class ServerMonitor {
     /** Returns since when the server's shares have been arriving on time; the present while they are late. */
     synchronized long currentSinceMillis() {
         return lagMillis() > RegionIssue.TOLERANCE_MS ? clock.epochMillis() : currentSinceMillis;
+    }
+
+    synchronized List<RejectedLogin> rejectedLogins() {
+        return isOnline() ? rejectedLogins : List.of();
     }
 
     private boolean isOnline() {

@@ -42,7 +42,8 @@ public record Source(boolean v6, long bits) {
      * Returns the subnet whose addresses share rate limits: an IPv4 /24, the smallest routed network, or an IPv6 /48,
      * which a provider assigns to one site. A /64 would be the source itself, and one site has 65,536 of those.
      */
-    Source subnet() {
+    @Internal
+    public Source subnet() {
         return new Source(v6, bits & (v6 ? IPV6_SITE_MASK : IPV4_SUBNET_MASK));
     }
 

@@ -15,10 +15,17 @@ import org.jspecify.annotations.Nullable;
 @Internal
 public final class ClientCensus {
     private final Map<ClientClass, AtomicInteger> open = new EnumMap<>(ClientClass.class);
+    private final Map<ClientClass, ClassActivity> activity = new EnumMap<>(ClientClass.class);
     private final NavigableMap<Difficulty, Integer> minimums = new TreeMap<>();
 
     public ClientCensus() {
         ClientClass.all().forEach(clientClass -> open.put(clientClass, new AtomicInteger()));
+        ClientClass.all().forEach(clientClass -> activity.put(clientClass, new ClassActivity()));
+    }
+
+    @Internal
+    public ClassActivity activityOf(ClientClass clientClass) {
+        return Objects.requireNonNull(activity.get(clientClass));
     }
 
     private AtomicInteger of(ClientClass clientClass) {

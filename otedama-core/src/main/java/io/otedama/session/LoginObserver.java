@@ -15,7 +15,7 @@ public interface LoginObserver {
     };
 
     /**
-     * Reports a login attempt.
+     * Reports a login attempt that may be a guess.
      *
      * @param address as returned by {@link MinerConnection#remoteAddress()}
      */

@@ -7,7 +7,8 @@ import io.otedama.chain.Hash256;
 import io.otedama.chain.ShareTarget;
 import io.otedama.chain.Target;
 import io.otedama.job.Job;
-import io.otedama.security.MinerPassword;
+import io.otedama.metrics.HashrateWindow;
+import io.otedama.metrics.WorkerStatistics;
 import io.otedama.security.PasswordList;
 import io.otedama.security.WorkerNames;
 import io.otedama.share.ShareVerdict;
@@ -15,7 +16,6 @@ import io.otedama.spi.Admission;
 import io.otedama.spi.ClientClass;
 import io.otedama.spi.Firmware;
 import io.otedama.spi.JobVariant;
-import io.otedama.spi.MinerAuthenticator;
 import io.otedama.spi.MiningJob;
 import io.otedama.spi.Owner;
 import java.math.BigInteger;
@@ -49,6 +49,7 @@ public final class MinerSession {
 
     private final SessionDifficulty difficulty;
 
+    private final LoginReports loginReports;
     private @Nullable Firmware firmware;
     private @Nullable ClientCensus census;
     private @Nullable ProvenMinimum provenMinimum;
@@ -60,6 +61,9 @@ public final class MinerSession {
     /** The limit for a job that has no smaller coinbase. Only some versions of a firmware need the row for extended channels. */
     private ClientClass largestClass = ClientClass.STANDARD;
 
+    /** Whether the front end checks coinbase sizes. A miner that gets only headers has no limit. */
+    private boolean readsCoinbase;
+
     private String userAgent = "";
     private String loginAddress = ""; // Cached because a closed connection may no longer know its remote address.
     private String refusal = "";
@@ -69,7 +73,7 @@ public final class MinerSession {
     private long listedLogins;
 
     private boolean loginFailed;
-    private boolean minedSinceLogin = true; // Set to false only by a login whose remote address is known.
+    private boolean minedSinceLogin = true;
     private int mask;
     private int previousMask;
     private long maskChangedNs;
@@ -100,6 +104,7 @@ public final class MinerSession {
         this.extranonce1 = extranonce1;
         this.terms = terms;
 
+        this.loginReports = new LoginReports(terms);
         this.difficulty = new SessionDifficulty(terms, port);
     }
 
@@ -166,15 +171,52 @@ public final class MinerSession {
         return firmware == null ? ClientClass.STANDARD : firmware.clientClass();
     }
 
-    /** Returns a message if this job's coinbase is too large for the client's firmware, otherwise null. */
+    /**
+     * Returns a message if this job's coinbase is too large for the client's firmware, otherwise null. The pool then counts the
+     * miner as turned away.
+     */
     public @Nullable String refusalOf(MiningJob job) {
         int bytes = coinbaseBytes(job);
         int maxBytes = maxCoinbaseBytes(largestClass, job);
-        return bytes <= maxBytes
-                ? null
-                : "block " + job.height() + " needs a coinbase of " + bytes
-                        + " bytes, but this firmware is only known to accept " + maxBytes
-                        + "; use a backup pool for now";
+        readsCoinbase = true;
+        if (bytes <= maxBytes) {
+            return null;
+        }
+        String reason = "block " + job.height() + " needs a coinbase of " + bytes
+                + " bytes, but this firmware is only known to accept " + maxBytes + "; use a backup pool for now";
+        reportTurnedAway(reason);
+        if (census != null) {
+            census.activityOf(largestClass).onTurnedAway(claimFormerHashrate());
+        }
+        return reason;
+    }
+
+    /** Returns the hashrate that the journal shows for those workers whose firmware this run has not counted yet. */
+    private double claimFormerHashrate() {
+        double hashrate = 0;
+        for (Worker worker : workers.values()) {
+            WorkerStatistics statistics = worker.statistics();
+            if (worker.claimFirmware()) {
+                hashrate +=
+                        statistics.hashrate().hashesPerSecond(HashrateWindow.ONE_HOUR, statistics.lastShareMillis());
+            }
+        }
+        return hashrate;
+    }
+
+    /** Counts this session's logins as rejected, because it cannot be given work. */
+    @Internal
+    public void reportTurnedAway(String reason) {
+        workers.keySet().forEach(user -> reportRejected(user, reason));
+    }
+
+    /** Counts a rejected login, so that the operator learns of it if it is repeated. */
+    @Internal
+    public void reportRejected(String user, String reason) {
+        terms.workers()
+                .rejectedLogins()
+                .onRejected(
+                        user, connection.remoteAddress(), reason, terms.clock().epochMillis());
     }
 
     /** Returns whether only some versions of the client's firmware accept a job that {@link #refusalOf} has passed. */
@@ -265,20 +307,23 @@ public final class MinerSession {
         String remoteAddress = connection.remoteAddress();
         if (worker == null) {
             terms.workers().events().rejected(user, remoteAddress, refusal);
+            if (loginFailed || checked instanceof Admission.Admitted) { // Health reports an authenticator that is down.
+                reportRejected(user, refusal);
+            }
         } else if (!isRepeated) {
             loginAddress = remoteAddress;
+            terms.workers().rejectedLogins().onAdmitted(user, remoteAddress);
             if (worker.addresses().onLogin(remoteAddress, terms.clock().epochMillis())) {
                 listedLogins |= 1L << (workers.size() - 1);
             }
             terms.workers().events().loggedIn(worker, remoteAddress, userAgent);
         }
-        if (!remoteAddress.isEmpty() && (worker != null || loginFailed)) {
-            String account =
-                    worker == null ? MinerAuthenticator.accountOf(MinerPassword.hideIn(user)) : worker.account();
-            terms.workers().logins().onLogin(remoteAddress, account, worker != null);
-            minedSinceLogin = false;
+        if (loginFailed) {
+            loginReports.onFailed(user, remoteAddress);
         }
         if (worker != null) {
+            loginReports.onAdmitted(worker, remoteAddress);
+            minedSinceLogin = false;
             PasswordOptions options = PasswordOptions.parse(user, password);
             remark = PasswordList.join(options.remark(), remark);
             difficulty.applyPassword(options);
@@ -344,8 +389,8 @@ public final class MinerSession {
     private void reportFirstShare() {
         if (!minedSinceLogin) {
             minedSinceLogin = true;
-            String remoteAddress = connection.remoteAddress();
-            workers.values().forEach(worker -> terms.workers().logins().onMined(remoteAddress, worker.account()));
+            loginReports.onFirstShare(workers.values());
+            workers.values().forEach(Worker::claimFirmware);
         }
     }
 
@@ -367,6 +412,12 @@ public final class MinerSession {
     /** Returns whether at least one worker has logged in on this connection. */
     public boolean isAuthorized() {
         return !workers.isEmpty();
+    }
+
+    /** Keeps the login of a proxy, whose shares will name their workers, from being listed as an idle miner meanwhile. */
+    @Internal
+    public void expectNamedShares() {
+        workers.values().forEach(Worker::markAsProxy);
     }
 
     /** Returns the workers that this session's shares name. Call only after a login, and for a share with a name. */
@@ -654,6 +705,7 @@ public final class MinerSession {
     public void close() {
         if (!closed) {
             closed = true;
+            loginReports.onClosed();
             if (census != null) {
                 census.add(clientClass(), -1);
                 census = null;
@@ -693,6 +745,10 @@ public final class MinerSession {
             difficulty.onShare(target, hash, verdict.isAccepted() && isLoginsShare);
             if (provenMinimum != null) {
                 provenMinimum.onShare(target.difficulty());
+            }
+            if (census != null) {
+                census.activityOf(readsCoinbase ? largestClass : ClientClass.STANDARD)
+                        .onShare(target.work());
             }
             reportFirstShare();
         } else if (verdict == ShareVerdict.OVERLOADED && target != null) {

@@ -40,6 +40,7 @@ public final class Worker {
     private volatile boolean journaled;
     private volatile boolean isProxy;
     private boolean isDifficultyNoticeLogged;
+    private boolean isFirmwareCounted;
     private final WorkerStatistics statistics = new WorkerStatistics();
     private final WorkerAddresses addresses = new WorkerAddresses();
     private volatile @Nullable Object attachment;
@@ -240,6 +241,13 @@ public final class Worker {
 
     void rememberHardwareFloor(HardwareFloor.Detected detected) {
         hardwareFloor = detected;
+    }
+
+    /** Returns true for the first session of this run that has a share or is turned away, whose firmware counts as the worker's. */
+    synchronized boolean claimFirmware() {
+        boolean isFirst = !isFirmwareCounted;
+        isFirmwareCounted = true;
+        return isFirst;
     }
 
     /** Returns true for the first caller, who logs that a limit overrides this worker's requested difficulty. */

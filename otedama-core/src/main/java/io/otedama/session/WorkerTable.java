@@ -48,6 +48,7 @@ public final class WorkerTable {
     /** Difficulties that the operator fixed, by display name; they also apply to logins with new addresses. */
     private final Map<String, Difficulty> fixedDifficulties = new ConcurrentHashMap<>();
 
+    private final RejectedLogins rejectedLogins = new RejectedLogins();
     private final AtomicInteger nextId = new AtomicInteger(1);
     private final AtomicInteger proxiedUses = new AtomicInteger();
     private long lastFailedScanMillis = -SCAN_INTERVAL_MS;
@@ -247,6 +248,11 @@ public final class WorkerTable {
     /** Returns where registered accounts are looked up. */
     public AccountDirectory accounts() {
         return accounts;
+    }
+
+    @Internal
+    public RejectedLogins rejectedLogins() {
+        return rejectedLogins;
     }
 
     SessionEvents events() {

@@ -50,12 +50,13 @@ final class DifficultyDemand {
     private final Work startWork;
     private final HashrateEstimate uncredited = new HashrateEstimate();
     private volatile Request request = new Request(BigInteger.ZERO, null);
+    private BigInteger measured = BigInteger.ZERO;
     private long lastUpdatedNs;
 
     DifficultyDemand(SourceContext context) {
         this.context = context;
         this.startWork = targetOf(context.startDifficulty()).work();
-        update(context.clock().nanoTime());
+        update(context.clock().nanoTime(), false);
     }
 
     /** Records a share that was credited with less than its work. Pipeline thread only; does not allocate. */
@@ -65,9 +66,11 @@ final class DifficultyDemand {
                 context.clock().epochMillis(), actual.hi() - credited.hi() - borrow, actual.lo() - credited.lo());
     }
 
-    void update(long nowNs) {
+    /** @param isFarmAsleep keeps the last hashrate, because the whole farm would otherwise wake at a tiny difficulty */
+    void update(long nowNs, boolean isFarmAsleep) {
+        measured = isFarmAsleep ? measured : measuredHashrate();
         ShareTarget minimum = highestMinimum();
-        BigInteger hashrate = measuredHashrate().max(hashrateFor(minimum == null ? startWork : minimum.work()));
+        BigInteger hashrate = measured.max(hashrateFor(minimum == null ? startWork : minimum.work()));
         if (isAtMostHalf(hashrate, request.hashrate()) && nowNs - lastUpdatedNs < FALL_DELAY_NS) {
             hashrate = request.hashrate();
         } else {

@@ -77,6 +77,17 @@ enum Fault {
             HealthCode.UPSTREAM_JOB_INVALID,
             "its job is invalid",
             "Check that the upstream mines this chain, and this host's clock."),
+    LARGE_COINBASE(
+            HealthCode.UPSTREAM_COINBASE_TOO_LARGE,
+            "its coinbase is too large for the miners' firmware",
+            SourceSwitch.COINBASE_REMEDY),
+    LARGE_OWN_COINBASE(
+            HealthCode.COINBASE_TOO_LARGE,
+            "Wait for the next block, or list your miners in a file named by the firmware setting."),
+    LONG_BRANCH(
+            HealthCode.UPSTREAM_JOB_INVALID,
+            "its merkle branch is implausibly long",
+            "Report it to the upstream's operator."),
     NO_NEW_WORK(
             HealthCode.UPSTREAM_NO_NEW_WORK,
             "it has sent no new work for too long",
@@ -111,6 +122,10 @@ enum Fault {
     /** Returns whether this is only an outage, which does not count as a failure while the source is idle. */
     boolean isOutage() {
         return isDisconnection() || this == NO_TEMPLATE;
+    }
+
+    boolean isCoinbaseSize() {
+        return this == LARGE_COINBASE || this == LARGE_OWN_COINBASE;
     }
 
     /** Returns whether the connection has ended or could not be established. */

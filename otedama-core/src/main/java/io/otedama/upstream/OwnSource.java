@@ -1,6 +1,8 @@
 package io.otedama.upstream;
 
 import io.otedama.chain.BlockTemplate;
+import io.otedama.job.Job;
+import io.otedama.spi.ClientClass;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -12,11 +14,12 @@ final class OwnSource extends Source {
 
     private final SourceContext context;
     private @Nullable BlockTemplate template;
+    private @Nullable Job lastJob;
     private boolean expiring;
     private long turnEndNs;
 
-    OwnSource(WorkSource config, SourceContext context) {
-        super(config);
+    OwnSource(WorkSource config, SourceContext context, Farm farm) {
+        super(config, farm);
         this.context = context;
     }
 
@@ -28,11 +31,23 @@ final class OwnSource extends Source {
             expiring = false;
             context.jobs().expireOwnJobs();
         }
+        Job newest = context.jobs().newest();
+        lastJob = newest != null && newest.upstream() == null ? newest : lastJob;
         template = context.own().template();
         if (template == null) {
             return Fault.NO_TEMPLATE;
         }
         return context.own().isReserveExhausted() ? Fault.RESERVE_EXHAUSTED : null;
+    }
+
+    /** Only a job shows the size. A chain that always exceeds the smallest classes would otherwise fail with every block. */
+    @Override
+    int coinbaseBytes() {
+        if (lastJob == null || template == null || !lastJob.previousBlock().equals(template.previousBlock())) {
+            return 0;
+        }
+        ClientClass smallest = lastJob.variants().get(0).clientClass();
+        return smallest.compareTo(ClientClass.UNKNOWN) > 0 ? smallest.maxCoinbaseBytes() : 0;
     }
 
     @Override

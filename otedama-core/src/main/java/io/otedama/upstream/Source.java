@@ -24,6 +24,13 @@ abstract class Source implements SourceRotation.Candidate {
 
     private static final double AVERAGING_NS = (double) TimeUnit.HOURS.toNanos(1);
 
+    /** The fraction of the hashrate that a coinbase must turn away to fail its source. */
+    private static final double FAILING_LOSS = 0.05;
+
+    /** The fraction below which the source recovers. The gap keeps the luck of shares from moving the farm back and forth. */
+    private static final double RECOVERED_LOSS = 0.02;
+
+    final Farm farm;
     private final WorkSource config;
     private final SourceHealth health = new SourceHealth();
     private final HeightLag heightLag = new HeightLag();
@@ -31,8 +38,13 @@ abstract class Source implements SourceRotation.Candidate {
     private @Nullable String lagDescription;
     private boolean needsAttention;
     private double activeNs;
+    private double turnedAway;
 
-    Source(WorkSource config) {
+    /** Whether the miners had to leave this source only for a {@linkplain #isRoutineReconnection routine reconnection}. */
+    private boolean isAwaited;
+
+    Source(WorkSource config, Farm farm) {
+        this.farm = farm;
         this.config = config;
     }
 
@@ -49,6 +61,29 @@ abstract class Source implements SourceRotation.Candidate {
 
     /** Returns the tip of the source's newest work, or null if it has no work. */
     abstract @Nullable Tip tip();
+
+    /** Returns the size of the smallest coinbase that miners would get from this source; 0 if it is no concern. */
+    abstract int coinbaseBytes();
+
+    /** Returns whether it has just closed a connection that carried no shares, and no attempt to reconnect has failed. */
+    boolean isRoutineReconnection() {
+        return false;
+    }
+
+    final boolean isAwaited() {
+        return isAwaited;
+    }
+
+    /** Returns the fraction of the hashrate that cannot take its coinbase, or 0 if that is too little to fail it. */
+    final double turnedAway() {
+        return turnedAway;
+    }
+
+    @Override
+    public final double loss() {
+        Fault problem = health.problem();
+        return problem == null || problem.isOutage() || problem.isCoinbaseSize() ? turnedAway : 1;
+    }
 
     /** Starts this source's turn by issuing a job. */
     abstract void beginTurn(long nowNs);
@@ -91,12 +126,14 @@ abstract class Source implements SourceRotation.Candidate {
 
     @Override
     public final boolean isHealthy() {
-        return health.isHealthy();
+        return health.isHealthy() && turnedAway == 0;
     }
 
     /** Processes what has arrived since the last call. Called for every source before any {@link #compareHeight}. */
     final void refresh(long nowNs) {
         polledFault = poll(nowNs);
+        double fraction = farm.turnedAwayBy(coinbaseBytes());
+        turnedAway = fraction >= (turnedAway > 0 ? RECOVERED_LOSS : FAILING_LOSS) ? fraction : 0;
     }
 
     /**
@@ -110,20 +147,45 @@ abstract class Source implements SourceRotation.Candidate {
 
     /** Updates the health, and the moving average of the time in use. */
     void update(long nowNs, long elapsedNs, boolean inUse) {
-        Fault lagFault = config.isOwn() ? Fault.NODES_BEHIND : Fault.BEHIND;
-        health.update(nowNs, polledFault == null && lagDescription != null ? lagFault : polledFault, inUse);
+        boolean isNeeded = inUse || isAwaited;
+        isAwaited = isNeeded && isRoutineReconnection();
+        health.endNeedlessWait(nowNs, farm, inUse);
+        health.update(nowNs, currentFault(), isNeeded && !isAwaited);
         activeNs = activeNs * Math.exp(-elapsedNs / AVERAGING_NS) + (inUse ? (double) elapsedNs : 0);
         boolean neededAttention = needsAttention;
-        needsAttention = health.needsAttention(nowNs, IDLE_GRACE_NS);
+        needsAttention = health.needsAttention(nowNs, IDLE_GRACE_NS, inUse);
         Fault problem = health.problem();
         if (needsAttention && !neededAttention && problem != null) {
             LOG.warn("Work source {} is down: {}. {}", config.name(), describe(problem), problem.remedy());
-        } else if (neededAttention && isHealthy()) {
+        } else if (neededAttention && !needsAttention) {
             LOG.info("Work source {} is healthy again", config.name());
         }
     }
 
+    private @Nullable Fault currentFault() {
+        if (polledFault != null) {
+            return polledFault;
+        }
+        if (lagDescription != null) {
+            return config.isOwn() ? Fault.NODES_BEHIND : Fault.BEHIND;
+        }
+        // A failure that costs all the work is waited out first, or the source would pass for the lesser evil.
+        if (turnedAway == 0 || loss() > turnedAway) {
+            return null;
+        }
+        return config.isOwn() ? Fault.LARGE_OWN_COINBASE : Fault.LARGE_COINBASE;
+    }
+
+    /** Returns what is wrong with the source, or null. One that has reconnected and is in use waits for nothing. */
+    private @Nullable Fault shownProblem(boolean inUse) {
+        return isAwaited || (inUse && !needsAttention) ? null : health.problem();
+    }
+
     private String describe(Fault problem) {
+        if (problem.isCoinbaseSize()) {
+            return problem.cause() + (config.isOwn() ? " (up to " : " (") + coinbaseBytes() + " bytes, too many for "
+                    + Math.round(100 * turnedAway) + "% of the hashrate)";
+        }
         String detail = lagDescription != null && polledFault == null ? lagDescription : detail(problem);
         return detail.isEmpty() ? problem.cause() : problem.cause() + " (" + detail + ")";
     }
@@ -133,7 +195,7 @@ abstract class Source implements SourceRotation.Candidate {
     }
 
     final SourceStatus status(boolean inUse, double totalActiveNs) {
-        Fault problem = health.problem();
+        Fault problem = shownProblem(inUse);
         return new SourceStatus(
                 config.name(),
                 state(inUse),
@@ -149,6 +211,9 @@ abstract class Source implements SourceRotation.Candidate {
         if (inUse) {
             return SourceStatus.State.ACTIVE;
         }
+        if (isAwaited) {
+            return SourceStatus.State.STANDBY;
+        }
         if (health.fault() != null) {
             return SourceStatus.State.DOWN;
         }
@@ -156,7 +221,7 @@ abstract class Source implements SourceRotation.Candidate {
     }
 
     final ComponentHealth health(boolean inUse) {
-        Fault problem = health.problem();
+        Fault problem = shownProblem(inUse);
         ComponentHealth issue = healthIssue();
         if (issue != null && !needsAttention) {
             return issue;
@@ -164,12 +229,13 @@ abstract class Source implements SourceRotation.Candidate {
         if (problem == null) {
             return ComponentHealth.up(config.name(), inUse ? "active" : "on standby");
         }
+        String detail = health.fault() == null ? "waiting for failback after: " + problem.cause() : describe(problem);
         if (!needsAttention) {
-            return ComponentHealth.up(config.name(), describe(problem));
+            return ComponentHealth.up(config.name(), detail);
         }
         ComponentHealth result = health.fault() == null
-                ? ComponentHealth.degraded(config.name(), "waiting for failback after: " + problem.cause())
-                : ComponentHealth.down(config.name(), describe(problem));
+                ? ComponentHealth.degraded(config.name(), detail)
+                : ComponentHealth.down(config.name(), detail);
         if (issue != null) {
             result = result.saying(result.status(), result.detail() + "; " + issue.detail());
         }

@@ -18,6 +18,9 @@ final class SourceHealth {
      */
     static final long MAX_FAILBACK_DELAY_NS = TimeUnit.MINUTES.toNanos(30);
 
+    /** From this many outages before a failback, a source is reported although it reconnects each time. */
+    private static final int REPORTED_OUTAGES = 3;
+
     private @Nullable Fault fault;
     private long faultSinceNs;
 
@@ -25,6 +28,7 @@ final class SourceHealth {
     private @Nullable Fault failure;
 
     private boolean failureCleared;
+    private int outages;
     private long failbackDelayNs;
     private long failbackAtNs;
 
@@ -42,10 +46,12 @@ final class SourceHealth {
         if (current != null && (inUse || !current.isOutage())) {
             // Before failback, a further failure (such as from shares still in flight) only restarts the delay.
             if (failure == null) {
+                outages = 0;
                 boolean relapse = failbackDelayNs > 0 && nowNs - failbackAtNs < MAX_FAILBACK_DELAY_NS;
                 failbackDelayNs =
                         relapse ? Math.min(2 * failbackDelayNs, MAX_FAILBACK_DELAY_NS) : FIRST_FAILBACK_DELAY_NS;
             }
+            outages += failing ? 0 : 1;
             failure = current;
             failureCleared = false;
         } else if (current == null && failing) {
@@ -54,6 +60,24 @@ final class SourceHealth {
         } else if (failureCleared && nowNs - failbackAtNs >= 0) {
             failure = null;
         }
+    }
+
+    /**
+     * Forgets an outage whose wait protects nobody: the farm is switched off, or has been mining here again for a minute.
+     *
+     * @param inUse whether the miners are mining on this source
+     */
+    void endNeedlessWait(long nowNs, Farm farm, boolean inUse) {
+        long clearedNs = failbackAtNs - failbackDelayNs;
+        if (isOutageOver()
+                && (farm.hasRestedSince(clearedNs) || (inUse && nowNs - clearedNs >= FIRST_FAILBACK_DELAY_NS))) {
+            failure = null;
+            failbackDelayNs = 0;
+        }
+    }
+
+    private boolean isOutageOver() {
+        return failure != null && failure.isOutage() && failureCleared;
     }
 
     boolean isHealthy() {
@@ -74,9 +98,11 @@ final class SourceHealth {
 
     /**
      * Returns whether the operator should be warned: after a failure, or after an idle outage that has lasted for the
-     * grace period.
+     * grace period. A source that has reconnected needs nothing, unless that keeps happening.
      */
-    boolean needsAttention(long nowNs, long graceNs) {
-        return failure != null || (fault != null && nowNs - faultSinceNs >= graceNs);
+    boolean needsAttention(long nowNs, long graceNs, boolean inUse) {
+        boolean isSettled =
+                isOutageOver() && outages < REPORTED_OUTAGES && (inUse || failbackDelayNs == FIRST_FAILBACK_DELAY_NS);
+        return (failure != null && !isSettled) || (fault != null && nowNs - faultSinceNs >= graceNs);
     }
 }

@@ -3,6 +3,7 @@ package io.otedama.upstream;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
@@ -11,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Chooses the source that the miners work for. The healthy sources of the best priority take turns by smooth weighted
  * round robin, and a source that misses turns does not make them up. Without a healthy source, it falls back to an
- * unhealthy one that still has a usable job, which may be the current one. Not thread-safe.
+ * unhealthy one that still has a usable job and loses the least work, which may be the current one. Not thread-safe.
  */
 final class SourceRotation<S extends SourceRotation.Candidate> {
 
@@ -35,6 +36,11 @@ final class SourceRotation<S extends SourceRotation.Candidate> {
 
         /** Returns whether the source has a job that miners could be given, even if it is not healthy. */
         boolean isUsable();
+
+        /** Returns the fraction of the hashrate that would probably earn nothing here. */
+        default double loss() {
+            return 0;
+        }
     }
 
     private final List<S> sources;
@@ -60,10 +66,9 @@ final class SourceRotation<S extends SourceRotation.Candidate> {
         credits.keySet().retainAll(eligible);
         if (eligible.isEmpty()) {
             next = null;
-            if (current == null || !current.isUsable()) {
-                current = chooseLastResort(nowNs);
-                turnStartNs = nowNs;
-            }
+            S lastResort = chooseLastResort(nowNs);
+            turnStartNs = Objects.equals(lastResort, current) ? turnStartNs : nowNs;
+            current = lastResort;
             return current;
         }
         if (eligible.contains(current) && nowNs - turnStartNs < TURN_NS) {
@@ -85,10 +90,19 @@ final class SourceRotation<S extends SourceRotation.Candidate> {
     }
 
     private @Nullable S chooseLastResort(long nowNs) {
-        List<S> usable = bestPriorityAmong(Candidate::isUsable);
+        double leastLoss = sources.stream()
+                .filter(Candidate::isUsable)
+                .mapToDouble(Candidate::loss)
+                .min()
+                .orElse(1);
+        S kept = current != null && current.isUsable() ? current : null;
+        if (kept != null && kept.loss() <= leastLoss) {
+            return kept;
+        }
+        List<S> usable = bestPriorityAmong(source -> source.isUsable() && source.loss() <= leastLoss);
         boolean tooSoon = lastResortNs.isPresent() && nowNs - lastResortNs.getAsLong() < LAST_RESORT_GAP_NS;
         if (usable.isEmpty() || tooSoon) {
-            return null;
+            return kept;
         }
         lastResortNs = OptionalLong.of(nowNs);
         return usable.get(0);

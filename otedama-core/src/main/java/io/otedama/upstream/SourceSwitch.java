@@ -6,6 +6,7 @@ import io.otedama.chain.Hash256;
 import io.otedama.health.HealthCode;
 import io.otedama.internal.Log;
 import io.otedama.job.Job;
+import io.otedama.session.ClientCensus;
 import io.otedama.spi.ComponentHealth;
 import io.otedama.spi.UpstreamVerdict;
 import java.util.ArrayList;
@@ -25,17 +26,28 @@ import org.jspecify.annotations.Nullable;
 @Internal
 public final class SourceSwitch {
 
+    /** What to do about {@code UPSTREAM_COINBASE_TOO_LARGE}. */
+    @Internal
+    public static final String COINBASE_REMEDY =
+            "Use an upstream or port with a smaller coinbase, or lower coinbaseBytes for an Otedama upstream. If"
+                    + " your miners support this size, list them in a file named by the firmware setting.";
+
     private static final Log LOG = Log.of(SourceSwitch.class);
     private static final String COMPONENT = "upstreams";
     private static final long SURVEY_INTERVAL_NS = TimeUnit.SECONDS.toNanos(1);
 
     private final SourceContext context;
     private final NodeTips nodeTips = new NodeTips();
+    private final Farm farm;
     private final String plan;
     private final DifficultyDemand demand;
     private final List<Source> sources;
     private final SourceRotation<Source> rotation;
     private @Nullable Source active;
+
+    /** The source that the operator knows to be in use. A routine reconnection does not change it. */
+    private @Nullable Source announced;
+
     private long lastStepNs;
     private long lastSurveyNs;
     private volatile Report report;
@@ -52,6 +64,7 @@ public final class SourceSwitch {
             List<ComponentHealth> health,
             @Nullable String active,
             @Nullable ComponentHealth issue,
+            boolean turnsMostAway,
             long lastActiveNs) {}
 
     /**
@@ -60,18 +73,26 @@ public final class SourceSwitch {
      * @param onChange requests a {@link #step} soon; called on any thread, and must not block
      */
     public SourceSwitch(WorkSources config, SourceContext context, Runnable onChange) {
+        this(config, context, null, onChange);
+    }
+
+    /** @param miners null to assume that miners are always at work, and accept every coinbase */
+    @Internal
+    public SourceSwitch(WorkSources config, SourceContext context, @Nullable ClientCensus miners, Runnable onChange) {
         this.context = context;
+        this.farm = new Farm(miners, context.clock().nanoTime());
         this.plan = config.plan();
         this.demand = new DifficultyDemand(context);
         this.sources = config.sources().stream()
                 .<Source>map(source -> source.isOwn()
-                        ? new OwnSource(source, context)
-                        : new UpstreamSource(source, config.earningsSlot(source), context, nodeTips, demand, onChange))
+                        ? new OwnSource(source, context, farm)
+                        : new UpstreamSource(
+                                source, config.earningsSlot(source), context, nodeTips, demand, farm, onChange))
                 .toList();
         this.rotation = new SourceRotation<>(sources);
         this.lastStepNs = context.clock().nanoTime();
         this.lastSurveyNs = lastStepNs - SURVEY_INTERVAL_NS;
-        this.report = new Report(List.of(), List.of(), null, null, lastStepNs);
+        this.report = new Report(List.of(), List.of(), null, null, false, lastStepNs);
     }
 
     /** Connects to every upstream. Call once. */
@@ -95,6 +116,7 @@ public final class SourceSwitch {
      */
     public void step() {
         long now = context.clock().nanoTime();
+        farm.update(now);
         sources.forEach(source -> source.refresh(now));
         if (now - lastSurveyNs >= SURVEY_INTERVAL_NS) {
             lastSurveyNs = now;
@@ -107,17 +129,22 @@ public final class SourceSwitch {
         Source previous = active;
         Source chosen = rotation.choose(now, this::isBehind);
         active = chosen;
-        report = buildReport(now); // Published before the job, because a starting pool waits for that job.
+        Source shown = announced != null && announced.isAwaited() ? announced : chosen;
+        report = buildReport(now, shown); // Published before the job, because a starting pool waits for that job.
         if (!Objects.equals(chosen, previous)) {
             switchOver(now, previous, chosen);
         } else if (chosen != null) {
             chosen.continueTurn(now);
         }
+        if (!Objects.equals(shown, announced)) {
+            announce(announced, shown);
+            announced = shown;
+        }
     }
 
     /** Measures the miners' demand and compares the sources' heights. Neither is urgent, and both allocate. */
     private void survey(long now) {
-        demand.update(now);
+        demand.update(now, farm.isAsleep());
         BlockTemplate template = context.own().template();
         List<HeightLag.ReferenceTip> referenceTips = referenceTips(template);
         for (Source source : sources) {
@@ -168,15 +195,20 @@ public final class SourceSwitch {
                 && tip.height() <= current.height();
     }
 
-    private void switchOver(long now, @Nullable Source from, @Nullable Source to) {
+    private static void switchOver(long now, @Nullable Source from, @Nullable Source to) {
         if (from != null) {
             from.endTurn(now);
         }
+        if (to != null) {
+            to.beginTurn(now);
+        }
+    }
+
+    private void announce(@Nullable Source from, @Nullable Source to) {
         if (to == null) {
             LOG.warn("No work source is usable; miners have no valid work until one recovers");
             return;
         }
-        to.beginTurn(now);
         boolean ordinaryTurn = from != null
                 && from.isHealthy()
                 && from.config().priority() == to.config().priority();
@@ -186,20 +218,21 @@ public final class SourceSwitch {
         }
     }
 
-    private Report buildReport(long now) {
+    private Report buildReport(long now, @Nullable Source inUse) {
         double totalActiveNs = sources.stream().mapToDouble(Source::activeNs).sum();
         return new Report(
                 sources.stream()
-                        .map(s -> s.status(s.equals(active), totalActiveNs))
+                        .map(s -> s.status(s.equals(inUse), totalActiveNs))
                         .toList(),
-                sources.stream().map(s -> s.health(s.equals(active))).toList(),
-                active == null ? null : active.config().name(),
+                sources.stream().map(s -> s.health(s.equals(inUse))).toList(),
+                inUse == null ? null : inUse.config().name(),
                 sources.stream()
                         .map(Source::healthIssue)
                         .filter(Objects::nonNull)
                         .findFirst()
                         .orElse(null),
-                active == null ? report.lastActiveNs() : now);
+                inUse != null && inUse.turnedAway() > 0.5,
+                inUse == null ? report.lastActiveNs() : now);
     }
 
     /** Returns every source's status, in configuration order. */
@@ -229,6 +262,12 @@ public final class SourceSwitch {
     public boolean isMiningUpstream() {
         String name = report.active();
         return name != null && !name.equals(WorkSource.OWN);
+    }
+
+    /** Returns whether even the best source's coinbase is too large for most of the hashrate. */
+    @Internal
+    public boolean turnsMostMinersAway() {
+        return report.turnsMostAway();
     }
 
     /** Returns whether a source is in use, or was until less than this many seconds ago. */

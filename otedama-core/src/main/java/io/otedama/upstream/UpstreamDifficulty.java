@@ -95,16 +95,18 @@ final class UpstreamDifficulty {
      * Reports a credit cap and resends the request when due.
      *
      * @param granted the target of the upstream's newest job, or null if there is none
+     * @param isFarmAsleep whether no shares arrive, so that a difficulty that has fallen meanwhile costs nothing
      */
-    void update(long nowNs, @Nullable ShareTarget granted, boolean inTurn) {
+    void update(long nowNs, @Nullable ShareTarget granted, boolean inTurn, boolean isFarmAsleep) {
         DifficultyDemand.Request request = demand.request();
         if (inTurn) {
             lastInTurnNs = nowNs;
         }
-        boolean recentlyActive = inTurn || (capDescription != null && nowNs - lastInTurnNs < BETWEEN_TURNS_NS);
+        boolean recentlyActive =
+                (inTurn && !isFarmAsleep) || (capDescription != null && nowNs - lastInTurnNs < BETWEEN_TURNS_NS);
         reportCap(nowNs, recentlyActive ? describeCap(granted, request.minimum()) : null);
         boolean urgent = request.differsMateriallyFrom(announced) || (capDescription != null && !capAnnounced);
-        boolean mayDecay = !inTurn || capDescription != null || request.minimum() == null;
+        boolean mayDecay = !inTurn || isFarmAsleep || capDescription != null || request.minimum() == null;
         long sinceNs = nowNs - announcedNs;
         if (urgent && sinceNs >= MIN_GAP_NS) {
             announce(nowNs);

@@ -32,6 +32,13 @@ final class UpstreamInbox implements UpstreamPool.Listener {
 
     private record Superseded(ReceivedWork work, long sinceNs) {}
 
+    /**
+     * The end of a connection that had delivered work.
+     *
+     * @param unusedNs for how long it had carried no share
+     */
+    record Drop(long atNs, long unusedNs) {}
+
     private final UpstreamPool.Request requirements;
     private final PoolClock clock;
     private final @Nullable CoinbaseExpectation expect;
@@ -51,6 +58,8 @@ final class UpstreamInbox implements UpstreamPool.Listener {
 
     private volatile String lastRejection = "";
     private boolean interrupted;
+    private volatile long usedNs;
+    private volatile @Nullable Drop lastDrop;
 
     /**
      * @param onChange called after every job and disconnection; must not block
@@ -167,6 +176,13 @@ final class UpstreamInbox implements UpstreamPool.Listener {
     private synchronized void replace(Latest next, boolean clean) {
         ReceivedWork previous = latest.work();
         ReceivedWork work = next.work();
+        if (work == null) {
+            boolean isDrop =
+                    previous != null && (next.fault() == Fault.DISCONNECTED || next.fault() == Fault.REDIRECTED);
+            lastDrop = isDrop ? new Drop(clock.nanoTime(), clock.nanoTime() - usedNs) : null;
+        } else if (previous == null) {
+            markUsed();
+        }
         if (previous != null) {
             superseded.addLast(new Superseded(previous, clock.nanoTime()));
             interrupted |= next.fault() != null && next.fault().isDisconnection();
@@ -220,6 +236,16 @@ final class UpstreamInbox implements UpstreamPool.Listener {
         boolean wasInterrupted = interrupted;
         interrupted = false;
         return wasInterrupted;
+    }
+
+    void markUsed() {
+        usedNs = clock.nanoTime();
+    }
+
+    /** Returns the latest drop, or null if anything else has gone wrong since. */
+    @Nullable
+    Drop lastDrop() {
+        return lastDrop;
     }
 
     Latest latest() {

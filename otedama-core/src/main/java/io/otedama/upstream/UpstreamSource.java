@@ -44,6 +44,18 @@ final class UpstreamSource extends Source {
      */
     private static final long MIN_CLEAN_GAP_NS = TimeUnit.MILLISECONDS.toNanos(100);
 
+    /** Enough for a block of a million transactions. Firmware keeps the branch in a buffer of fixed size. */
+    private static final int MAX_BRANCH_LENGTH = 20;
+
+    /** How long a routine reconnection may take, including the wait for the first difficulty. */
+    private static final long RECONNECTION_NS = TimeUnit.SECONDS.toNanos(10);
+
+    /** An upstream that drops connections sooner may itself be the reason why the farm has no shares. */
+    private static final long MIN_UNUSED_NS = TimeUnit.SECONDS.toNanos(10);
+
+    /** The same while some miners work, whose shares may be too small for the upstream. */
+    private static final long MIN_UNUSED_WHILE_MINING_NS = TimeUnit.SECONDS.toNanos(60);
+
     private final UpstreamPool pool;
     private final int earningsSlot;
     private final SourceContext context;
@@ -73,6 +85,7 @@ final class UpstreamSource extends Source {
 
     private UpstreamInbox.Latest latest;
     private @Nullable ReceivedWork lastBroadcastWork;
+    private boolean isRoutineReconnection;
     private long lastBroadcastNs;
     private long lastIssuedNs;
     private long lastCleanJobNs;
@@ -86,8 +99,9 @@ final class UpstreamSource extends Source {
             SourceContext context,
             NodeTips nodeTips,
             DifficultyDemand demand,
+            Farm farm,
             Runnable onChange) {
-        super(config);
+        super(config, farm);
         this.earningsSlot = earningsSlot;
         this.pool = Objects.requireNonNull(config.pool());
         this.context = context;
@@ -128,23 +142,46 @@ final class UpstreamSource extends Source {
             pool.reconnect(); // Otherwise its last job would still appear live at failback.
         }
         ReceivedWork work = latest.work();
+        boolean isRoutine = failure == null && (work == null || interrupted) && isRoutine(inbox.lastDrop(), nowNs);
+        isRoutineReconnection = isRoutine && work == null;
         if (failure != null || work == null) {
             return failure != null ? failure : latest.fault();
         }
-        if (interrupted) {
+        if (interrupted && !isRoutine) {
             return Fault.DISCONNECTED;
         }
         if (nodeTips.isStale(nowNs, work.previousBlock())) {
             return Fault.STALE_TIP;
         }
+        if (work.job().merkleBranch().size() > MAX_BRANCH_LENGTH) {
+            return Fault.LONG_BRANCH;
+        }
         return isUsable() ? null : Fault.NO_NEW_WORK;
+    }
+
+    private boolean isRoutine(UpstreamInbox.@Nullable Drop drop, long nowNs) {
+        return drop != null
+                && farm.isObserved()
+                && nowNs - drop.atNs() < RECONNECTION_NS
+                && drop.unusedNs() >= (farm.isIdle() ? MIN_UNUSED_NS : MIN_UNUSED_WHILE_MINING_NS);
+    }
+
+    @Override
+    boolean isRoutineReconnection() {
+        return isRoutineReconnection;
+    }
+
+    @Override
+    int coinbaseBytes() {
+        ReceivedWork work = latest.work();
+        return work == null ? 0 : work.coinbaseBytes();
     }
 
     @Override
     void update(long nowNs, long elapsedNs, boolean inUse) {
         super.update(nowNs, elapsedNs, inUse);
         ReceivedWork work = latest.work();
-        difficulty.update(nowNs, work == null ? null : work.target(), inUse);
+        difficulty.update(nowNs, work == null ? null : work.target(), inUse, farm.isAsleep());
         watchForUnknownBlock(nowNs, work);
     }
 
@@ -330,6 +367,7 @@ final class UpstreamSource extends Source {
             countedRejection = reason;
             log.warn("rejection", "Upstream " + config().name() + " rejected a share: " + reason);
         }
+        inbox.markUsed();
         verdicts.add(verdict, excused);
         context.observer().onVerdict(verdict);
         if (verdict == UpstreamVerdict.ACCEPTED) {

@@ -10,6 +10,7 @@ import io.otedama.spi.ComponentHealth;
 import io.otedama.spi.ComponentHealth.Status;
 import io.otedama.spi.MiningJob;
 import io.otedama.spi.PoolClock;
+import io.otedama.upstream.SourceSwitch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -160,10 +161,7 @@ public final class WorkWatch {
         }
         ComponentHealth health = miningHealth(job);
         if (health.status() != Status.UP && job instanceof Job issued && issued.upstream() != null) {
-            health = health.dueTo(
-                    HealthCode.UPSTREAM_COINBASE_TOO_LARGE,
-                    "Use an upstream or port with a smaller coinbase, or lower coinbaseBytes for an Otedama upstream. If"
-                            + " your miners support this size, list them in a file named by the firmware setting.");
+            health = health.dueTo(HealthCode.UPSTREAM_COINBASE_TOO_LARGE, SourceSwitch.COINBASE_REMEDY);
         }
         return health.with("height", job.height());
     }

@@ -7,10 +7,12 @@ import io.otedama.chain.Difficulty;
 import io.otedama.chain.Hash256;
 import io.otedama.chain.ShareTarget;
 import io.otedama.internal.LittleEndian;
+import io.otedama.metrics.RejectedLogin;
 import io.otedama.spi.Owner;
 import io.otedama.spi.RegionBatchRecord;
 import io.otedama.spi.RegionTransport;
 import io.otedama.spi.ShareRecord;
+import java.util.Collections;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
@@ -67,7 +69,9 @@ class BatchCodecTest {
                 0,
                 LongStream.range(0, ReplySources.MAX_SOURCES)
                         .boxed()
-                        .collect(Collectors.toMap(boot -> boot, boot -> 0L)));
+                        .collect(Collectors.toMap(boot -> boot, boot -> 0L)),
+                Collections.nCopies(
+                        1_000, new RejectedLogin(report.issue(), report.issue(), report.issue(), "", 3, 1, 2, true)));
 
         assertThat(Envelope.TO_MAIN.seal("n".repeat(24), SigningKey.generate(), message::write).length)
                 .isLessThanOrEqualTo(RegionTransport.MAX_MESSAGE_BYTES);

@@ -17,6 +17,7 @@ import io.otedama.chain.Sha256d;
 import io.otedama.internal.ByteArrays;
 import io.otedama.internal.LittleEndian;
 import io.otedama.ledger.StateWriter;
+import io.otedama.metrics.Fleet;
 import io.otedama.spi.BlockRecord;
 import io.otedama.spi.ComponentHealth;
 import io.otedama.spi.MinerAuthenticator;
@@ -32,6 +33,27 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 @Tag(Tags.SLOW)
 class MainPoolLinkTest extends RegionFixture {
+    @Test
+    void aNameThatAServerKeepsRejectingIsInTheMainPoolsFleetUntilItIsRegistered() {
+        main.settings = builder -> builder.accounts(AccountPolicy.defaults().withLogins(Logins.NAMES));
+        start();
+        Fleet fleet = main.pool.fleet().orElseThrow();
+        rig.await("the name", () -> {
+            rig.clock.advance(Duration.ofSeconds(1));
+            eu.login("dave.rig").session.close();
+            return fleet.rejectedLogins().stream()
+                    .anyMatch(login ->
+                            login.name().equals("dave.rig") && login.region().equals("eu"));
+        });
+
+        main.pool.accounts().put(Account.named("dave")).join();
+        rig.await("the login", () -> eu.login("dave.rig").worker != null);
+        rig.await("an empty list", () -> {
+            rig.clock.advance(Duration.ofSeconds(1));
+            return fleet.rejectedLogins().isEmpty();
+        });
+    }
+
     @Test
     void loginsFollowTheMainPoolsAccountsAlsoWhileItIsDown() throws Exception {
         main.settings = builder -> builder.accounts(AccountPolicy.defaults().withLogins(Logins.NAMES));

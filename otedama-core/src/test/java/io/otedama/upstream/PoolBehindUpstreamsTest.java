@@ -169,6 +169,20 @@ class PoolBehindUpstreamsTest {
     }
 
     @Test
+    void aCoinbaseThatTheMinersFirmwareCannotTakeMovesItToTheBackup() throws InterruptedException {
+        start(WorkSource.of("a", a), WorkSource.of("b", b).withPriority(2));
+        miner.session.identify("Antminer S21 Pro/1");
+        assertThat(miner.session.refusalOf(newestJob())).isNull();
+        assertThat(miner.submit(solveShare(newestJob()))).isEqualTo(ShareVerdict.ACCEPTED);
+
+        a.coinbasePadding = 900;
+        moveTo(a, a.height);
+
+        assertThat(sourceOf(newestJob())).isEqualTo("b");
+        assertThat(miner.session.refusalOf(newestJob())).isNull();
+    }
+
+    @Test
     void stalledNodeRaisesAlarmWithoutTakingUpstreamDown() throws InterruptedException {
         start(WorkSource.of("a", a));
         for (int height = 101; height < 110; height++) {

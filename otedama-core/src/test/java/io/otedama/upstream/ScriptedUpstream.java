@@ -36,6 +36,8 @@ public final class ScriptedUpstream implements UpstreamPool {
     int bits = 0x1703a30c;
     long paid = 99;
     Difficulty difficulty = Difficulty.of(1_024);
+    int coinbasePadding;
+    int branchLength;
     int reconnects;
     Listener listener;
 
@@ -74,7 +76,7 @@ public final class ScriptedUpstream implements UpstreamPool {
         ByteBuffer prefix = LittleEndian.bytes(42 + script.length);
         prefix.putInt(1).put((byte) 1).put(new byte[36]);
         prefix.put((byte) (script.length + extranonceBytes)).put(script);
-        ByteBuffer suffix = LittleEndian.bytes(50);
+        ByteBuffer suffix = LittleEndian.bytes(50 + coinbasePadding);
         suffix.putInt(work).put((byte) 2);
         suffix.putLong(paid).put((byte) PAYEE.length).put(PAYEE);
         suffix.putLong(100 - paid).put((byte) 1).put((byte) 0x51).putInt(0);
@@ -83,7 +85,7 @@ public final class ScriptedUpstream implements UpstreamPool {
                 prefix.array(),
                 extranonceBytes,
                 suffix.array(),
-                List.of(),
+                Collections.nCopies(branchLength, Hash256.ZERO),
                 versionMask,
                 difficulty.toTarget(1),
                 clean,

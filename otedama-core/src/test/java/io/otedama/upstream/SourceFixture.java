@@ -8,6 +8,7 @@ import io.otedama.job.Job;
 import io.otedama.job.JobTable;
 import io.otedama.job.Solution;
 import io.otedama.security.detect.AlarmKind;
+import io.otedama.session.ClientCensus;
 import io.otedama.session.MinerSession;
 import io.otedama.session.SessionTerms;
 import io.otedama.session.StaticVardiff;
@@ -41,6 +42,8 @@ abstract class SourceFixture {
     boolean difficultyUpdateRequested;
     BlockTemplate template;
     boolean ownPaused = true;
+    final List<String> failovers = new ArrayList<>();
+    ClientCensus miners;
     WorkSources config;
     SourceSwitch sources;
 
@@ -62,7 +65,7 @@ abstract class SourceFixture {
                 host,
                 Difficulty.of(1_024),
                 () -> Difficulty.ONE);
-        sources = new SourceSwitch(all, context, () -> {});
+        sources = new SourceSwitch(all, context, miners, () -> {});
         sources.start();
         sources.step();
     }
@@ -186,7 +189,9 @@ abstract class SourceFixture {
         }
 
         @Override
-        public void onFailover(String source) {}
+        public void onFailover(String source) {
+            failovers.add(source);
+        }
 
         @Override
         public void onBlock(String source, Solution solution) {

@@ -11,6 +11,7 @@ import io.otedama.operation.Operation;
 import io.otedama.spi.MergedName;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Admin routes for the workers that need attention. */
@@ -25,8 +26,11 @@ public final class FleetRoutes {
 
     public List<ApiRoute> routes() {
         return List.of(
-                ApiRoute.get(FLEET, Permission.ADMIN_READ, request -> FleetView.of(fleet().latest()))
-                        .withSummary("Offline and underperforming workers, by account.")
+                ApiRoute.get(
+                                FLEET,
+                                Permission.ADMIN_READ,
+                                request -> FleetView.of(fleet().latest(), fleet().rejectedLogins()))
+                        .withSummary("Offline and underperforming workers by account, and rejected logins.")
                         .returning("Fleet"),
                 ApiRoute.of(Operation.FLEET_DISMISS, this::dismiss)
                         .withSummary("Dismisses workers that need attention.")
@@ -38,14 +42,23 @@ public final class FleetRoutes {
         return pool.fleet().orElseThrow(ApiRequest::notStarted);
     }
 
-    record NewDismissal(@Nullable String worker, @Nullable String account) {}
+    record NewDismissal(
+            @Nullable String worker,
+            @Nullable String account,
+            @Nullable String rejected) {}
 
     private Reply dismiss(ApiRequest request) {
         NewDismissal body = request.bodyAs(NewDismissal.class);
         boolean isWorker = body.worker() != null;
-        if (isWorker == (body.account() != null)) {
+        if (Stream.of(body.worker(), body.account(), body.rejected())
+                        .filter(Objects::nonNull)
+                        .count()
+                != 1) {
             throw ApiRequest.badRequest(
-                    "Give either worker, such as alice.rig1, or account, which is * for all accounts");
+                    "Give either worker, such as alice.rig1, or account, which is * for all accounts, or rejected, which is a rejected user name or *");
+        }
+        if (body.rejected() != null) {
+            return Reply.ok(new Dismissal(fleet().dismissRejected(body.rejected())));
         }
         String name = request.access().canonicalName(Objects.requireNonNull(isWorker ? body.worker() : body.account()));
         return Reply.ok(new Dismissal(

@@ -2,6 +2,7 @@ package io.otedama.gateway.view;
 
 import io.otedama.metrics.Fleet;
 import io.otedama.metrics.Fleet.Finding;
+import io.otedama.metrics.RejectedLogin;
 import io.otedama.metrics.WorkerCondition;
 import io.otedama.metrics.WorkerCondition.State;
 import java.util.ArrayList;
@@ -20,6 +21,7 @@ import org.jspecify.annotations.Nullable;
  * @param excused the workers that are missing after an outage of the pool, and so count against no account
  * @param lostHashrate in hashes per second, as far as the workers' usual hashrates are known
  * @param accounts those with the most missing workers
+ * @param rejected the names that keep being rejected, counted for each IP address
  */
 public record FleetView(
         int mining,
@@ -29,7 +31,10 @@ public record FleetView(
         int excused,
         double lostHashrate,
         int affectedAccounts,
-        List<Group> accounts) {
+        List<Group> accounts,
+        int rejected,
+        List<Rejection> rejectedLogins) {
+    static final int MAX_REJECTED = 100;
     static final int MAX_ACCOUNTS = 100;
     static final int MAX_WORKERS = 20;
 
@@ -69,7 +74,30 @@ public record FleetView(
         }
     }
 
-    public static FleetView of(Fleet.Scan scan) {
+    /** One name at one IP address; see {@link RejectedLogin}. */
+    public record Rejection(
+            String name,
+            String reason,
+            String address,
+            @Nullable String region,
+            long attempts,
+            long sinceAt,
+            long lastAt,
+            boolean knownNetwork) {
+        private static Rejection of(RejectedLogin login) {
+            return new Rejection(
+                    login.name(),
+                    login.reason(),
+                    login.address(),
+                    login.region().isEmpty() ? null : login.region(),
+                    login.attempts(),
+                    login.firstMillis(),
+                    login.lastMillis(),
+                    login.knownNetwork());
+        }
+    }
+
+    public static FleetView of(Fleet.Scan scan, List<RejectedLogin> rejected) {
         Tally all = new Tally(Fleet.ALL_ACCOUNTS);
         Map<String, Tally> byAccount = new HashMap<>(2 * scan.findings().size());
         int excused = 0;
@@ -88,7 +116,16 @@ public record FleetView(
                 .map(Tally::toGroup)
                 .toList();
         return new FleetView(
-                scan.mining(), all.offline, all.stopped, all.underperforming, excused, lost, byAccount.size(), worst);
+                scan.mining(),
+                all.offline,
+                all.stopped,
+                all.underperforming,
+                excused,
+                lost,
+                byAccount.size(),
+                worst,
+                rejected.size(),
+                rejected.stream().limit(MAX_REJECTED).map(Rejection::of).toList());
     }
 
     /** Avoids sorting everything, which is the whole fleet after a power failure. */

@@ -108,16 +108,14 @@ final class ReferencePrograms implements AutoCloseable {
                 "--nominal-hashrate-multiplier=0.0005");
     }
 
-    /** Starts the translator, which sends all its miners' shares over one channel and names their workers. */
-    PoolProcess startTranslator(int port, Otedama pool, String user) throws IOException {
-        String settings = """
+    /** Starts the translator, with these lines for its channels and extensions. */
+    PoolProcess startTranslator(int port, Otedama pool, String user, String recipe) throws IOException {
+        String settings = recipe
+                + """
                 downstream_address = "127.0.0.1"
                 downstream_port = %d
                 min_supported_version = 2
                 max_supported_version = 2
-                downstream_extranonce2_size = 4
-                aggregate_channels = true
-                required_extensions = [2]
 
                 [downstream_difficulty_config]
                 min_individual_miner_hashrate = 100.0
@@ -131,10 +129,10 @@ final class ReferencePrograms implements AutoCloseable {
                 authority_pubkey = "%s"
                 user_identity = "%s"
                 """.formatted(
-                        port,
-                        pool.sv2Address().orElseThrow().getPort(),
-                        pool.sv2PublicKey().orElseThrow(),
-                        user);
+                                port,
+                                pool.sv2Address().orElseThrow().getPort(),
+                                pool.sv2PublicKey().orElseThrow(),
+                                user);
         return start("translator_sv2", "--config=" + Files.writeString(directory.resolve("translator.toml"), settings));
     }
 

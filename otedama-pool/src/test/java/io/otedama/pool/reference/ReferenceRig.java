@@ -57,7 +57,7 @@ abstract class ReferenceRig {
     ReferencePrograms programs;
 
     @TempDir
-    private Path directory;
+    Path directory;
 
     /** Returns a chain whose mempool changes only with a block or on request. All such chains start out identical. */
     static RegtestChain newChain() {

@@ -316,7 +316,9 @@ final class V1Connection extends LoopConnection<EncodedJob> implements LineSink,
         PeerGuard guard = guard();
         int maxWorkers = loop.context().limits().maxWorkers();
         if (attempt == null || !hasRoomFor(user)) {
-            return logRejectedLogin(user, "more than " + maxWorkers + " workers on one connection");
+            String reason = "more than " + maxWorkers + " workers on one connection";
+            activeSession.reportRejected(user, reason);
+            return logRejectedLogin(user, reason);
         }
         PeerGuard.Login login = attempt.finish();
         if (login instanceof PeerGuard.Rejected rejected) {

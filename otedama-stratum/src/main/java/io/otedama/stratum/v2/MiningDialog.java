@@ -283,6 +283,9 @@ final class MiningDialog implements Dialog {
     private void prepare(MiningChannel channel, float hashrate, Target maxTarget) {
         MinerSession session = channel.session();
         session.identify(userAgent, channel.extended && !connection.isOwnClient);
+        if (workerNames != null && channel.extended) {
+            session.expectNamedShares();
+        }
         session.allowVersionRolling();
         session.nominalHashrate(hashes(hashrate));
         session.easiestTarget(maxTarget);
@@ -328,10 +331,12 @@ final class MiningDialog implements Dialog {
             channel.session().assign(job.job());
         }
         if (!ensureExtranonceSize(channel, minExtranonceSize)) {
-            releaseChannel(channel);
             String client = RepeatLog.clean(userAgent) + " at " + connection.remoteAddress();
             String shortfall = " wants " + minExtranonceSize + " bytes of extranonce: there is room for "
-                    + channel.extranonceSize();
+                    + channel.extranonceSize() + ". In the reference translator, set aggregate_channels = false,"
+                    + " required_extensions = [2] and downstream_extranonce2_size = " + channel.extranonceSize();
+            channel.session().reportTurnedAway("it" + shortfall);
+            releaseChannel(channel);
             loop.context().log().info("extranonce", client + shortfall);
             reject(requestId, ErrorCodes.MIN_EXTRANONCE_SIZE_TOO_LARGE);
             return;
