@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -135,6 +136,17 @@ public final class AccountRecord extends RecordView {
                 ? Optional.of(new Origin(
                         readEncoded(in), readEncoded(in), readEncoded(in), readEncoded(in), in.getLong(), decode(in)))
                 : Optional.empty();
+    }
+
+    /** Returns whether this version ends a coin's pending address change by restoring the addresses from before it. */
+    public boolean cancelsChange(String ticker) {
+        RegisteredAccount account = account();
+        return account.pendingChange(ticker, epochMillis()).isEmpty()
+                && origin().flatMap(origin -> origin.previous().pendingChange(ticker, epochMillis()))
+                        .filter(change -> Set.copyOf(change.previous())
+                                .equals(Set.copyOf(
+                                        account.settings().payout(ticker).payTo())))
+                        .isPresent();
     }
 
     private static String readEncoded(RecordBody.Reader in) {

@@ -7,6 +7,7 @@ import io.otedama.pool.console.PoolCommand;
 import io.otedama.pool.console.ReadingCommand;
 import io.otedama.pool.settings.ConfigOption;
 import io.otedama.pool.settings.PoolOptions;
+import io.otedama.pool.settings.PoolSettings;
 import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -25,13 +26,14 @@ final class NotifyTestCommand extends PoolCommand implements ReadingCommand {
 
     @Override
     public Integer call() {
-        List<NotifyTarget> targets = PoolOptions.ofFile(config.file()).load().notifyTargets();
+        PoolSettings settings = PoolOptions.ofFile(config.file()).load();
+        List<NotifyTarget> targets = settings.notifyTargets();
         if (targets.isEmpty()) {
             return fail(ExitCode.CONFIGURATION, "No notification recipients are configured. Add 'notify' to pool.yaml");
         }
         boolean failed = false;
         for (NotifyTarget target : targets) {
-            String error = Notifier.test(target);
+            String error = Notifier.test(target, settings.site());
             output().printResult("notify: " + target.name() + (error == null ? " ok" : " failed"));
             if (error != null) {
                 output().printMessage(target.name() + ": " + error);

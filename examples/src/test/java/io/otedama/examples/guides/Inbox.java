@@ -24,8 +24,8 @@ final class Inbox implements AutoCloseable {
     private static final Duration TIMEOUT = Duration.ofMinutes(8);
 
     /** The kinds that report no problem of the pool. A test's miners connect for one share, and so do go offline. */
-    private static final Pattern INFORMATION =
-            Pattern.compile("block-found|payment-sent|address-changed|signer-report|worker-silent|worker-resumed");
+    private static final Pattern INFORMATION = Pattern.compile(
+            "block-found|payment-sent|address-changed|signer-report|worker-(silent|resumed|slow|recovered)");
 
     private final Host host;
     private final HttpServer server;

@@ -2,7 +2,6 @@ package io.otedama.gateway.alert;
 
 import io.otedama.spi.PoolClock;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -10,14 +9,15 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The undelivered alerts. Each contact has one message per topic, which later alerts join, so no flood of one topic or for one
  * contact can displace another. Thread-safe.
  */
 final class AlertQueue {
-    /** After this many failures in a row, health reports a message. It is retried until its contact is erased. */
-    static final int LASTING_FAILURES = 3;
+    /** After this many failures, which outlast greylisting, health reports a message. It is retried until its contact is erased. */
+    static final int LASTING_FAILURES = 4;
 
     private static final Duration FIRST_RETRY = Duration.ofMinutes(1);
     private static final int MAX_DOUBLINGS = 5;
@@ -36,6 +36,9 @@ final class AlertQueue {
         List<String> lines = List.of();
         long dueNs;
         int failures;
+
+        @Nullable
+        String problem;
     }
 
     AlertQueue(PoolClock clock) {
@@ -58,27 +61,17 @@ final class AlertQueue {
                 Stream.concat(slot.lines.stream(), message.lines().stream()).toList());
     }
 
-    /** Takes an alert back, unless its message is due and so may be on its way. */
-    synchronized void withdraw(Recipient to, String line) {
-        Slot slot = slots.get(to);
-        if (slot != null && clock.nanoTime() - slot.dueNs < 0) {
-            List<String> others = new ArrayList<>(slot.lines);
-            if (others.remove(line)) { // Only one, because two workers' names may be reduced to the same text.
-                slot.count--;
-                slot.lines = List.copyOf(others);
-            }
-        }
-    }
-
     /** Returns the most urgent message that is due, and among those the one that has been due longest. */
     synchronized Optional<Message> next(Predicate<Recipient> isReachable) {
         long now = clock.nanoTime();
         slots.values().removeIf(slot -> slot.count == 0 && now - slot.dueNs >= 0);
         return slots.entrySet().stream()
-                .filter(entry -> now - entry.getValue().dueNs >= 0 && isReachable.test(entry.getKey()))
-                .min(Comparator.<Map.Entry<Recipient, Slot>, Topic>comparing(
+                .filter(entry -> now - entry.getValue().dueNs >= 0)
+                .sorted(Comparator.<Map.Entry<Recipient, Slot>, Topic>comparing(
                                 entry -> entry.getKey().topic())
                         .thenComparingLong(entry -> entry.getValue().dueNs - now))
+                .filter(entry -> isReachable.test(entry.getKey()))
+                .findFirst()
                 .map(AlertQueue::messageOf);
     }
 
@@ -91,14 +84,17 @@ final class AlertQueue {
                     .skip(Math.max(0, slot.lines.size() - slot.count))
                     .toList();
             slot.failures = 0;
+            slot.problem = null;
             slot.dueNs = clock.nanoTime() + message.to().topic().interval.toNanos();
         }
     }
 
-    synchronized void failed(Message message) {
+    /** @param isLasting whether the server has said that a retry alone will not help */
+    synchronized void failed(Message message, String reason, boolean isLasting) {
         Slot slot = slots.get(message.to());
         if (slot != null) {
             slot.dueNs = clock.nanoTime() + (FIRST_RETRY.toNanos() << Math.min(slot.failures++, MAX_DOUBLINGS));
+            slot.problem = isLasting || slot.failures >= LASTING_FAILURES ? reason : slot.problem;
         }
     }
 
@@ -106,10 +102,17 @@ final class AlertQueue {
         slots.keySet().removeIf(isSubscribed.negate());
     }
 
-    /** Returns the accounts with a message that keeps failing, or that no sender will take. */
-    synchronized List<String> unreachedAccounts(Predicate<Recipient> hasNoSender) {
+    /** Returns the messages that keep failing. */
+    synchronized List<Undelivered> undelivered() {
         return slots.entrySet().stream()
-                .filter(entry -> entry.getValue().failures >= LASTING_FAILURES || hasNoSender.test(entry.getKey()))
+                .flatMap(entry -> Stream.ofNullable(entry.getValue().problem)
+                        .map(reason -> new Undelivered(entry.getKey().account(), reason)))
+                .toList();
+    }
+
+    synchronized List<String> waitingAccounts(Predicate<Recipient> isMeant) {
+        return slots.entrySet().stream()
+                .filter(entry -> entry.getValue().count > 0 && isMeant.test(entry.getKey()))
                 .map(entry -> entry.getKey().account())
                 .distinct()
                 .toList();

@@ -1,18 +1,27 @@
 package io.otedama.gateway.alert;
 
-import static io.otedama.operation.Operation.NOTIFY_TEST;
-
 import io.otedama.account.Contacts;
+import io.otedama.gateway.alert.Channel.Rejection;
 import io.otedama.internal.Log;
 import io.otedama.security.RepeatLog;
 import io.otedama.spi.PoolClock;
 import java.io.IOException;
-import java.util.LinkedHashMap;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Sends the messages of one channel. {@link #sendNext} is confined to one thread. */
 final class AlertSender {
+    /** Health reports a server that refuses everything for longer than a limit per minute explains. */
+    static final Duration LASTING_REFUSAL = Duration.ofSeconds(70);
+
     private static final Log LOG = Log.of(AlertSender.class);
 
     private final RepeatLog log = new RepeatLog(LOG);
@@ -20,36 +29,39 @@ final class AlertSender {
     private final Channel.Server server;
     private final ContactBook book;
     private final AlertQueue alerts;
+    private final CodeQueue codes;
     private final PoolClock clock;
+
+    /** The contacts whose latest alert was dropped, by ID. */
+    private final Map<String, Undelivered> bounced = new ConcurrentHashMap<>();
+
+    private volatile @Nullable Refusal refusal;
     private long resumeNs;
 
-    /** The latest code of each account, oldest first. Guarded by this. */
-    private final Map<String, CodeMessage> codes = new LinkedHashMap<>();
+    private record Refusal(String reason, long firstNs, long lastNs) {}
 
-    private enum Outcome {
-        SENT,
-        UNWANTED,
-        FAILED
+    private record Failure(Rejection rejection, String reason) {
+        boolean isFinal() {
+            return rejection == Rejection.BOUNCED || rejection == Rejection.UNWANTED;
+        }
+
+        boolean isLasting() {
+            return rejection != Rejection.TEMPORARY;
+        }
     }
-
-    private record CodeMessage(String account, String address, String text) {}
 
     AlertSender(Channel channel, Channel.Server server, ContactBook book, AlertQueue alerts, PoolClock clock) {
         this.channel = channel;
         this.server = server;
         this.book = book;
         this.alerts = alerts;
+        this.codes = new CodeQueue(clock);
         this.clock = clock;
         this.resumeNs = clock.nanoTime();
     }
 
-    /** Queues a code. It is tried only once, because nobody has confirmed that its address wants messages. */
-    synchronized void sendCode(String account, String address, String text) {
-        codes.put(account, new CodeMessage(account, address, text));
-    }
-
-    private synchronized Optional<CodeMessage> takeCode() {
-        return codes.keySet().stream().findFirst().map(codes::remove);
+    void sendCode(String account, String address, String text) {
+        codes.add(account, address, text);
     }
 
     /** Tries one message. A customer is waiting for a code, so only a warning about a payout address goes before it. */
@@ -59,22 +71,36 @@ final class AlertSender {
         }
         Optional<AlertQueue.Message> alert = alerts.next(to -> addressOf(to).isPresent());
         boolean isWarning = alert.isPresent() && alert.get().to().topic() == Topic.ADDRESS;
-        Optional<CodeMessage> code = isWarning ? Optional.empty() : takeCode();
-        code.ifPresentOrElse(
-                message -> trySend(message.account(), message.address(), "confirmation code", message.text()),
-                () -> alert.ifPresent(this::send));
+        Optional<CodeQueue.Code> code = isWarning ? Optional.empty() : codes.next();
+        if ((code.isPresent() || alert.isPresent()) && server.admits(isWarning || code.isPresent())) {
+            code.ifPresentOrElse(this::send, () -> alert.ifPresent(this::send));
+        }
+    }
+
+    private void send(CodeQueue.Code code) {
+        Failure failure = trySend(code.account(), code.address(), "confirmation code", code.text());
+        if (failure == null || failure.isFinal()) { // A mistyped address is no problem of the pool.
+            codes.remove(code);
+        } else {
+            codes.failed(code, failure.reason, failure.isLasting());
+        }
     }
 
     private void send(AlertQueue.Message alert) {
-        Topic topic = alert.to().topic();
-        String text = AlertTexts.message(topic, alert.count(), alert.lines());
-        addressOf(alert.to()).ifPresent(address -> {
-            Outcome outcome = trySend(alert.to().account(), address, topic.title(alert.count()), text);
-            // A customer who has blocked the messages is no health issue, until there is a warning for them.
-            if (outcome == Outcome.SENT || (outcome == Outcome.UNWANTED && topic != Topic.ADDRESS)) {
+        AlertQueue.Recipient to = alert.to();
+        addressOf(to).ifPresent(address -> {
+            Failure failure = trySend(to.account(), address, AlertTexts.title(alert), AlertTexts.message(alert));
+            if (failure == null) {
+                bounced.remove(to.contactId());
+                alerts.delivered(alert);
+            } else if (failure.isFinal() && to.topic() != Topic.ADDRESS) {
+                // A customer who has blocked the messages is no health issue, until there is a warning for them.
+                if (failure.rejection == Rejection.BOUNCED) {
+                    bounced.put(to.contactId(), new Undelivered(to.account(), failure.reason));
+                }
                 alerts.delivered(alert);
             } else {
-                alerts.failed(alert);
+                alerts.failed(alert, failure.reason, failure.isLasting());
             }
         });
     }
@@ -83,23 +109,59 @@ final class AlertSender {
     Optional<String> addressOf(AlertQueue.Recipient to) {
         return book.find(to.account(), to.contactId())
                 .map(Contacts.Contact::address)
-                .filter(address -> Channel.of(address).equals(Optional.of(channel)));
+                .filter(channel::accepts);
     }
 
-    private Outcome trySend(String account, String address, String title, String text) {
-        String failure = "Failed to send '" + title + "' to " + channel.description() + " of account " + account;
+    /** Returns null if the server has accepted the message. */
+    private @Nullable Failure trySend(String account, String address, String title, String text) {
+        Failure failure;
         try {
             server.send(address, account + ": " + title, text);
-            return Outcome.SENT;
+            refusal = null;
+            return null;
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
+            return new Failure(Rejection.TEMPORARY, "the pool is stopping");
         } catch (Channel.RejectedException e) {
             resumeNs = clock.nanoTime() + e.retryAfter.toNanos();
-            log.warn("rejected", failure + ": " + e.getMessage());
-            return e.isPermanent ? Outcome.UNWANTED : Outcome.FAILED;
-        } catch (IOException | RuntimeException e) { // Its message may quote the address.
-            log.warn("undelivered", failure + ". Run " + NOTIFY_TEST.command() + " to try the server");
+            failure = new Failure(e.rejection, withoutAddress(e, address));
+            refusal = null;
+        } catch (IOException | RuntimeException e) {
+            failure = new Failure(Rejection.TEMPORARY, withoutAddress(e, address));
+            Refusal earlier = refusal;
+            refusal =
+                    new Refusal(failure.reason, earlier == null ? clock.nanoTime() : earlier.firstNs, clock.nanoTime());
         }
-        return Outcome.FAILED;
+        log.warn(
+                failure.rejection.name(),
+                "Failed to send '" + title + "' to " + channel.description() + " of account " + account + ": "
+                        + failure.reason);
+        return failure;
+    }
+
+    /** A reply may quote the address, either half of it, or another one to which it is forwarded. */
+    private static String withoutAddress(Exception failure, String address) {
+        String halves = Stream.of(address.split("@", 2)).map(Pattern::quote).collect(Collectors.joining("|"));
+        return String.valueOf(failure.getMessage())
+                .replaceAll("(?i)[^\\s<]+@[^\\s>]*|(?<!\\w)(?:" + halves + ")(?!\\w)", "ADDRESS");
+    }
+
+    /** Returns what the alerts' queue does not know: failing codes, dropped alerts, and whatever waits for the server. Thread-safe. */
+    List<Undelivered> undelivered() {
+        List<Undelivered> all = new ArrayList<>();
+        Optional.ofNullable(refusal)
+                .filter(current -> current.lastNs - current.firstNs >= LASTING_REFUSAL.toNanos())
+                .map(Refusal::reason)
+                .or(server::quotaProblem)
+                .ifPresent(reason -> Stream.concat(
+                                codes.waitingAccounts().stream(),
+                                alerts.waitingAccounts(to -> addressOf(to).isPresent()).stream())
+                        .forEach(account -> all.add(new Undelivered(account, reason))));
+        all.addAll(codes.undelivered());
+        bounced.entrySet()
+                .removeIf(entry ->
+                        book.find(entry.getValue().account(), entry.getKey()).isEmpty());
+        all.addAll(bounced.values());
+        return all;
     }
 }

@@ -4,7 +4,7 @@ import io.otedama.account.Payout;
 import io.otedama.account.RegisteredAccount;
 import io.otedama.chain.CoinUnit;
 import io.otedama.chain.Network;
-import io.otedama.event.PoolEvent;
+import io.otedama.security.TypedNames;
 import io.otedama.spi.TransferRecord;
 import java.math.BigDecimal;
 import java.time.Instant;
@@ -17,10 +17,10 @@ import java.util.stream.Collectors;
 
 /** The plain text of the messages to customers. */
 final class AlertTexts {
-    /** Telegram accepts 4,096 characters, including the title and the advice. */
-    private static final int MAX_LINES_CHARS = 3_500;
+    /** Telegram accepts 4,096 characters, including the title, the advice and the signature. */
+    private static final int MAX_LINES_CHARS = 3_200;
 
-    /** How many offline workers an undelivered message remembers, so that it can omit those that return. */
+    /** How many changes of workers an undelivered message remembers, so that it can show the latest of each. */
     static final int MAX_WORKERS = 5_000;
 
     private static final DateTimeFormatter TIME =
@@ -40,15 +40,24 @@ final class AlertTexts {
                 + " and erase this contact. Never pass it on.\n\n" + IF_STOLEN;
     }
 
-    static String addressChange(RegisteredAccount account, String ticker, long atMillis) {
+    private static String addresses(RegisteredAccount account, String ticker) {
         List<Payout.Part> parts = account.settings().payout(ticker).payTo();
-        String addresses = parts.isEmpty()
+        return parts.isEmpty()
                 ? "no address"
                 : parts.stream()
                         .map(part -> parts.size() == 1
                                 ? part.address()
                                 : part.address() + " (" + BigDecimal.valueOf(part.basisPoints(), 2) + "%)")
                         .collect(Collectors.joining(", "));
+    }
+
+    static String cancellation(RegisteredAccount account, String ticker, long atMillis) {
+        return ticker + " payouts still go to " + addresses(account, ticker) + ". The pending change was cancelled at "
+                + time(atMillis) + ".";
+    }
+
+    static String addressChange(RegisteredAccount account, String ticker, long atMillis) {
+        String addresses = addresses(account, ticker);
         return ticker + " payouts "
                 + account.pendingChange(ticker, atMillis)
                         .map(change -> "will go to " + addresses + " from " + time(change.effectiveMillis())
@@ -63,11 +72,13 @@ final class AlertTexts {
                 + String.join(", ", transfer.amounts().keySet());
     }
 
-    /** Anybody can log in under an account, so the name is reduced to characters that form no link and no sentence. */
-    static String offline(PoolEvent.WorkerEvent event, long lastShareMillis) {
-        String prefix = event.account() + ".";
-        String name = event.worker().startsWith(prefix) ? event.worker().substring(prefix.length()) : event.worker();
-        return name.replaceAll("[^\\p{L}\\p{N}-]", "_") + ": last share at " + time(lastShareMillis);
+    static String worker(WorkerChange change) {
+        String prefix = change.account() + ".";
+        String name = change.worker().startsWith(prefix) ? change.worker().substring(prefix.length()) : change.worker();
+        return TypedNames.asWord(name) + ": "
+                + (change.type() == WorkerChange.Transition.OFFLINE
+                        ? "last share at " + time(change.sinceMillis())
+                        : change.type().words() + " since " + time(change.sinceMillis()) + change.hashrateRemark());
     }
 
     /** Returns the lines that an undelivered message keeps. */
@@ -108,11 +119,28 @@ final class AlertTexts {
         return List.copyOf(lines.subList(first, lines.size()));
     }
 
-    static String message(Topic topic, long count, List<String> kept) {
+    static String title(AlertQueue.Message alert) {
+        long count = alert.count();
+        return switch (alert.to().topic()) {
+            case ADDRESS -> count == 1 ? "check your payout address" : count + " changes of your payout address";
+            case WORKERS -> new WorkerLines(alert).title();
+            case PAYOUTS -> count == 1 ? "payout started" : count + " payouts started";
+        };
+    }
+
+    static String message(AlertQueue.Message alert) {
+        if (alert.to().topic() != Topic.WORKERS) {
+            return message(alert.to().topic(), alert.count(), alert.lines());
+        }
+        WorkerLines workers = new WorkerLines(alert);
+        return message(Topic.WORKERS, workers.count(), workers.texts());
+    }
+
+    private static String message(Topic topic, long count, List<String> kept) {
         List<String> lines = latest(kept);
         String advice = switch (topic) {
             case ADDRESS -> IF_STOLEN + " You can cancel a pending request on your account's page.";
-            case WORKERS -> "Your account's page shows which workers are still offline.";
+            case WORKERS -> "Your account's page shows the current state of each worker.";
             case PAYOUTS -> "Your account's page shows the transaction and its network fee once it is sent.";
         };
         return (count > lines.size() ? "The latest " + lines.size() + " of " + count + ":\n" : "")

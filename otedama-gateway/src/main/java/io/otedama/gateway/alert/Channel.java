@@ -20,24 +20,47 @@ public enum Channel {
 
     /** The operator's server for a channel. One thread calls it. */
     public interface Server {
-        /** Sends plain text, and returns once the server has accepted it. */
+        /**
+         * Sends plain text, and returns once the server has accepted it.
+         *
+         * @throws IOException a {@link RejectedException} if only this message fails. The text of either may quote the address
+         */
         void send(String address, String title, String text) throws IOException, InterruptedException;
+
+        /** Returns whether a message may be sent now. Call only when one is due. */
+        default boolean admits(boolean isUrgent) {
+            return true;
+        }
+
+        /** Returns why it will admit only urgent messages for hours, if so. Thread-safe. */
+        default Optional<String> quotaProblem() {
+            return Optional.empty();
+        }
     }
 
-    /** The server has rejected a message. Only its status code is kept, because its text may quote the address. */
+    /** Why a working server rejects one message. */
+    public enum Rejection {
+        /** A retry is likely to succeed, as after greylisting. */
+        TEMPORARY,
+        /** The operator must act, as after a denied relay. */
+        DENIED,
+        /** The mailbox does not exist, or is full. */
+        BOUNCED,
+        /** The customer has blocked the messages. */
+        UNWANTED
+    }
+
+    /** The server has rejected a message. */
     public static final class RejectedException extends IOException {
         private static final long serialVersionUID = 1L;
 
-        final boolean isPermanent;
+        final Rejection rejection;
         final Duration retryAfter;
 
-        /**
-         * @param isPermanent whether the recipient does not exist or does not want messages
-         * @param retryAfter how long the server wants no messages at all
-         */
-        public RejectedException(int status, boolean isPermanent, Duration retryAfter) {
-            super("the server responded with " + status);
-            this.isPermanent = isPermanent;
+        /** @param retryAfter how long the server wants no messages at all */
+        public RejectedException(String reason, Rejection rejection, Duration retryAfter) {
+            super(reason);
+            this.rejection = rejection;
             this.retryAfter = retryAfter;
         }
     }
@@ -48,10 +71,12 @@ public enum Channel {
     }
 
     static Optional<Channel> of(String address) {
-        return Stream.of(values())
-                .filter(channel -> address.length() <= MAX_ADDRESS_CHARS
-                        && channel.addresses.matcher(address).matches())
-                .findAny();
+        return Stream.of(values()).filter(channel -> channel.accepts(address)).findAny();
+    }
+
+    public boolean accepts(String address) {
+        return address.length() <= MAX_ADDRESS_CHARS
+                && addresses.matcher(address).matches();
     }
 
     String description() {

@@ -6,8 +6,6 @@ import io.otedama.account.Contacts;
 import io.otedama.account.RegisteredAccount;
 import io.otedama.chain.Network;
 import io.otedama.error.PoolException;
-import io.otedama.event.BuiltInListener;
-import io.otedama.event.PoolEvent;
 import io.otedama.health.HealthCode;
 import io.otedama.internal.Log;
 import io.otedama.internal.Threads;
@@ -20,7 +18,7 @@ import io.otedama.spi.SharedCredentials;
 import io.otedama.spi.TransferRecord;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Collection;
+import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -36,13 +34,13 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Turns what happens to an account into alerts for its contacts, and runs their delivery. Thread-safe. */
-public final class CustomerAlerts implements BuiltInListener, AutoCloseable {
+public final class CustomerAlerts implements AutoCloseable {
     static final String CONTACTS_FILE = "contacts.json";
     static final String QUEUE_FILE = "alerts.json";
 
     private static final String NAME = "customer alerts";
 
-    /** Five messages a second are well below the 30 that Telegram allows a bot. */
+    /** Five messages a second are well below the 30 that Telegram allows a bot. A mail server admits fewer. */
     private static final long SEND_INTERVAL_MS = 200;
 
     /** Bounds the rewrites while a long queue drains, and what a crash sends twice. */
@@ -50,6 +48,7 @@ public final class CustomerAlerts implements BuiltInListener, AutoCloseable {
 
     private static final long CLOSE_TIMEOUT_MS = 2_000;
     private static final int MAX_NAMED_ACCOUNTS = 10;
+    private static final int MAX_REASONS = 3;
     private static final Log LOG = Log.of(CustomerAlerts.class);
 
     private final ContactBook book;
@@ -100,7 +99,8 @@ public final class CustomerAlerts implements BuiltInListener, AutoCloseable {
         }
     }
 
-    void sendNext(Channel channel) {
+    /** Tries one message, as the threads of {@link #start} do. */
+    public void sendNext(Channel channel) {
         Objects.requireNonNull(senders.get(channel)).sendNext();
     }
 
@@ -128,12 +128,10 @@ public final class CustomerAlerts implements BuiltInListener, AutoCloseable {
     /** The queue of another node or of a lost disk may have held them, so the ledger decides what is still pending. */
     private void repeatWarnings(RegisteredAccount account) {
         long now = clock.epochMillis();
-        warn(account, account.pendingChanges(now).keySet(), now);
-    }
-
-    private void warn(RegisteredAccount account, Collection<String> tickers, long atMillis) {
-        tickers.forEach(ticker ->
-                alert(account.name(), Topic.ADDRESS, () -> AlertTexts.addressChange(account, ticker, atMillis)));
+        account.pendingChanges(now)
+                .keySet()
+                .forEach(ticker ->
+                        alert(account.name(), Topic.ADDRESS, () -> AlertTexts.addressChange(account, ticker, now)));
     }
 
     private List<AlertQueue.Message> readQueue() {
@@ -149,7 +147,15 @@ public final class CustomerAlerts implements BuiltInListener, AutoCloseable {
     public void onRecord(RecordView record, Network coin) {
         if (record.type() == RecordType.ACCOUNT) {
             AccountRecord change = AccountRecord.of(record);
-            warn(change.account(), change.changedPayTo(), record.epochMillis());
+            RegisteredAccount account = change.account();
+            for (String ticker : change.changedPayTo()) {
+                alert(
+                        account.name(),
+                        Topic.ADDRESS,
+                        () -> change.cancelsChange(ticker)
+                                ? AlertTexts.cancellation(account, ticker, record.epochMillis())
+                                : AlertTexts.addressChange(account, ticker, record.epochMillis()));
+            }
         } else if (record.type() == RecordType.TRANSFER) {
             TransferRecord transfer = TransferRecord.of(record);
             if (!transfer.isCharge() && transfer.total() > 0) {
@@ -158,17 +164,8 @@ public final class CustomerAlerts implements BuiltInListener, AutoCloseable {
         }
     }
 
-    @Override
-    public void onEvent(PoolEvent event) {
-        if (event instanceof PoolEvent.WorkerSilent silent) {
-            alert(silent.account(), Topic.WORKERS, () -> AlertTexts.offline(silent, silent.lastShareMillis()));
-        } else if (event instanceof PoolEvent.WorkerResumed resumed) {
-            for (Contacts.Contact contact : book.of(resumed.account())) {
-                queue.withdraw(
-                        new AlertQueue.Recipient(resumed.account(), contact.id(), Topic.WORKERS),
-                        AlertTexts.offline(resumed, resumed.silentSinceMillis()));
-            }
-        }
+    public void onWorkers(List<WorkerChange> changes) {
+        changes.forEach(change -> alert(change.account(), Topic.WORKERS, () -> WorkerLines.stored(change)));
     }
 
     void alert(String account, Topic topic, Supplier<String> line) {
@@ -213,18 +210,37 @@ public final class CustomerAlerts implements BuiltInListener, AutoCloseable {
                             "Check that the data directory is writable, and copy contacts.json into it from the previous leader or a backup."
                                     + " If there is no copy, delete a damaged file, and erase missing contacts on their accounts' pages so that the customers can add them again.");
         }
-        List<String> unreached = queue.unreachedAccounts(
-                to -> book.find(to.account(), to.contactId()).isPresent()
-                        && senders.values().stream()
-                                .allMatch(sender -> sender.addressOf(to).isEmpty()));
+        List<Undelivered> unreached = undelivered();
         return unreached.isEmpty()
                 ? ComponentHealth.up(NAME, "no alert is overdue")
-                : ComponentHealth.degraded(NAME, "Alerts cannot be delivered for " + names(unreached))
+                : ComponentHealth.degraded(NAME, describe(unreached))
                         .dueTo(
                                 HealthCode.ALERTS_UNDELIVERED,
                                 "Run " + NOTIFY_TEST.command()
-                                        + ", and check that the server may send to other domains. If a"
+                                        + ", and check that the server may send to other domains and allows enough messages a day. If a"
                                         + " contact no longer exists, erase it on its account's page.");
+    }
+
+    private List<Undelivered> undelivered() {
+        List<Undelivered> all = new ArrayList<>();
+        senders.values().forEach(sender -> all.addAll(sender.undelivered()));
+        all.addAll(queue.undelivered());
+        queue.waitingAccounts(to -> book.find(to.account(), to.contactId()).isPresent()
+                        && senders.values().stream()
+                                .allMatch(sender -> sender.addressOf(to).isEmpty()))
+                .forEach(account -> all.add(
+                        new Undelivered(account, "no recipient under notify has 'customers: true' for that channel")));
+        return all;
+    }
+
+    private static String describe(List<Undelivered> all) {
+        return "Alerts cannot be delivered for "
+                + names(all.stream().map(Undelivered::account).distinct().toList()) + ": "
+                + all.stream()
+                        .map(Undelivered::reason)
+                        .distinct()
+                        .limit(MAX_REASONS)
+                        .collect(Collectors.joining("; "));
     }
 
     private static String names(List<String> accounts) {

@@ -5,13 +5,10 @@ import java.time.Duration;
 
 /** What an alert is about, most urgent first. The names are stored. */
 enum Topic {
-    ADDRESS("check your payout address", "changes of your payout address", Duration.ZERO, Duration.ofMinutes(1)),
-    /** The workers of one outage are noticed over about a minute. */
-    WORKERS("worker offline", "workers offline", Duration.ofSeconds(90), Duration.ofMinutes(15)),
-    PAYOUTS("payout started", "payouts started", Duration.ZERO, Duration.ofMinutes(15));
-
-    private final String singular;
-    private final String plural;
+    ADDRESS(Duration.ZERO, Duration.ofMinutes(1)),
+    /** The changes arrive gathered. This wait lets the operator's message go first. */
+    WORKERS(Duration.ofSeconds(30), Duration.ofMinutes(15)),
+    PAYOUTS(Duration.ZERO, Duration.ofMinutes(15));
 
     /** How long the first alert waits for others to join its message. */
     final Duration gathering;
@@ -19,15 +16,9 @@ enum Topic {
     /** The minimum time between two messages to one contact. */
     final Duration interval;
 
-    Topic(String singular, String plural, Duration gathering, Duration interval) {
-        this.singular = singular;
-        this.plural = plural;
+    Topic(Duration gathering, Duration interval) {
         this.gathering = gathering;
         this.interval = interval;
-    }
-
-    String title(long count) {
-        return count == 1 ? singular : count + " " + plural;
     }
 
     boolean isWantedBy(Contacts.Contact contact) {

@@ -5,11 +5,11 @@
  *   customer --&gt; Subscriptions --&gt; ContactBook (contacts.json)
  *                     | code             | recipients
  *                     v                  v
- *                AlertSender  &lt;--   AlertQueue (alerts.json) &lt;-- CustomerAlerts &lt;-- journal records, worker events
+ *                AlertSender  &lt;--   AlertQueue (alerts.json) &lt;-- CustomerAlerts &lt;-- journal records, worker changes
  * </pre>
  *
- * <p>Only {@code contacts.json} has addresses. Everything else refers to a contact by its random ID, and no server's response is
- * logged, because it may quote the address.
+ * <p>Only {@code contacts.json} has addresses. Everything else refers to a contact by its random ID, and addresses are removed from
+ * a server's response before it is shown.
  */
 @NullMarked
 package io.otedama.gateway.alert;

@@ -5,15 +5,23 @@ import io.otedama.account.Payout;
 import io.otedama.account.RegisteredAccount;
 import io.otedama.event.PoolEvent;
 import io.otedama.gateway.notify.Notification.Kind;
+import io.otedama.security.TypedNames;
 import io.otedama.spi.AccountRecord;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
 /** Builds the notifications about customer accounts and their workers. */
 final class AccountNotifications {
+    private static final String CANCELLED = "cancelled";
+
     private AccountNotifications() {}
+
+    static boolean isCancellation(Notification notification) {
+        return notification.facts().containsKey(CANCELLED);
+    }
 
     /** Returns one notification for each coin whose payout addresses this record changes. */
     static List<Notification> addressChanges(AccountRecord record) {
@@ -36,7 +44,7 @@ final class AccountNotifications {
                         ? ", effective immediately"
                         : ". Payouts are suspended until " + effective
                                 + "; if the customer did not ask for this, restore the previous addresses before then");
-        Map<String, Object> facts = Map.of(
+        Map<String, Object> facts = new HashMap<>(Map.of(
                 "record",
                 record.sequence(),
                 "account",
@@ -48,7 +56,14 @@ final class AccountNotifications {
                 "addresses",
                 addresses,
                 "effective",
-                effective.toString());
+                effective.toString()));
+        if (record.cancelsChange(ticker)) {
+            facts.put(CANCELLED, true);
+            text = "the pending change of the " + ticker + " payout addresses of " + account.name() + " was cancelled. "
+                    + (addresses.isEmpty()
+                            ? "The account still has none"
+                            : "Payouts still go to " + String.join(", ", addresses));
+        }
         return new Notification(Kind.ADDRESS_CHANGED, record.epochMillis(), text, facts);
     }
 
@@ -68,6 +83,6 @@ final class AccountNotifications {
                 event.account(),
                 "silentSince",
                 Instant.ofEpochMilli(sinceMillis).toString());
-        return new Notification(kind, event.epochMillis(), event.worker() + predicate, facts);
+        return new Notification(kind, event.epochMillis(), TypedNames.ofLogin(event.worker()) + predicate, facts);
     }
 }

@@ -2,6 +2,7 @@ package io.otedama.gateway.notify;
 
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Optional;
 
 /** Sends messages to one {@link NotifyTarget}. Not thread-safe. */
 interface Delivery {
@@ -16,6 +17,11 @@ interface Delivery {
      */
     void send(Digest digest) throws IOException, InterruptedException;
 
+    /** Returns the mail account whose pace this delivery shares, if it is by e-mail. */
+    default Optional<MailAccount> sharedAccount() {
+        return Optional.empty();
+    }
+
     /** The target's server responded, but did not accept the message. */
     final class DeliveryRejectedException extends IOException {
         private static final long serialVersionUID = 1L;
@@ -29,6 +35,10 @@ interface Delivery {
         enum Scope {
             /** The server currently accepts no messages. */
             EVERYTHING,
+            /** The server wants this recipient's messages later, as when it greylists. */
+            DEFERRED,
+            /** The server wants this message later. */
+            THIS_MESSAGE_DEFERRED,
             /** The server may accept other messages, and this one once the cause has been fixed. */
             THIS_MESSAGE,
             /** The server may accept other messages, but will never accept this one. */

@@ -15,7 +15,7 @@ import java.util.stream.Stream;
  * Any number of notifications of one kind, combined into a single message.
  *
  * @param newest the latest few of them, oldest first
- * @param accounts for offline workers, their number by account
+ * @param accounts for changes of workers, their number by account
  */
 @JsonIgnoreProperties(ignoreUnknown = true)
 record Digest(Kind kind, long count, List<Notification> newest, Map<String, Long> accounts) {
@@ -52,6 +52,9 @@ record Digest(Kind kind, long count, List<Notification> newest, Map<String, Long
     }
 
     String title() {
+        if (count == newest.size() && newest.stream().allMatch(AccountNotifications::isCancellation)) {
+            return count == 1 ? "payout address change cancelled" : count + " payout address changes cancelled";
+        }
         return kind.title(count);
     }
 

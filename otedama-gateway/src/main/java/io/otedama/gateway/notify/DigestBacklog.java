@@ -15,33 +15,45 @@ final class DigestBacklog implements Backlog {
     private final Map<Kind, Digest> digests = new EnumMap<>(Kind.class);
 
     /** Kept outside the immutable digest, which would copy it for each worker of a mass outage. */
-    private final Map<String, Long> offlineByAccount = new HashMap<>();
+    private final Map<Kind, Map<String, Long>> workersByAccount = new EnumMap<>(Kind.class);
 
     DigestBacklog(List<Digest> saved) {
         saved.forEach(digest -> digests.put(digest.kind(), digest));
-        saved.forEach(digest -> offlineByAccount.putAll(digest.accounts()));
+        saved.forEach(digest -> accountsOf(digest.kind()).putAll(digest.accounts()));
     }
 
     @Override
     public void add(Notification notification) {
         digests.merge(notification.kind(), Digest.of(notification), (old, first) -> old.with(notification));
-        if (notification.kind() == Kind.WORKER_SILENT
+        Map<String, Long> accounts = accountsOf(notification.kind());
+        if (notification.kind().isWorkerChange()
                 && notification.facts().get("account") instanceof String account
-                && (offlineByAccount.size() < Digest.MAX_ACCOUNTS || offlineByAccount.containsKey(account))) {
-            offlineByAccount.merge(account, 1L, Long::sum);
+                && (accounts.size() < Digest.MAX_ACCOUNTS || accounts.containsKey(account))) {
+            accounts.merge(account, 1L, Long::sum);
         }
     }
 
+    private Map<String, Long> accountsOf(Kind kind) {
+        return workersByAccount.computeIfAbsent(kind, first -> new HashMap<>());
+    }
+
     private Digest complete(Digest digest) {
-        return digest.kind() == Kind.WORKER_SILENT ? digest.withAccounts(offlineByAccount) : digest;
+        return digest.withAccounts(accountsOf(digest.kind()));
     }
 
     @Override
     public Optional<Digest> next(Predicate<Kind> isDue) {
         return digests.values().stream()
                 .filter(digest -> isDue.test(digest.kind()))
-                .min(Comparator.comparingLong(digest -> digest.newest().get(0).epochMillis()))
+                .min(Comparator.comparingLong(DigestBacklog::orderMillis))
                 .map(this::complete);
+    }
+
+    /** After a delay, the last message about a worker must be the one with its latest change. */
+    private static long orderMillis(Digest digest) {
+        return digest.newest()
+                .get(digest.kind().isWorkerChange() ? digest.newest().size() - 1 : 0)
+                .epochMillis();
     }
 
     @Override
@@ -49,8 +61,8 @@ final class DigestBacklog implements Backlog {
         digests.computeIfPresent(
                 message.kind(), (kind, current) -> current.count() == message.count() ? null : current.since(message));
         message.accounts()
-                .forEach((account, sent) -> offlineByAccount.computeIfPresent(
-                        account, (name, all) -> all > sent ? Long.valueOf(all - sent) : null));
+                .forEach((account, sent) -> accountsOf(message.kind())
+                        .computeIfPresent(account, (name, all) -> all > sent ? Long.valueOf(all - sent) : null));
     }
 
     @Override

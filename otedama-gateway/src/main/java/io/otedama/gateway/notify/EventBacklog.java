@@ -46,7 +46,7 @@ final class EventBacklog implements Backlog {
 
     @Override
     public void add(Notification notification) {
-        boolean isWorkerEvent = isWorkerEvent(notification.kind());
+        boolean isWorkerEvent = notification.kind().isWorkerChange();
         if (notification.kind() == Kind.EVENTS_LOST) {
             losses.add(notification);
         } else if ((isWorkerEvent ? workerEvents : events.size() - workerEvents) >= CAPACITY) {
@@ -56,10 +56,6 @@ final class EventBacklog implements Backlog {
             events.addLast(notification);
             workerEvents += isWorkerEvent ? 1 : 0;
         }
-    }
-
-    private static boolean isWorkerEvent(Kind kind) {
-        return kind == Kind.WORKER_SILENT || kind == Kind.WORKER_RESUMED;
     }
 
     @Override
@@ -74,7 +70,7 @@ final class EventBacklog implements Backlog {
     public void remove(Digest message) {
         if (message.kind() == Kind.EVENTS_LOST) {
             losses.remove(message);
-        } else if (isWorkerEvent(events.removeFirst().kind())) {
+        } else if (events.removeFirst().kind().isWorkerChange()) {
             workerEvents--;
         }
     }

@@ -2,12 +2,15 @@ package io.otedama.gateway.notify;
 
 import io.otedama.PoolHealth;
 import io.otedama.annotation.Internal;
+import io.otedama.gateway.view.PoolSite;
 import io.otedama.internal.Log;
 import io.otedama.internal.Threads;
 import io.otedama.security.RepeatLog;
+import io.otedama.spi.PoolClock;
 import io.otedama.spi.ShareJournal;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -27,6 +30,7 @@ public final class FollowerNotifier implements AutoCloseable {
     private final BooleanSupplier isFollower;
     private final ShareJournal journal;
 
+    private final Letterhead letterhead;
     private final Outbox outbox;
     private final HealthNotifications healthNotifications;
 
@@ -42,7 +46,9 @@ public final class FollowerNotifier implements AutoCloseable {
             BooleanSupplier isFollower,
             ShareJournal journal,
             List<NotifyTarget> targets,
-            Path file) {
+            Path file,
+            PoolSite site) {
+        this.letterhead = Letterhead.of(site);
         this.health = health;
         this.isFollower = isFollower;
         this.journal = journal;
@@ -53,7 +59,7 @@ public final class FollowerNotifier implements AutoCloseable {
 
     /** Starts the notifier, which also delivers any notifications left over from when this node was the leader. */
     public void start() {
-        outbox.start();
+        outbox.start(new Deliveries(letterhead, PoolClock.system()));
         var unused = scheduler.scheduleWithFixedDelay(this::poll, 0, Notifier.POLL_MS, TimeUnit.MILLISECONDS);
     }
 
@@ -69,6 +75,7 @@ public final class FollowerNotifier implements AutoCloseable {
         long lastSequence = journal.durableSequence();
         PoolHealth localHealth = health.get();
         if (isFollower.getAsBoolean()) {
+            outbox.add(List.of(), Map.of()); // The leader's reports about workers supersede this node's.
             outbox.add(healthNotifications.checkAsFollower(localHealth, true, nowMillis), lastSequence, Set.of());
         } else {
             outbox.add(healthNotifications.checkAsFollower(localHealth, false, nowMillis));

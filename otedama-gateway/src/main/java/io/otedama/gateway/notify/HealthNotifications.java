@@ -159,7 +159,7 @@ final class HealthNotifications {
             facts.put("check", current.check()); // Otherwise two coins' events could have the same ID.
         }
         String text = issue.cause() + ". " + issue.remedy() + " (" + issue.detail() + ")";
-        return new Notification(current.kind(), nowMillis, text, facts, current.topics());
+        return new Notification(current.kind(), nowMillis, Notification.withTypedNames(text), facts, current.topics());
     }
 
     private static Notification recoveryNotification(
@@ -175,7 +175,8 @@ final class HealthNotifications {
         Map<String, Object> facts = Map.of("component", path, "status", ComponentHealth.Status.UP.name());
         Set<String> topics =
                 ended.stream().flatMap(entry -> entry.topics().stream()).collect(Collectors.toSet());
-        return new Notification(Kind.COMPONENT_UP, nowMillis, path + ": " + detail, facts, topics);
+        return new Notification(
+                Kind.COMPONENT_UP, nowMillis, Notification.withTypedNames(path + ": " + detail), facts, topics);
     }
 
     private static Stream<ComponentHealth> named(String name, List<ComponentHealth> components) {

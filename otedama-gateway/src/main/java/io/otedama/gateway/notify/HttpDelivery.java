@@ -16,7 +16,6 @@ import io.otedama.spi.PoolClock;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.net.ConnectException;
-import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpClient.Redirect;
 import java.net.http.HttpRequest;
@@ -41,6 +40,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
 import javax.crypto.spec.SecretKeySpec;
 
 /**
@@ -104,16 +104,7 @@ final class HttpDelivery implements Delivery {
             rejection = post(telegram(migratedChat.get(), title + "\n" + text));
         }
         if (rejection.isPresent()) {
-            int status = rejection.get().response().statusCode();
-            boolean isUnknownOrBlocked = status == 400 || status == 403;
-            // A group's slow mode looks like the bot's own limit, and would let its admin pause everybody's warnings.
-            boolean isGroup = chatId.startsWith("-");
-            throw new Channel.RejectedException(
-                    status,
-                    isUnknownOrBlocked,
-                    isGroup
-                            ? Duration.ZERO
-                            : rejection.get().toException(clock.epochMillis()).retryAfter());
+            throw rejection.get().forChat(chatId, clock.epochMillis());
         }
     }
 
@@ -210,13 +201,16 @@ final class HttpDelivery implements Delivery {
         String agent = target.form() == NotifyTarget.Form.DISCORD
                 ? "DiscordBot (urn:otedama, " + VERSION + ")"
                 : "Otedama/" + VERSION;
-        return HttpRequest.newBuilder(URI.create(url)).header("User-Agent", agent);
+        HttpRequest.Builder request =
+                HttpRequest.newBuilder(UrlLogin.removedFrom(url)).header("User-Agent", agent);
+        UrlLogin.of(url).basicAuthorization().ifPresent(login -> request.header("Authorization", login));
+        return request;
     }
 
     /** Starts a request with the bearer token, if there is one. ntfy requires it for protected topics. */
     private HttpRequest.Builder newAuthorizedRequest(String url) {
         HttpRequest.Builder request = newRequest(url);
-        return target.secret().isEmpty() ? request : request.header("Authorization", "Bearer " + target.secret());
+        return target.secret().isEmpty() ? request : request.setHeader("Authorization", "Bearer " + target.secret());
     }
 
     private HttpRequest json(String url, Map<String, Object> content) throws IOException {
@@ -285,15 +279,50 @@ final class HttpDelivery implements Delivery {
 
         private static final Duration UNTIL_RESTART = Duration.ofDays(36_500);
 
+        /** Telegram responds with 400 for a chat, a message and the whole bot alike, so only the description tells them apart. */
+        private static final Pattern OF_CHAT = Pattern.compile(
+                "(?i)^Forbidden: |(chat|user) not found|PEER_ID_INVALID|deactivated|blocked|rights|CHAT_WRITE_FORBIDDEN|CHANNEL_PRIVATE");
+
+        private static final Pattern OF_REQUEST = Pattern.compile("(?i)^Bad Request: (?!logged out)");
+        private static final Pattern OF_TEXT = Pattern.compile("(?i)too long|text|entities");
+
+        /** Returns a {@link Channel.RejectedException}, unless the bot as a whole fails. */
+        IOException forChat(String chatId, long nowMillis) {
+            DeliveryRejectedException rejected = toException(nowMillis);
+            String reason = "the server " + rejected.getMessage();
+            int status = response.statusCode();
+            if (status == 429) {
+                // A group's slow mode looks like the bot's own limit, and would let its admin pause everybody's
+                // warnings.
+                boolean isGroup = chatId.startsWith("-");
+                return new Channel.RejectedException(
+                        reason, Channel.Rejection.TEMPORARY, isGroup ? Duration.ZERO : rejected.retryAfter());
+            }
+            if ((status == 400 || status == 403) && isDescribedAs(OF_CHAT)) {
+                return new Channel.RejectedException(reason, Channel.Rejection.UNWANTED, Duration.ZERO);
+            }
+            return isDescribedAs(OF_REQUEST)
+                    ? new Channel.RejectedException(reason, Channel.Rejection.DENIED, Duration.ZERO)
+                    : new IOException(reason);
+        }
+
+        private boolean isDescribedAs(Pattern words) {
+            return words.matcher(body().path("description").asText()).find();
+        }
+
         DeliveryRejectedException toException(long nowMillis) {
             int status = response.statusCode();
-            String reason = "responded with " + status + " " + RepeatLog.clean(response.body());
+            String reason = "responded with " + status + " "
+                    + RepeatLog.clean(
+                            response.body().replaceAll("/bot\\d[\\w:%-]+", "/botTOKEN")); // A proxy may quote the path.
             // Discord blocks an IP address that keeps calling a deleted webhook.
             if (form == Form.DISCORD && status == 404) {
                 return new DeliveryRejectedException(
                         reason + "; it will not be retried until the pool restarts", Scope.EVERYTHING, UNTIL_RESTART);
             }
             Scope scope = switch (status) {
+                case 400 ->
+                    form == Form.TELEGRAM && !isDescribedAs(OF_TEXT) ? Scope.THIS_MESSAGE : Scope.THIS_MESSAGE_FOR_GOOD;
                 case 408, 429 -> Scope.EVERYTHING;
                 // Keep retrying, so that a wrong address or secret loses no notifications.
                 case 401, 403, 404, 405, 407, 410, 500 -> Scope.THIS_MESSAGE;

@@ -8,6 +8,7 @@ import io.otedama.chain.Network;
 import io.otedama.gateway.notify.Notification.Kind;
 import io.otedama.internal.BackgroundPause;
 import io.otedama.internal.RecentMap;
+import io.otedama.security.TypedNames;
 import io.otedama.spi.AccountRecord;
 import io.otedama.spi.BlockRecord;
 import io.otedama.spi.JournalCursor;
@@ -154,7 +155,7 @@ final class JournalNotifications implements AutoCloseable {
         String text = switch (kind) {
             case BLOCK_FOUND ->
                 "found " + name + " block " + record.height() + ", worth " + value + " " + CoinUnit.symbolOf(coin)
-                        + (worker.isEmpty() ? "" : ", by " + worker);
+                        + (worker.isEmpty() ? "" : ", by " + TypedNames.ofLogin(worker));
             case BLOCK_MATURE -> name + " block " + record.height() + " has matured";
             default ->
                 name + " block " + record.height()

@@ -2,6 +2,7 @@ package io.otedama.gateway.notify;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.otedama.internal.Sha256;
+import io.otedama.security.TypedNames;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.HexFormat;
@@ -49,6 +50,8 @@ record Notification(
         COMPONENT_UP("components", "health issue resolved", "health issues resolved"),
         WORKER_SILENT("workers", "worker offline", "workers offline"),
         WORKER_RESUMED("workers", "worker back online", "workers back online"),
+        WORKER_SLOW("workers", "worker underperforming", "workers underperforming"),
+        WORKER_RECOVERED("workers", "worker back to normal", "workers back to normal"),
         ADDRESS_CHANGED("accounts", "payout address changed", "payout addresses changed"),
         SIGNER_ALARM("alarms", "signer alarm", "signer alarms"),
         SIGNER_REFUSED("alarms", "signature refused", "signatures refused"),
@@ -84,6 +87,10 @@ record Notification(
             return this == COMPONENT_DOWN || this == PAYMENTS_HELD || this == COMPONENT_UP ? 12 : 5;
         }
 
+        boolean isWorkerChange() {
+            return this == WORKER_SILENT || this == WORKER_RESUMED || this == WORKER_SLOW || this == WORKER_RECOVERED;
+        }
+
         /** Returns the name that webhooks receive as {@code kind}. */
         String wireName() {
             return name().toLowerCase(Locale.ROOT).replace('_', '-');
@@ -92,6 +99,15 @@ record Notification(
         String title(long count) {
             return count == 1 ? singular : count + " " + plural;
         }
+    }
+
+    /** Decodes the worker names in a text, except in its commands, which need the stored form. */
+    static String withTypedNames(String text) {
+        String[] parts = text.split("`", -1);
+        for (int i = 0; i < parts.length; i += 2) {
+            parts[i] = TypedNames.of(parts[i]);
+        }
+        return String.join("`", parts);
     }
 
     boolean hasTopic(String topic) {

@@ -9,6 +9,7 @@ import io.otedama.error.PoolException;
 import io.otedama.gateway.alert.Channel;
 import io.otedama.gateway.alert.CustomerAlerts;
 import io.otedama.gateway.alert.Subscriptions;
+import io.otedama.gateway.view.PoolSite;
 import io.otedama.health.HealthCode;
 import io.otedama.internal.Log;
 import io.otedama.internal.SafeClose;
@@ -21,7 +22,6 @@ import io.otedama.spi.ShareJournal;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -47,6 +47,7 @@ public final class Notifier implements AutoCloseable {
     private final ShareJournal journal;
     private final List<NotifyTarget> targets;
     private final Path file;
+    private final Deliveries deliveries;
     private final @Nullable CustomerAlerts customerAlerts;
     private final RepeatLog repeatLog = new RepeatLog(LOG);
     private final ScheduledExecutorService journalThread = Threads.scheduler("otedama-news");
@@ -63,11 +64,18 @@ public final class Notifier implements AutoCloseable {
      * @param file where undelivered notifications are kept across restarts
      */
     public Notifier(Pool pool, ShareJournal journal, List<NotifyTarget> targets, Path file) {
+        this(pool, journal, targets, file, PoolSite.DEFAULT);
+    }
+
+    /** @param site has the company's name and contact, with which mail and customers' alerts are signed */
+    @Internal
+    public Notifier(Pool pool, ShareJournal journal, List<NotifyTarget> targets, Path file, PoolSite site) {
         this.pool = pool;
         this.journal = journal;
         this.targets = List.copyOf(targets);
         this.file = file;
-        Map<Channel, Channel.Server> servers = serversForCustomers(targets);
+        this.deliveries = new Deliveries(Letterhead.of(site), PoolClock.system());
+        Map<Channel, Channel.Server> servers = deliveries.toCustomers(targets);
         this.customerAlerts = servers.isEmpty()
                 ? null
                 : new CustomerAlerts(
@@ -76,18 +84,6 @@ public final class Notifier implements AutoCloseable {
                         name -> pool.accounts().registered(name).filter(account -> !account.isAddress()),
                         () -> pool.accounts().credentials(),
                         PoolClock.system());
-    }
-
-    private static Map<Channel, Channel.Server> serversForCustomers(List<NotifyTarget> targets) {
-        Map<Channel, Channel.Server> servers = new EnumMap<>(Channel.class);
-        targets.stream().filter(NotifyTarget::customers).forEach(target -> {
-            if (target.form() == NotifyTarget.Form.EMAIL) {
-                servers.putIfAbsent(Channel.EMAIL, new MailDelivery(target)::sendToCustomer);
-            } else {
-                servers.putIfAbsent(Channel.TELEGRAM, new HttpDelivery(target, PoolClock.system())::sendToChat);
-            }
-        });
-        return servers;
     }
 
     /** Returns the customers' contacts; empty if no target sends to customers. */
@@ -108,19 +104,21 @@ public final class Notifier implements AutoCloseable {
         outbox = activeOutbox;
 
         PoolNotifications notifications = new PoolNotifications(
-                pool, activeOutbox, targets, PoolClock.system().epochMillis());
+                pool, activeOutbox, targets, customerAlerts, PoolClock.system().epochMillis());
         poolNotifications = notifications;
-        activeOutbox.start();
+        activeOutbox.start(deliveries);
         CustomerAlerts alerts = customerAlerts;
         if (alerts != null) {
             alerts.start();
-            pool.addListener(alerts);
             pool.addHealth(() -> healthThread.isShutdown() ? null : alerts.health());
         }
         schedulePeriodically(
                 healthThread,
                 () -> activeOutbox.add(notifications.check(PoolClock.system().epochMillis())));
         schedulePeriodically(journalThread, () -> {
+            if (alerts != null) {
+                alerts.saveChanges(); // Before the outbox stores that their workers are reported.
+            }
             activeOutbox.saveChanges(); // Save even while the journal cannot be read.
             try {
                 if (pool.state() == PoolState.RUNNING) {
@@ -207,7 +205,6 @@ public final class Notifier implements AutoCloseable {
         if (!Threads.shutdownOrInterrupt(journalThread, CLOSE_TIMEOUT_MS)) {
             LOG.warn("The notification thread did not stop in time");
         }
-        Optional.ofNullable(customerAlerts).ifPresent(pool::removeListener);
         Stream.of(poolNotifications, journalNotifications, customerAlerts, outbox)
                 .forEach(SafeClose::close);
     }
@@ -218,13 +215,19 @@ public final class Notifier implements AutoCloseable {
      * @return the error; null if the target accepted the message
      */
     public static @Nullable String test(NotifyTarget target) {
+        return test(target, PoolSite.DEFAULT);
+    }
+
+    /** Like {@link #test(NotifyTarget)}, with the company's name and contact. */
+    @Internal
+    public static @Nullable String test(NotifyTarget target, PoolSite site) {
         Notification notification = new Notification(
                 Notification.Kind.TEST,
                 System.currentTimeMillis(),
                 "This is a test notification from " + NOTIFY_TEST.mention(),
                 Map.of());
-        try {
-            TargetQueue.createDelivery(target, PoolClock.system()).send(Digest.of(notification));
+        try (Deliveries deliveries = new Deliveries(Letterhead.of(site), PoolClock.system())) {
+            deliveries.toOperator(target).send(Digest.of(notification));
             return null;
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

@@ -18,7 +18,7 @@ import java.util.regex.Pattern;
  * @param server the SMTP server, or a replacement for Telegram's API server
  * @param from the sender address of e-mails
  * @param only the {@link #TOPICS} to send; empty for all
- * @param workerSilence a worker is reported offline after this long without a share; 0 for never
+ * @param workerSilence a worker is reported offline after this long without a share; 0 for no messages about workers
  * @param user the SMTP user name; empty to use {@code from}
  * @param customers whether customers can subscribe to their own alerts through this mail server or Telegram bot
  */

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.otedama.gateway.notify.Notification.Kind;
 import io.otedama.internal.Log;
+import io.otedama.internal.SafeClose;
 import io.otedama.internal.WholeFile;
 import io.otedama.spi.PoolClock;
 import java.io.IOException;
@@ -18,6 +19,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -36,12 +38,19 @@ final class Outbox implements AutoCloseable {
     /** The maximum number of records that must be reread after a crash. */
     private static final long MAX_UNSAVED = 1_000_000;
 
+    /** A crash forgets this much of the mail that counts against a daily quota. */
+    private static final long USAGE_SAVE_NS = TimeUnit.SECONDS.toNanos(30);
+
     private final Path file;
     private final List<NotifyTarget> targets;
     private final List<TargetQueue> queues = new CopyOnWriteArrayList<>();
     private final Map<NotifyTarget, Backlog> waiting = new HashMap<>();
     private Set<String> sentPayments;
     private List<ReportedIssue> reportedIssues;
+    private Map<String, Map<String, WorkerReports.Told>> toldWorkers;
+    private Map<String, DailyQuota.Usage> savedMailUsage;
+    private volatile @Nullable Deliveries deliveries;
+    private long savedNs = System.nanoTime();
     private long sequence;
     private long savedSequence;
     private boolean changed;
@@ -54,8 +63,12 @@ final class Outbox implements AutoCloseable {
             long sequence,
             Map<String, List<Digest>> waiting,
             Set<String> sentPayments,
-            List<ReportedIssue> toldTroubles) {
+            List<ReportedIssue> toldTroubles,
+            Map<String, Map<String, WorkerReports.Told>> toldWorkers,
+            Map<String, DailyQuota.Usage> mailUsage) {
         private Content {
+            toldWorkers = Objects.requireNonNullElse(toldWorkers, Map.of());
+            mailUsage = Objects.requireNonNullElse(mailUsage, Map.of());
             toldTroubles = Objects.requireNonNullElse(toldTroubles, List.of());
             waiting = Objects.requireNonNullElse(waiting, Map.of());
             sentPayments = Objects.requireNonNullElse(sentPayments, Set.of());
@@ -70,10 +83,13 @@ final class Outbox implements AutoCloseable {
         this.file = file;
         this.targets = targets.stream().distinct().toList();
         Content saved = read(file);
-        Content content = saved == null ? new Content(sequence, Map.of(), Set.of(), List.of()) : saved;
+        Content content =
+                saved == null ? new Content(sequence, Map.of(), Set.of(), List.of(), Map.of(), Map.of()) : saved;
         this.sequence = Math.min(sequence, content.sequence()); // An older journal may have been restored.
         this.sentPayments = content.sentPayments();
         this.reportedIssues = content.toldTroubles();
+        this.toldWorkers = content.toldWorkers();
+        this.savedMailUsage = content.mailUsage();
         for (NotifyTarget target : this.targets) {
             waiting.put(target, Backlog.of(target, savedFor(target, content.waiting())));
         }
@@ -112,9 +128,16 @@ final class Outbox implements AutoCloseable {
         return target.form() + "-" + Integer.toHexString(identity.hashCode());
     }
 
-    /** Starts a delivery queue for each target. */
-    void start() {
-        targets.forEach(target -> queues.add(new TargetQueue(target, this, PoolClock.system())));
+    /** Creates a delivery queue for each target. The outbox closes the deliveries. */
+    synchronized void connect(Deliveries through, PoolClock clock) {
+        deliveries = through;
+        targets.forEach(target -> queues.add(new TargetQueue(target, this, through.toOperator(target), clock)));
+        through.recall(savedMailUsage);
+    }
+
+    /** Connects, and starts the queues' threads. */
+    void start(Deliveries through) {
+        connect(through, PoolClock.system());
         queues.forEach(TargetQueue::start);
     }
 
@@ -127,6 +150,7 @@ final class Outbox implements AutoCloseable {
     @Override
     public void close() {
         queues.forEach(TargetQueue::close);
+        SafeClose.close(deliveries);
         save();
     }
 
@@ -148,6 +172,18 @@ final class Outbox implements AutoCloseable {
     /** Sets the reported issues. They are saved together with the notifications about the change. */
     synchronized void reportedIssues(List<ReportedIssue> issues) {
         reportedIssues = List.copyOf(issues);
+    }
+
+    /** Returns what each audience has been told about workers. */
+    synchronized Map<String, Map<String, WorkerReports.Told>> toldWorkers() {
+        return toldWorkers;
+    }
+
+    /** Atomically adds notifications about workers and notes that they are reported. */
+    synchronized void add(List<Notification> notifications, Map<String, Map<String, WorkerReports.Told>> told) {
+        changed |= !told.equals(toldWorkers);
+        toldWorkers = told;
+        add(notifications);
     }
 
     /** Atomically adds notifications from the journal and advances the journal position. */
@@ -174,7 +210,7 @@ final class Outbox implements AutoCloseable {
         if (!target.only().isEmpty() && target.only().stream().noneMatch(notification::hasTopic)) {
             return false;
         }
-        if (kind != Kind.WORKER_SILENT && kind != Kind.WORKER_RESUMED) {
+        if (!kind.isWorkerChange()) {
             return true;
         }
         // The pool's own worker events name no threshold. The other forms each have a threshold of their own.
@@ -223,7 +259,13 @@ final class Outbox implements AutoCloseable {
     }
 
     private synchronized boolean hasChanged() {
-        return changed;
+        return changed
+                || (System.nanoTime() - savedNs >= USAGE_SAVE_NS && !mailUsage().equals(savedMailUsage));
+    }
+
+    private synchronized Map<String, DailyQuota.Usage> mailUsage() {
+        Deliveries connected = deliveries;
+        return connected == null ? savedMailUsage : connected.mailUsage();
     }
 
     /** Saves the outbox. A failed write can lose notifications at the next restart, but not while the pool runs. */
@@ -249,9 +291,11 @@ final class Outbox implements AutoCloseable {
 
     private synchronized Content content() {
         savedSequence = sequence;
+        savedNs = System.nanoTime();
+        savedMailUsage = mailUsage();
         changed = false;
         Map<String, List<Digest>> lists = new HashMap<>();
         waiting.forEach((target, backlog) -> lists.put(key(target), backlog.content()));
-        return new Content(sequence, lists, sentPayments, reportedIssues);
+        return new Content(sequence, lists, sentPayments, reportedIssues, toldWorkers, savedMailUsage);
     }
 }

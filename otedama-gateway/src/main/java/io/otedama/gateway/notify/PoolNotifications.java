@@ -4,11 +4,13 @@ import io.otedama.Pool;
 import io.otedama.PoolHealth;
 import io.otedama.event.BuiltInListener;
 import io.otedama.event.PoolEvent;
+import io.otedama.gateway.alert.CustomerAlerts;
 import io.otedama.gateway.notify.Notification.Kind;
 import io.otedama.metrics.Fleet;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Produces the notifications that do not come from the journal: alarms, blocks for upstream pools, lasting health issues and offline workers. Events
@@ -21,21 +23,15 @@ final class PoolNotifications implements BuiltInListener, AutoCloseable {
     private final Pool pool;
     private final Outbox outbox;
 
-    /** One for each threshold that the targets have configured. */
-    private final List<OfflineNotifications> offline;
-
+    private final WorkerNotifications workers;
     private final HealthNotifications healthNotifications;
 
-    PoolNotifications(Pool pool, Outbox outbox, List<NotifyTarget> targets, long nowMillis) {
+    PoolNotifications(
+            Pool pool, Outbox outbox, List<NotifyTarget> targets, @Nullable CustomerAlerts customers, long nowMillis) {
         this.pool = pool;
         this.healthNotifications = new HealthNotifications(outbox, nowMillis);
         this.outbox = outbox;
-        this.offline = targets.stream()
-                .map(NotifyTarget::workerSilence)
-                .filter(threshold -> !threshold.isZero())
-                .distinct()
-                .map(OfflineNotifications::new)
-                .toList();
+        this.workers = new WorkerNotifications(outbox, targets, customers);
         pool.addListener(this);
     }
 
@@ -43,7 +39,7 @@ final class PoolNotifications implements BuiltInListener, AutoCloseable {
     public void onEvent(PoolEvent event) {
         if (event instanceof PoolEvent.Alarm alarm) {
             Map<String, Object> facts = Map.of("alarm", alarm.kind(), "subject", alarm.subject());
-            String text = alarm.kind() + " " + alarm.subject() + ": " + alarm.detail();
+            String text = Notification.withTypedNames(alarm.kind() + " " + alarm.subject() + ": " + alarm.detail());
             outbox.add(List.of(new Notification(Kind.ALARM, alarm.epochMillis(), text, facts)));
         } else if (event instanceof PoolEvent.WorkerSilent silent) {
             outbox.add(List.of(AccountNotifications.of(silent)));
@@ -71,7 +67,7 @@ final class PoolNotifications implements BuiltInListener, AutoCloseable {
         }
         pool.fleet()
                 .map(Fleet::latest)
-                .ifPresent(scan -> offline.forEach(workers -> notifications.addAll(workers.check(scan))));
+                .ifPresent(scan -> workers.check(scan, pool.accounts().policy().workerSilence()));
         return notifications;
     }
 

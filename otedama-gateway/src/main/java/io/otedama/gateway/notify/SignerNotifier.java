@@ -2,6 +2,7 @@ package io.otedama.gateway.notify;
 
 import io.otedama.annotation.Internal;
 import io.otedama.internal.Threads;
+import io.otedama.spi.PoolClock;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -29,7 +30,7 @@ public final class SignerNotifier implements AutoCloseable {
 
     /** Starts the delivery, also of what was added before. */
     public void start() {
-        outbox.start();
+        outbox.start(new Deliveries(Letterhead.NONE, PoolClock.system()));
         var unused = scheduler.scheduleWithFixedDelay(outbox::saveChanges, 0, Notifier.POLL_MS, TimeUnit.MILLISECONDS);
     }
 

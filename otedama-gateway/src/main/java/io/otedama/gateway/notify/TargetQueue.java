@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Sends the queued notifications of one recipient ({@link NotifyTarget}), such as a webhook or an e-mail address. Each
- * recipient has its own thread, so a server that hangs delays no other recipient.
+ * recipient has its own thread, so a server that hangs delays no recipient at another server.
  *
  * <p>Failed deliveries are retried with a growing delay. While the recipient's server is failing, all of its
  * notifications wait in order. If the server works but rejects one particular message, only notifications of the same
@@ -41,6 +41,10 @@ final class TargetQueue implements AutoCloseable {
     /** A message is dropped after this many permanent rejections. */
     static final int MAX_REJECTIONS = 3;
 
+    /** Outlasts the usual five minutes of greylisting. For this long a deferral is routine, and customers' alerts wait behind it. */
+    static final Duration MAX_DEFERRAL = Duration.ofMinutes(6);
+
+    private static final Duration DEFERRED_RETRY = Duration.ofSeconds(20);
     private static final Log LOG = Log.of(TargetQueue.class);
     private static final RepeatLog REPEAT_LOG = new RepeatLog(LOG);
     private static final String NAME = "receiver";
@@ -53,6 +57,10 @@ final class TargetQueue implements AutoCloseable {
     private final NotifyTarget target;
     private final Outbox outbox;
     private final Delivery delivery;
+    private final @Nullable MailAccount account;
+
+    /** Guards the retry states. The customers' thread also sends from the queues of a mail account. */
+    private final Object lock;
 
     private final PoolClock clock;
     private final ScheduledExecutorService thread = Threads.scheduler("otedama-notify");
@@ -61,6 +69,7 @@ final class TargetQueue implements AutoCloseable {
     private @Nullable DroppedMessage lastDropped;
     private long deliveredNs;
     private long overflowed;
+    private boolean wasRefused;
     private volatile ComponentHealth health;
 
     private record DroppedMessage(String message, long atNs) {}
@@ -72,6 +81,8 @@ final class TargetQueue implements AutoCloseable {
         private long dueNs = clock.nanoTime();
         private int rejections;
         private @Nullable String failure;
+        private @Nullable Long firstDeferredNs;
+        private boolean isDeferred;
 
         boolean isDue() {
             return clock.nanoTime() - dueNs >= 0;
@@ -82,31 +93,39 @@ final class TargetQueue implements AutoCloseable {
             dueNs = now + Math.max(dueNs - now, nanos);
         }
 
-        void failed(String message) {
+        void failed(String message, boolean isDeferral) {
             failure = message;
-            waitAtLeast(backoff.failed());
+            isDeferred = false;
+            if (isDeferral) {
+                long firstNs = Objects.requireNonNullElse(firstDeferredNs, clock.nanoTime());
+                firstDeferredNs = firstNs;
+                isDeferred = clock.nanoTime() - firstNs < MAX_DEFERRAL.toNanos();
+            }
+            waitAtLeast(isDeferred ? DEFERRED_RETRY.toNanos() : backoff.failed());
         }
 
         void reset() {
+            firstDeferredNs = null;
+            isDeferred = false;
             failure = null;
             rejections = 0;
             backoff.succeeded();
         }
     }
 
-    TargetQueue(NotifyTarget target, Outbox outbox, PoolClock clock) {
+    TargetQueue(NotifyTarget target, Outbox outbox, Delivery delivery, PoolClock clock) {
         this.target = target;
         this.outbox = outbox;
-        this.delivery = createDelivery(target, clock);
-
+        this.delivery = delivery;
+        this.account = delivery.sharedAccount().orElse(null);
+        this.lock = account == null ? new Object() : account;
         this.clock = clock;
         this.serverRetry = new RetryState();
         this.deliveredNs = clock.nanoTime();
         this.health = ComponentHealth.up(NAME, target.name());
-    }
-
-    static Delivery createDelivery(NotifyTarget target, PoolClock clock) {
-        return target.form() == Form.EMAIL ? new MailDelivery(target) : new HttpDelivery(target, clock);
+        if (account != null) {
+            account.givePrecedenceTo(this);
+        }
     }
 
     void start() {
@@ -120,10 +139,49 @@ final class TargetQueue implements AutoCloseable {
         }
     }
 
+    /**
+     * Sends everything that is due, before a customer's message.
+     *
+     * @param isAfterPause whether the server may have room again, which a message that it has refused must get first
+     */
+    void sendAhead(boolean isAfterPause) {
+        synchronized (lock) {
+            if (isAfterPause && wasRefused) {
+                serverRetry.dueNs = clock.nanoTime();
+            }
+            boolean hasTried = true;
+            while (hasTried) {
+                hasTried = tryNext();
+            }
+        }
+    }
+
+    /** Returns whether the server has asked for a message later, and is still expected to take it soon. */
+    boolean isDeferred() {
+        synchronized (lock) {
+            return (serverRetry.failure == null || serverRetry.isDeferred)
+                    && retries().anyMatch(retry -> retry.isDeferred);
+        }
+    }
+
+    private Stream<RetryState> retries() {
+        return Stream.concat(Stream.of(serverRetry), retryByKind.values().stream());
+    }
+
     /** Tries to send one message. Returns false if none was due. */
     boolean sendNext() {
+        synchronized (lock) {
+            if (account != null) {
+                account.disconnectIfIdle();
+            }
+            return tryNext();
+        }
+    }
+
+    private boolean tryNext() {
+        boolean isReady = serverRetry.isDue() && (account == null || account.admitsOperator());
         Optional<Digest> next =
-                outbox.next(target, kind -> serverRetry.isDue() && retryOf(kind).isDue());
+                outbox.next(target, kind -> isReady && retryOf(kind).isDue());
         next.ifPresent(this::send);
         reportOverflow();
         if (lastDropped != null
@@ -132,13 +190,17 @@ final class TargetQueue implements AutoCloseable {
             lastDropped = null;
         }
         ComponentHealth current = Stream.concat(
-                        Stream.concat(Stream.of(serverRetry), retryByKind.values().stream())
-                                .map(retry -> retry.failure),
+                        retries().filter(retry -> !retry.isDeferred).map(retry -> retry.failure),
                         Stream.ofNullable(lastDropped).map(DroppedMessage::message))
                 .filter(Objects::nonNull)
                 .findFirst()
                 .map(TargetQueue::degraded)
-                .orElseGet(() -> ComponentHealth.up(NAME, target.name()));
+                .orElseGet(() -> ComponentHealth.up(
+                        NAME,
+                        retries()
+                                .flatMap(retry -> Stream.ofNullable(retry.failure))
+                                .findFirst()
+                                .orElseGet(target::name)));
         if (current.status() == ComponentHealth.Status.UP && health.status() != current.status()) {
             LOG.info("Notifications are being delivered to {} again", target.name());
         }
@@ -163,6 +225,7 @@ final class TargetQueue implements AutoCloseable {
 
     private void send(Digest digest) {
         RetryState kindRetry = retryOf(digest.kind());
+        wasRefused = false;
         try {
             delivery.send(digest);
             outbox.delivered(target, digest);
@@ -173,21 +236,25 @@ final class TargetQueue implements AutoCloseable {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt(); // The queue is closing; the message is sent after the next start.
         } catch (DeliveryRejectedException e) {
+            serverRetry.isDeferred = false;
             serverRetry.waitAtLeast(e.retryAfter().toNanos());
             if (e.scope() == Scope.THIS_MESSAGE_FOR_GOOD && ++kindRetry.rejections >= MAX_REJECTIONS) {
                 drop(digest, e);
             } else {
-                scheduleRetry(e.scope() == Scope.EVERYTHING ? serverRetry : kindRetry, e);
+                boolean affectsAll = e.scope() == Scope.EVERYTHING || e.scope() == Scope.DEFERRED;
+                boolean isDeferral = e.scope() == Scope.DEFERRED || e.scope() == Scope.THIS_MESSAGE_DEFERRED;
+                scheduleRetry(affectsAll ? serverRetry : kindRetry, e, isDeferral);
             }
         } catch (IOException | RuntimeException | Error e) {
-            scheduleRetry(serverRetry, e);
+            wasRefused = true;
+            scheduleRetry(serverRetry, e, false);
         }
     }
 
-    private void scheduleRetry(RetryState retry, Throwable cause) {
+    private void scheduleRetry(RetryState retry, Throwable cause, boolean isDeferral) {
         String message =
                 "Cannot deliver notifications to " + target.name() + "; they will be retried: " + cause.getMessage();
-        retry.failed(message);
+        retry.failed(message, isDeferral);
         REPEAT_LOG.warn(target.name(), message);
     }
 

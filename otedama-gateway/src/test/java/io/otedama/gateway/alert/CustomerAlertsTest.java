@@ -10,7 +10,6 @@ import io.otedama.account.Contacts;
 import io.otedama.account.Contacts.Contact;
 import io.otedama.account.RegisteredAccount;
 import io.otedama.error.ConfigurationException;
-import io.otedama.event.PoolEvent;
 import io.otedama.registry.CredentialBook;
 import io.otedama.spi.ComponentHealth;
 import io.otedama.spi.CredentialRecord;
@@ -45,7 +44,8 @@ class CustomerAlertsTest {
     private final List<Sent> sent = new ArrayList<>();
     private final Set<String> rejected = new HashSet<>();
     private Map<String, AddressChange> pending = Map.of();
-    private IOException rejection = new IOException("451 " + ALICE);
+    private IOException rejection =
+            new Channel.RejectedException("451 " + ALICE, Channel.Rejection.TEMPORARY, Duration.ZERO);
     private Runnable whileSending = () -> {};
     private CustomerAlerts alerts;
     private Contacts contacts;
@@ -125,7 +125,11 @@ class CustomerAlertsTest {
     }
 
     private void offline(String worker) {
-        alerts.onEvent(new PoolEvent.WorkerSilent(0, "alice." + worker, "alice", 0));
+        change(WorkerChange.Transition.OFFLINE, worker);
+    }
+
+    private void change(WorkerChange.Transition type, String worker) {
+        alerts.onWorkers(List.of(new WorkerChange(type, "alice." + worker, "alice", 0, 100)));
     }
 
     @Test
@@ -247,7 +251,7 @@ class CustomerAlertsTest {
         add("alice", ALICE);
         add("bob", "bob@home.example");
         IntStream.range(0, 499).forEach(i -> offline("rig" + i));
-        assertThat(deliverAfter(Duration.ofMinutes(1))).isEmpty();
+        assertThat(deliverAfter(Topic.WORKERS.gathering.minusSeconds(1))).isEmpty();
         offline("see evil.example/x\r\nnow");
         whileSending = () -> offline("late");
 
@@ -294,7 +298,7 @@ class CustomerAlertsTest {
                 .doesNotContain(ALICE);
 
         rejected.clear();
-        assertThat(deliverAfter(Duration.ofMinutes(5))).hasSize(1);
+        assertThat(deliverAfter(Duration.ofMinutes(10))).hasSize(1);
         assertThat(alerts.health().status()).isEqualTo(ComponentHealth.Status.UP);
         alerts.close();
         startOn("a");
@@ -346,27 +350,31 @@ class CustomerAlertsTest {
     }
 
     @Test
-    void aWorkerThatReturnsInTimeIsNotReported() {
-        add("alice", ALICE);
-        offline("rig");
-        alerts.onEvent(new PoolEvent.WorkerResumed(1, "alice.rig", "alice", 0));
+    void offlineWorkersThatAnOlderVersionQueuedAreDelivered() throws IOException {
+        Files.writeString(directory.resolve("a").resolve(CustomerAlerts.QUEUE_FILE), """
+                {"format":1,"items":[{"to":{"account":"alice","contactId":"%s","topic":"WORKERS"},"count":2,
+                "lines":["a_1: last share at 2027-01-15 08:00 UTC","a_1: last share at 2027-01-15 08:00 UTC"]}]}
+                """.formatted(
+                        add("alice", ALICE).id()));
+        startOn("a");
 
-        assertThat(deliverAfter(Duration.ofHours(1))).isEmpty();
+        assertThat(deliverAfter(Duration.ofHours(1)))
+                .singleElement()
+                .asString()
+                .contains("2 workers offline", "a_1: last share");
     }
 
     @Test
-    void aFarmThatReturnsInTimeIsNotReportedExceptForItsDeadWorker() throws IOException {
+    void aDelayedMessageHasEachWorkersLatestStateAndAlwaysListsTheDeadOne() throws IOException {
         add("alice", ALICE);
-        offline("rig_1");
-        IntStream.range(1, AlertTexts.MAX_WORKERS).forEach(i -> offline("rig." + i));
+        IntStream.rangeClosed(0, 500).forEach(i -> offline("rig" + i));
         alerts.saveChanges();
         startOn("a");
-        IntStream.range(1, AlertTexts.MAX_WORKERS)
-                .forEach(i -> alerts.onEvent(new PoolEvent.WorkerResumed(1, "alice.rig." + i, "alice", 0)));
+        IntStream.rangeClosed(1, 500).forEach(i -> change(WorkerChange.Transition.RESUMED, "rig" + i));
 
         assertThat(deliverAfter(Duration.ofHours(1))).singleElement().satisfies(message -> {
-            assertThat(message.title()).isEqualTo("alice: worker offline");
-            assertThat(message.text()).startsWith("rig_1: ");
+            assertThat(message.title()).isEqualTo("alice: 1 worker offline, 500 workers back online");
+            assertThat(message.text()).containsOnlyOnce("last share").contains("rig0: last share");
         });
     }
 
@@ -388,7 +396,7 @@ class CustomerAlertsTest {
     @Test
     void onlyAWarningIsRetriedForARecipientWhoRejectsMessages() {
         rejected.add(add("alice", ALICE).address());
-        rejection = new Channel.RejectedException(550, true, Duration.ZERO);
+        rejection = new Channel.RejectedException("550", Channel.Rejection.BOUNCED, Duration.ZERO);
         offline("rig");
         warn("changed");
         deliverAfter(Duration.ofHours(1));
@@ -401,7 +409,7 @@ class CustomerAlertsTest {
     void aServerThatAsksForAPauseGetsNoMessageMeanwhile() {
         rejected.add(add("alice", ALICE).address());
         add("alice", "second@home.example");
-        rejection = new Channel.RejectedException(429, false, Duration.ofSeconds(30));
+        rejection = new Channel.RejectedException("429", Channel.Rejection.TEMPORARY, Duration.ofSeconds(30));
         warn("changed");
 
         assertThat(deliverAfter(Duration.ZERO)).isEmpty();

@@ -9,12 +9,14 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.icegreen.greenmail.util.GreenMail;
 import com.icegreen.greenmail.util.ServerSetup;
 import com.sun.net.httpserver.HttpServer;
+import io.otedama.gateway.alert.Channel;
 import io.otedama.gateway.notify.Notification.Kind;
 import io.otedama.gateway.notify.NotifyTarget.Form;
 import io.otedama.spi.PoolClock;
 import io.otedama.testkit.HttpReceiver;
 import io.otedama.testkit.HttpReceiver.Post;
 import io.otedama.testkit.HttpReceiver.Response;
+import io.otedama.testkit.VirtualClock;
 import jakarta.mail.internet.InternetAddress;
 import jakarta.mail.internet.MimeMessage;
 import java.io.IOException;
@@ -34,8 +36,12 @@ import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLException;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class DeliveryTest {
     private static final ObjectMapper JSON = new ObjectMapper();
@@ -45,6 +51,9 @@ class DeliveryTest {
 
     private static final Digest FOUND = Digest.of(new Notification(
             Kind.BLOCK_FOUND, 1_700_000_000_000L, "found block 7 by " + WORKER, Map.of("height", 7, "worker", WORKER)));
+
+    @AutoClose
+    private final Deliveries deliveries = new Deliveries(Letterhead.NONE, PoolClock.system());
 
     private HttpReceiver receiver;
 
@@ -122,22 +131,48 @@ class DeliveryTest {
         assertThat(post.body()).isEqualTo("found block 7 by " + WORKER);
     }
 
-    @Test
-    void aCustomersRejectionKeepsOnlyItsStatus() throws Exception {
-        try (ScriptedMailServer server = new ScriptedMailServer(false)) {
-            MailDelivery mail = new MailDelivery(target(Form.EMAIL, "me@home.example", "", server.url()));
-            assertThatThrownBy(() -> mail.sendToCustomer("gone@home.example", "title", "text"))
-                    .hasMessage("the server responded with 550")
-                    .hasNoCause()
-                    .hasFieldOrPropertyWithValue("isPermanent", true);
-            assertThatThrownBy(() -> mail.sendToCustomer("abroad@home.example", "title", "text"))
-                    .hasFieldOrPropertyWithValue("isPermanent", false);
+    @ParameterizedTest
+    @ValueSource(strings = {"WEBHOOK", "EVENTS", "NTFY", "DISCORD"})
+    void aLoginInTheUrlIsSent(Form form) throws Exception {
+        Post post = deliver(form, receiver.url().replace("//", "//me:p%40ss:+word@") + "/topic", "");
+
+        assertThat(post.header("Authorization"))
+                .isEqualTo("Basic "
+                        + Base64.getEncoder().encodeToString("me:p@ss:+word".getBytes(StandardCharsets.UTF_8)));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "400,Logged out,",
+        "401,Unauthorized,",
+        "403,by your proxy,",
+        "400,Bad Request: chat not found,UNWANTED",
+        "403,Forbidden: bot was blocked by the user,UNWANTED",
+        "400,Bad Request: TOPIC_CLOSED,DENIED"
+    })
+    void telegramsDescriptionDecidesWhetherTheChatOrTheBotFails(
+            int status, String description, Channel.Rejection ofChat) {
+        receiver.respondWith(post -> new Response(status, Map.of(), "{\"description\":\"" + description + "\"}"));
+        TelegramAlerts bot = new TelegramAlerts(
+                target(Form.TELEGRAM, "1", "1:token", receiver.url()), Letterhead.NONE, new VirtualClock(0));
+
+        var failure =
+                assertThatThrownBy(() -> bot.send("12345", "title", "text")).hasMessageContaining(description);
+
+        assertThat(bot.admits(true)).isEqualTo(ofChat != null);
+        if (ofChat != null) {
+            failure.hasFieldOrPropertyWithValue("rejection", ofChat);
         }
+    }
+
+    @Test
+    void aCustomersGroupIsFollowedToItsNewId() {
         receiver.respondWith(post -> post.body().contains("-10077")
                 ? new HttpReceiver.Response(429, Map.of(), "{\"parameters\":{\"retry_after\":7}}")
                 : new HttpReceiver.Response(400, Map.of(), "{\"parameters\":{\"migrate_to_chat_id\":-10077}}"));
         HttpDelivery bot = new HttpDelivery(target(Form.TELEGRAM, "1", "1:token", receiver.url()), PoolClock.system());
-        assertThatThrownBy(() -> bot.sendToChat("-12345", "title", "text")).hasMessage("the server responded with 429");
+        assertThatThrownBy(() -> bot.sendToChat("-12345", "title", "text"))
+                .hasMessageStartingWith("the server responded with 429");
     }
 
     @Test
@@ -149,7 +184,7 @@ class DeliveryTest {
                 .hasFieldOrPropertyWithValue("retryAfter", Duration.ofSeconds(7));
         assertThatThrownBy(() -> bot.sendToChat("-10077", "title", "text"))
                 .hasFieldOrPropertyWithValue("retryAfter", Duration.ZERO)
-                .hasFieldOrPropertyWithValue("isPermanent", false);
+                .hasFieldOrPropertyWithValue("rejection", Channel.Rejection.TEMPORARY);
     }
 
     @Test
@@ -158,7 +193,9 @@ class DeliveryTest {
         mail.start();
         try {
             String server = "smtp://127.0.0.1:" + mail.getSmtp().getPort();
-            new MailDelivery(target(Form.EMAIL, "me@home.example", "", server)).send(FOUND);
+            deliveries
+                    .toOperator(target(Form.EMAIL, "me@home.example", "", server))
+                    .send(FOUND);
 
             MimeMessage[] all = mail.getReceivedMessages();
             assertThat(all).hasSize(1);
@@ -177,7 +214,7 @@ class DeliveryTest {
         mail.start();
         try {
             String server = "smtp://127.0.0.1:" + mail.getSmtp().getPort();
-            MailDelivery delivery = new MailDelivery(target(Form.EMAIL, "me@home.example", "password", server));
+            Delivery delivery = deliveries.toOperator(target(Form.EMAIL, "me@home.example", "password", server));
 
             assertThatThrownBy(() -> delivery.send(FOUND)).hasMessageContaining("STARTTLS");
             assertThat(mail.getReceivedMessages()).isEmpty();
@@ -189,7 +226,9 @@ class DeliveryTest {
     @Test
     void mailCountsAsDeliveredOnceDataIsAcceptedEvenIfTheConnectionBreaks() throws Exception {
         try (ScriptedMailServer mail = new ScriptedMailServer(false)) {
-            new MailDelivery(target(Form.EMAIL, "me@home.example", "", mail.url())).send(FOUND);
+            deliveries
+                    .toOperator(target(Form.EMAIL, "me@home.example", "", mail.url()))
+                    .send(FOUND);
 
             assertThat(mail.received).containsOnlyOnce(".");
         }
@@ -198,11 +237,13 @@ class DeliveryTest {
     @Test
     void untrustedCertificateIsAcceptedOnlyWithoutAPassword() throws Exception {
         try (ScriptedMailServer mail = new ScriptedMailServer(true)) {
-            MailDelivery withPassword = new MailDelivery(target(Form.EMAIL, "me@home.example", "word", mail.url()));
+            Delivery withPassword = deliveries.toOperator(target(Form.EMAIL, "me@home.example", "word", mail.url()));
             assertThatThrownBy(() -> withPassword.send(FOUND)).hasMessageContaining("TLS");
             assertThat(mail.received).noneMatch(line -> line.startsWith("AUTH"));
 
-            new MailDelivery(target(Form.EMAIL, "me@home.example", "", mail.url())).send(FOUND);
+            deliveries
+                    .toOperator(target(Form.EMAIL, "me@home.example", "", mail.url()))
+                    .send(FOUND);
 
             assertThat(mail.received).containsSubsequence("STARTTLS", "STARTTLS", "DATA", ".");
         }
@@ -211,12 +252,13 @@ class DeliveryTest {
     @Test
     void responseToMailDataMayTakeLongerThanTheGreetingTimeout() throws Exception {
         int greetingMs = 1_000;
-        try (ScriptedMailServer mail = new ScriptedMailServer(true)) {
+        try (ScriptedMailServer mail = new ScriptedMailServer(true);
+                Deliveries impatient = new Deliveries(Letterhead.NONE, greetingMs, PoolClock.system())) {
             mail.afterData = () -> CompletableFuture.supplyAsync(
                             () -> "250 clean",
                             CompletableFuture.delayedExecutor(2L * greetingMs, TimeUnit.MILLISECONDS))
                     .join();
-            Delivery delivery = new MailDelivery(target(Form.EMAIL, "me@home.example", "", mail.url()), greetingMs);
+            Delivery delivery = impatient.toOperator(target(Form.EMAIL, "me@home.example", "", mail.url()));
 
             // A busy host may miss the greeting timeout.
             await().atMost(Duration.ofMinutes(1))
@@ -234,7 +276,8 @@ class DeliveryTest {
         try (ScriptedMailServer mail = new ScriptedMailServer(true)) {
             SSLContext.setDefault(mail.certificate.clientContext());
 
-            new MailDelivery(new NotifyTarget(
+            deliveries
+                    .toOperator(new NotifyTarget(
                             Form.EMAIL,
                             "me@home.example",
                             "word",
@@ -256,7 +299,7 @@ class DeliveryTest {
     @Test
     void smtpsNeverFallsBackToPlaintext() throws Exception {
         try (ScriptedMailServer mail = new ScriptedMailServer(false)) {
-            Delivery delivery = new MailDelivery(
+            Delivery delivery = deliveries.toOperator(
                     target(Form.EMAIL, "me@home.example", "", mail.url().replace("smtp", "smtps")));
 
             assertThatThrownBy(() -> delivery.send(FOUND)).hasRootCauseInstanceOf(SSLException.class);

@@ -92,14 +92,14 @@ class EventWebhookTest {
         Outbox before = openOutbox();
         before.add(events);
         receiver.respondWith(500);
-        try (TargetQueue queue = new TargetQueue(target, before, clock)) {
+        try (TargetQueue queue = new TargetQueue(target, before, new HttpDelivery(target, clock), clock)) {
             sendAllDue(queue);
         }
         before.close();
         assertThat(received("id")).containsExactly(events.get(0).id());
 
         receiver.respondWith(200);
-        try (TargetQueue queue = new TargetQueue(target, openOutbox(), clock)) {
+        try (TargetQueue queue = new TargetQueue(target, openOutbox(), new HttpDelivery(target, clock), clock)) {
             sendAllDue(queue);
         }
 
@@ -123,7 +123,7 @@ class EventWebhookTest {
                 .toList());
         outbox.add(List.of(addressChange));
 
-        try (TargetQueue queue = new TargetQueue(target, outbox, clock)) {
+        try (TargetQueue queue = new TargetQueue(target, outbox, new HttpDelivery(target, clock), clock)) {
             queue.sendNext();
             assertThat(queue.health().detail()).startsWith("7 events were dropped");
         }
@@ -142,7 +142,7 @@ class EventWebhookTest {
         outbox.add(List.of(silent(1), silent(2)));
         receiver.respondWith(post -> new HttpReceiver.Response(post.body().contains("rig1") ? 400 : 200, Map.of(), ""));
 
-        try (TargetQueue queue = new TargetQueue(target, outbox, clock)) {
+        try (TargetQueue queue = new TargetQueue(target, outbox, new HttpDelivery(target, clock), clock)) {
             for (int i = 0; i < TargetQueue.MAX_REJECTIONS; i++) {
                 clock.advance(Duration.ofHours(1));
                 sendAllDue(queue);
@@ -190,6 +190,6 @@ class EventWebhookTest {
                 .extracting(event -> event.at("/addresses/0").asText())
                 .containsExactly(FakeAddresses.of(2), FakeAddresses.of(1));
         assertThat(changes.get(0).path("text").asText()).contains("suspended until");
-        assertThat(changes.get(1).path("text").asText()).contains("effective immediately");
+        assertThat(changes.get(1).path("text").asText()).contains("was cancelled");
     }
 }

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import io.otedama.PoolHealth;
 import io.otedama.PoolState;
 import io.otedama.gateway.notify.NotifyTarget.Form;
+import io.otedama.gateway.view.PoolSite;
 import io.otedama.health.HealthCode;
 import io.otedama.spi.BlockRecord.Status;
 import io.otedama.spi.ComponentHealth;
@@ -40,7 +41,12 @@ class FollowerNotifierTest {
 
     private FollowerNotifier open(boolean hasLeader, NotifyTarget target) {
         return new FollowerNotifier(
-                () -> DEGRADED_HEALTH, () -> hasLeader, journal, List.of(target), directory.resolve("n"));
+                () -> DEGRADED_HEALTH,
+                () -> hasLeader,
+                journal,
+                List.of(target),
+                directory.resolve("n"),
+                PoolSite.DEFAULT);
     }
 
     private Outbox outbox(NotifyTarget target) {
@@ -91,7 +97,12 @@ class FollowerNotifierTest {
             reportAMinuteAgo(target, code);
             PoolHealth following = health(PoolState.NEW, ComponentHealth.up("replica", "b leads"));
             try (FollowerNotifier notifier = new FollowerNotifier(
-                    () -> following, () -> hasLeader, journal, List.of(target), directory.resolve("n"))) {
+                    () -> following,
+                    () -> hasLeader,
+                    journal,
+                    List.of(target),
+                    directory.resolve("n"),
+                    PoolSite.DEFAULT)) {
                 advanceOneMinuteWithABlock(notifier);
             }
             assertThat(outbox(target).next(target, kind -> true).isEmpty()).isNotEqualTo(isResolved);

@@ -28,7 +28,7 @@ class OfflineNotificationsTest {
     private static final long MINUTE = 60_000;
     private static final Duration SILENCE = Duration.ofMinutes(10);
 
-    private final OfflineNotifications notifications = new OfflineNotifications(SILENCE);
+    private final WorkerReports reports = new WorkerReports(SILENCE, null, true);
     private final Map<String, Long> lastShares = new LinkedHashMap<>();
 
     private void stop(String account, int workers, long atMillis) {
@@ -38,8 +38,14 @@ class OfflineNotificationsTest {
     /** Returns the batches of an hour's scans. The pool is down for a moment in the middle. */
     private List<List<Notification>> batches() {
         return LongStream.rangeClosed(1, 360)
-                .mapToObj(scan -> notifications.check(scanAt(scan * 10_000)))
+                .mapToObj(scan -> check(scanAt(scan * 10_000)))
                 .filter(batch -> !batch.isEmpty())
+                .toList();
+    }
+
+    private List<Notification> check(Fleet.Scan scan) {
+        return reports.check(scan).stream()
+                .map(change -> WorkerNotifications.of(change, SILENCE, scan.epochMillis()))
                 .toList();
     }
 
@@ -98,12 +104,12 @@ class OfflineNotificationsTest {
     }
 
     @Test
-    void aStartRepeatsOnlyWhatThePreviousRunMayNotHaveSent() {
+    void aNewLeaderRepeatsOnlyWhatThePreviousRunMayNotHaveSent() {
         stop("old", 1, MINUTE);
         stop("recent", 1, 19 * MINUTE);
-        assertThat(notifications.check(scanAt(30 * MINUTE))).isEmpty();
-        assertThat(notifications.check(scanAt(40 * MINUTE))).isEmpty();
-        assertThat(notifications.check(scanAt(41 * MINUTE)))
+        assertThat(check(scanAt(30 * MINUTE))).isEmpty();
+        assertThat(check(scanAt(40 * MINUTE))).isEmpty();
+        assertThat(check(scanAt(41 * MINUTE)))
                 .extracting(Notification::text)
                 .containsExactly("recent.rig0 has sent no share for 22 minutes");
     }

@@ -64,10 +64,6 @@ final class ScriptedMailServer implements AutoCloseable {
                 reply(socket, inData ? "354 go on" : afterData.get());
             } else if (line.startsWith("EHLO")) {
                 reply(socket, "250-here\r\n" + (offersTls ? "250-STARTTLS\r\n" : "") + "250 AUTH PLAIN");
-            } else if (line.startsWith("RCPT TO:<gone@")) {
-                reply(socket, "550 5.1.1 no such user: " + line);
-            } else if (line.startsWith("RCPT TO:<abroad@")) {
-                reply(socket, "554 5.7.1 relay access denied");
             } else if (!inData) {
                 reply(socket, line.startsWith("AUTH") ? "235 welcome" : "250 ok");
             }

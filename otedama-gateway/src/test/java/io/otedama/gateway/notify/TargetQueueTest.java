@@ -27,6 +27,7 @@ class TargetQueueTest {
     private static final Response OK = new Response(200, Map.of(), "");
 
     private final VirtualClock clock = new VirtualClock(1_700_000_000);
+    private final Deliveries deliveries = new Deliveries(Letterhead.NONE, clock);
     private final HttpReceiver receiver;
     private NotifyTarget target;
     private Outbox outbox;
@@ -43,6 +44,7 @@ class TargetQueueTest {
     void close() {
         receiver.close();
         queue.close();
+        deliveries.close();
     }
 
     /** Opens a queue that holds a block-found notification followed by an alarm. */
@@ -53,7 +55,7 @@ class TargetQueueTest {
         outbox.add(List.of(
                 new Notification(Kind.BLOCK_FOUND, 1, "poison", Map.of()),
                 new Notification(Kind.ALARM, 2, "fire", Map.of())));
-        queue = new TargetQueue(target, outbox, clock);
+        queue = new TargetQueue(target, outbox, deliveries.toOperator(target), clock);
     }
 
     private void advanceSeconds(int seconds) {
@@ -133,6 +135,18 @@ class TargetQueueTest {
         assertThat(receiver.posts()).hasSize(1);
         advanceSeconds(1);
         assertThat(receiver.posts()).hasSize(2);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"Logged out,false", "Bad Request: chat not found,false", "Bad Request: message is too long,true"})
+    void telegramLosesOnlyAMessageThatIsItselfAtFault(String description, boolean isDropped) {
+        receiver.respondWith(post -> new Response(400, Map.of(), "{\"description\":\"" + description + "\"}"));
+        open(Form.TELEGRAM, "5", receiver.url());
+
+        advanceSeconds(60);
+
+        assertThat(isEmpty()).isEqualTo(isDropped);
+        assertThat(queue.health().detail()).contains(description);
     }
 
     @Test

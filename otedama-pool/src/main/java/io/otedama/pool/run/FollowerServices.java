@@ -68,7 +68,8 @@ final class FollowerServices implements AutoCloseable {
                         status::isFollowing,
                         journal,
                         settings.notifyTargets(),
-                        DataDirectory.NEWS.in(data));
+                        DataDirectory.NEWS.in(data),
+                        settings.site());
     }
 
     /**

@@ -253,7 +253,12 @@ public record PoolAssembly(
                         || settings.data() == null
                         || settings.notifyTargets().isEmpty()
                 ? null
-                : new Notifier(pool, journal, settings.notifyTargets(), DataDirectory.NEWS.in(settings.data()));
+                : new Notifier(
+                        pool,
+                        journal,
+                        settings.notifyTargets(),
+                        DataDirectory.NEWS.in(settings.data()),
+                        settings.site());
     }
 
     private static StratumServer server(PoolSettings settings) {

@@ -4,6 +4,7 @@ import io.otedama.PoolConfig;
 import io.otedama.chain.Network;
 import io.otedama.error.ConfigProblem;
 import io.otedama.gateway.notify.NotifyTarget;
+import io.otedama.gateway.view.PoolSite;
 import io.otedama.payout.PayoutTerms;
 import io.otedama.pool.input.ListenAddress;
 import io.otedama.pow.ProofOfWork;
@@ -235,6 +236,11 @@ public record PoolSettings(
                         .replace("stratum.", "")
                         .replace("http.origins", "httpOrigins")
                         .replace("http.proxies", "httpProxies");
+    }
+
+    /** Returns how the pool presents itself, on its pages and in its mail. */
+    public PoolSite site() {
+        return http == null ? PoolSite.DEFAULT : http.dashboard().site();
     }
 
     /**
