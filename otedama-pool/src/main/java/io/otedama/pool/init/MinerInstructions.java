@@ -38,6 +38,9 @@ final class MinerInstructions {
         InetSocketAddress http = plan.http();
         if (http != null) {
             lines.add("Dashboard: http://" + host(http) + ":" + http.getPort() + "/");
+            if (plan.mode() == Mode.HOSTING) {
+                lines.add("It is private. Sign in with the admin key that the pool prints at its first start.");
+            }
         }
         if (plan.listen().getAddress().isAnyLocalAddress()) {
             addAddressNotes(lines);

@@ -27,8 +27,9 @@ record PaymentPlan(@Nullable String address, @Nullable String wallet, boolean is
      * Returns the payment settings as lines of YAML.
      *
      * @param hasFee whether the pool earns a fee from which it could pay transaction fees
+     * @param threshold the minimum payout; null for the default
      */
-    List<String> yaml(boolean hasFee) {
+    List<String> yaml(boolean hasFee, @Nullable String threshold) {
         List<String> lines = new ArrayList<>();
         if (wallet != null) {
             lines.add("# The node's wallet, which "
@@ -39,6 +40,11 @@ record PaymentPlan(@Nullable String address, @Nullable String wallet, boolean is
                 lines.add("# The pool takes no fee, so the miners who are paid share the transaction fee.");
                 lines.add("payments:");
                 lines.add("  " + entry("fee", "miners"));
+            }
+            if (threshold != null) {
+                lines.addAll(hasFee ? List.of("payments:") : List.of());
+                lines.add("  # The minimum payout. One current ASIC earns it in about five days.");
+                lines.add("  " + entry("threshold", threshold));
             }
         } else if (isManual) {
             lines.add("# You pay those miners yourself; see docs/concepts/payments.md#payment-by-hand.");

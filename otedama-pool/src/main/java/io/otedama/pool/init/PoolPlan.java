@@ -46,6 +46,12 @@ record PoolPlan(
     /** Matches values that YAML reads literally without quotes. */
     private static final Pattern PLAIN = Pattern.compile("[\\w/$][\\w/.:=%${}-]*(?<!:)");
 
+    /** By ticker. On the other built-in chains, one ASIC earns the default minimum payout in a day or two at most. */
+    private static final Map<String, String> HOSTING_THRESHOLDS = Map.of("BTC", "0.0005 BTC");
+
+    /** Long enough for an upstream's reconnection with two failed attempts. */
+    private static final String HOSTING_WORK_TIMEOUT_SECONDS = "30";
+
     private static final List<String> NTFY_EXAMPLE =
             List.of("#   - form: ntfy", "#     to: https://ntfy.example/my-pool", "#     workerSilence: 600");
 
@@ -95,6 +101,10 @@ record PoolPlan(
         }
         if (mode == Mode.HOSTING) {
             lines.add(
+                    "# After this many seconds without work, the pool closes its ports so that ASICs use their backup pool.");
+            lines.add(entry("workTimeout", HOSTING_WORK_TIMEOUT_SECONDS));
+            lines.add("");
+            lines.add(
                     "# Miners log in as CUSTOMER.WORKER. With an owner's link, customers manage their payouts and alerts.");
             lines.add("accounts:");
             lines.add("  " + entry("logins", "names"));
@@ -106,6 +116,13 @@ record PoolPlan(
         lines.add("# Stratum port and dashboard. 0.0.0.0 accepts other hosts; 127.0.0.1 accepts only this one.");
         lines.add(entry("listen", ListenAddress.format(listen)));
         lines.add(entry("http", http == null ? "off" : ListenAddress.format(http)));
+        if (mode == Mode.HOSTING) {
+            lines.add(
+                    http == null
+                            ? "# If you turn the dashboard on, also enable this line, or your revenue and payments are public."
+                            : "# A private pool: you sign in with the admin key, and a customer's link shows only their account.");
+            lines.add((http == null ? "# " : "") + entry("httpAccess", "none"));
+        }
         lines.add("");
         lines.add("# small saves memory and CPU time with up to about 100 miners; standard suits any number.");
         lines.add(entry("size", mode == Mode.SHARED || !upstreams.isEmpty() ? "standard" : "small"));
@@ -155,7 +172,9 @@ record PoolPlan(
             }
             lines.add(entry("address", address));
         }
-        lines.addAll(payments.yaml(fee.signum() > 0));
+        lines.addAll(payments.yaml(
+                fee.signum() > 0,
+                mode == Mode.HOSTING ? HOSTING_THRESHOLDS.get(chain.rules().ticker()) : null));
     }
 
     /** Returns one line of YAML, with the value quoted if it needs to be. */

@@ -402,6 +402,8 @@ class InitCommandTest {
             assertThat(pools.get(1).login().user()).isEqualTo(pools.get(1).paysTo() + ".x");
             assertThat(settings().payout()).isEqualTo(PayoutTerms.parse("pplns:fee=2.5%,underfull=scale"));
             assertThat(file()).content().contains("logins: names", "pays: 'daily:", "pays: blocks", "to: " + backup);
+            assertThat(file()).content().contains("httpAccess: none", "\nworkTimeout: 30\n");
+            assertThat(settings().wallet().policy().threshold()).isEqualTo(50_000);
             assertThat(output())
                     .contains(
                             "check: ok",
@@ -434,6 +436,9 @@ class InitCommandTest {
             assertThat(output())
                     .contains("payout address of farm to "
                             + settings().upstreams().entries().get(0).paysTo());
+            assertThat(settings().wallet().policy().threshold())
+                    .as("beside payments.fee")
+                    .isEqualTo(50_000);
         }
     }
 
