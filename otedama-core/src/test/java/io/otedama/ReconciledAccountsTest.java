@@ -108,7 +108,7 @@ class ReconciledAccountsTest {
         assertThat(rig.sheet().addresses()).containsExactly(new PaidAddress(NEW, 4 * COIN, List.of()));
         assertThatThrownBy(() -> rig.sheet(new Attribution(NEW, FIRST, null)))
                 .isInstanceOf(ConfigurationException.class);
-        Reconciliation stated = rig.sheet(new Attribution(NEW, "split", null));
+        Reconciliation stated = rig.sheet(new Attribution(NEW, "Split", null));
         rig.register("split", Payout.to(NEW));
 
         assertThat(rig.sheet().id()).isNotEmpty().isEqualTo(stated.id());

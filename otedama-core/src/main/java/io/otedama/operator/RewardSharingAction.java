@@ -152,7 +152,8 @@ public record RewardSharingAction(RewardSharing sharing) implements OperatorActi
 
     private Map<String, Long> resolveList(Accounting accounting, Network chain) {
         Map<String, Long> listed = new TreeMap<>();
-        new TreeMap<>(sharing.amounts()).forEach((name, amount) -> {
+        new TreeMap<>(sharing.amounts()).forEach((written, amount) -> {
+            String name = accounting.customers().asRegistered(written);
             String account = accounting.customers().isRegisteredName(name)
                     ? name
                     : Address.tryParse(name, chain)

@@ -8,8 +8,10 @@ import io.otedama.payment.context.PaymentLedger;
 import io.otedama.security.WorkerNames;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,11 +33,17 @@ record ManualPayee(String name, int source, @Nullable String address, int accoun
         ledger.miners().forEach((account, name) -> numbers.put(name, account));
         Customers customers = ledger.query(Accounting::customers);
         List<ManualPayee> payees = new ArrayList<>();
-        paid.forEach((text, amount) -> {
+        Set<String> seen = new HashSet<>();
+        paid.forEach((written, amount) -> {
+            String text = numbers.containsKey(written) ? written : customers.asRegistered(written);
             int account =
                     numbers.getOrDefault(text, numbers.getOrDefault(WorkerNames.canonical(text, ledger.network()), -1));
             // An address may contain a colon too.
-            String name = text.substring(0, Math.max(0, text.indexOf(':')));
+            String name = customers.asRegistered(text.substring(0, Math.max(0, text.indexOf(':'))));
+            if (!seen.add(name + text.substring(Math.max(0, text.indexOf(':'))))) {
+                throw new PoolException(
+                        "nothing was booked: " + text + " is listed in two spellings. Write their sum once");
+            }
             if (account >= 0 || !customers.isRegisteredName(name)) {
                 payees.add(new ManualPayee(text, account, null, account, amount));
                 return;

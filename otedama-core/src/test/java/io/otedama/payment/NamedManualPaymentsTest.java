@@ -64,6 +64,16 @@ class NamedManualPaymentsTest {
     }
 
     @Test
+    void aNameMayHaveCapitalsButOnlyOneSpelling() {
+        Hash256 txid = send(output(ALICE, OWED), output(BOB, OWED));
+
+        assertThatThrownBy(() -> book(txid, Map.of("Alice", 1L, "alice", 1L))).hasMessageContaining("two spellings");
+        book(txid, Map.of("Alice", OWED, "BOB:" + address(BOB), OWED));
+
+        assertThat(List.of(accounts.payable("alice"), accounts.payable("bob"))).containsOnly(0L);
+    }
+
+    @Test
     void aWithdrawalInTheSameTransactionDoesNotCoverAShortfall() {
         book(send(output(ALICE, OWED / 10), output(UNLISTED, 2 * OWED)), Map.of("alice", OWED));
 

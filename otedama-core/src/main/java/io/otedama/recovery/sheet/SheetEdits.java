@@ -12,6 +12,7 @@ import io.otedama.error.ConfigurationException;
 import io.otedama.ledger.AccountTable;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -60,7 +61,10 @@ final class SheetEdits {
 
     private void add(AccountEdit edit) {
         String line = "account " + edit.account();
-        String account = PoolAccounts.ALL.contains(edit.account()) ? edit.account() : miner(edit.account(), line);
+        String lowerCase = edit.account().toLowerCase(Locale.ROOT);
+        String account = PoolAccounts.ALL.contains(lowerCase) && !minerNames.contains(edit.account())
+                ? lowerCase
+                : miner(edit.account(), line);
         if (account.equals(PoolAccounts.FEE) && edit.correction() != 0) {
             throw new ConfigurationException(
                     line, "cannot have a correction, because it bears those of the others", "Clear that cell");
@@ -75,7 +79,9 @@ final class SheetEdits {
     private void add(TransactionEdit edit) {
         String line = "transaction " + edit.txid();
         boolean needsAccount = edit.kind() == Kind.WITHDRAWAL || edit.kind() == Kind.TRANSFER;
-        String account = edit.account().isEmpty() && needsAccount ? PoolAccounts.FEE : edit.account();
+        String account = edit.account().isEmpty() && needsAccount
+                ? PoolAccounts.FEE
+                : edit.account().toLowerCase(Locale.ROOT);
         if (needsAccount && !PoolAccounts.ALL.contains(account) && !account.equals(AccountTable.SETTLED)) {
             throw new ConfigurationException(
                     line,
@@ -117,6 +123,7 @@ final class SheetEdits {
         return Address.tryParse(name, coin.chain())
                 .map(Address::canonical)
                 .or(() -> Optional.of(name).filter(minerNames::contains))
+                .or(() -> Optional.of(ledger.customers.asRegistered(name)).filter(ledger.customers::isRegisteredName))
                 .orElseThrow(() -> new ConfigurationException(
                         line,
                         "'" + name + "' is neither an account nor an address on "

@@ -4,6 +4,7 @@ import static io.otedama.gateway.csv.WrittenValue.invalid;
 
 import io.otedama.account.Payout;
 import io.otedama.account.Schedule;
+import io.otedama.chain.Address;
 import io.otedama.chain.ChainRules;
 import io.otedama.chain.CoinUnit;
 import io.otedama.chain.Network;
@@ -29,13 +30,19 @@ record AccountCells(boolean usesDecimalComma) {
     /** What a spreadsheet makes of a name such as 1e5, or of a long customer number. */
     private static final Pattern REFORMATTED = Pattern.compile("\\d[\\d.,]*E[-+]\\d+");
 
+    /** What a spreadsheet makes of a name such as mar1. */
+    private static final Pattern REFORMATTED_AS_DATE =
+            Pattern.compile("(?=.*\\d)(\\d\\d?-)?(Jan|Feb|Mar|Apr|May|Jun|Jul|Aug|Sep|Oct|Nov|Dec)(-\\d\\d)?");
+
+    private static final Pattern WITH_CAPITALS = Pattern.compile("[a-z0-9_-]*+[A-Z][\\w-]*+");
     private static final Pattern VERSION = Pattern.compile("(\\d{1,18})(?:[.,]0{1,2})?");
     private static final Pattern ADDRESS = Pattern.compile("[^\\s\\h=;,%]++");
     private static final Pattern PART = Pattern.compile("\\G(" + ADDRESS + ")\\h*+=([^%=]++%)[\\s\\h;,]*+");
+    private static final Pattern LAST_WORD = Pattern.compile("\\p{L}{1,20}$");
     private static final BigDecimal HUNDRED = BigDecimal.valueOf(100);
 
     /** Accounts store tickers in upper case, which a chain's definition need not use. */
-    private static Optional<Network> chainOf(String ticker) {
+    static Optional<Network> chainOf(String ticker) {
         return Network.known().stream()
                 .filter(chain -> chain.rules().ticker().equalsIgnoreCase(ticker))
                 .findFirst();
@@ -58,6 +65,36 @@ record AccountCells(boolean usesDecimalComma) {
                     "Format the column as text, and enter the name again");
         }
         return text;
+    }
+
+    /** Returns a name in lower case, as a login reads it. An address keeps its case, and so does one with a typing error. */
+    static String inLowerCase(String name) {
+        boolean isName = WITH_CAPITALS.matcher(name).matches()
+                && !REFORMATTED_AS_DATE.matcher(name).matches()
+                && !CellText.hasAddress(name)
+                && Network.known().stream()
+                        .filter(chain -> chain.addressFormat().isPresent())
+                        .allMatch(chain -> Address.tryParse(name, chain).isEmpty());
+        return isName ? name.toLowerCase(Locale.ROOT) : name;
+    }
+
+    /** Rewrites an amount in coins if the cell or its heading says that it is in satoshis. */
+    String inCoins(String text, String headingUnit, String ticker, CoinUnit unit) {
+        Matcher cellUnit = LAST_WORD.matcher(text);
+        if (!WrittenValue.namesSatoshis(cellUnit.find() ? cellUnit.group() : headingUnit)
+                || !unit.equals(CoinUnit.BITCOIN)) {
+            return text;
+        }
+        WrittenValue value = WrittenValue.parse(text, usesDecimalComma, "500000");
+        // In many countries, 5.000 means five thousand.
+        if (value.number().scale() > 0 || !(value.unit().isEmpty() || WrittenValue.namesSatoshis(value.unit()))) {
+            throw invalid(
+                    text,
+                    "is not a whole number of satoshis",
+                    "Write satoshis in digits alone, or coins such as 0.005 " + CoinUnit.symbolOf(ticker));
+        }
+        return value.number().setScale(0).movePointLeft(unit.decimals()).toPlainString() + " "
+                + CoinUnit.symbolOf(ticker);
     }
 
     static long version(String text) {

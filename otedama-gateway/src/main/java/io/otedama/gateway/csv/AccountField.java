@@ -28,6 +28,8 @@ enum AccountField {
     private static final Pattern CONTACT_ADDRESS =
             Pattern.compile("(?i)(e ?mail|mail|mailing|postal|street|billing|ip) ?address");
 
+    private static final Pattern ABOUT_HARDWARE = Pattern.compile("(?i)hash.?rate|power|[tp]h/s|[km]w");
+
     private final Pattern spellings;
 
     AccountField(String spellings) {
@@ -49,6 +51,12 @@ enum AccountField {
         return !CONTACT_ADDRESS.matcher(words).matches()
                 && (ABOUT_MONEY.matcher(words).find()
                         || NearestKey.of(words, known).isPresent());
+    }
+
+    /** Returns whether the numbers under an unknown heading are certainly no settings or balances. */
+    static boolean isUnrelated(String heading) {
+        return CellText.isRemarksHeading(heading)
+                || ABOUT_HARDWARE.matcher(heading).matches();
     }
 
     /** Returns whether each coin has a column of its own. */

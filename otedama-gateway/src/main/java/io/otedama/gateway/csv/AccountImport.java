@@ -24,6 +24,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -53,6 +54,13 @@ public final class AccountImport {
 
     private static final Pattern SUM_ROW = Pattern.compile("(?i)(grand.?|sub.?)?totals?|sum|summe|gesamt");
 
+    private static final Pattern EXACT_NAME = Pattern.compile("'.+|[a-z0-9_-]+");
+    private static final TableLayout LAYOUT = new TableLayout(
+            heading -> AccountField.named(heading).orElse(null) == AccountField.NAME,
+            heading -> AccountField.named(heading).isPresent(),
+            true,
+            AccountImport::certainRows);
+
     private final CsvFile csv;
     private final String primaryTicker;
     private final Map<Key, Column> columns = new HashMap<>();
@@ -60,7 +68,7 @@ public final class AccountImport {
     /** By upper-case ticker, the primary coin first. */
     private final Map<String, CoinUnit> coins = new LinkedHashMap<>();
 
-    private final List<String> ignoredHeadings = new ArrayList<>();
+    private final List<String> namesWithCapitals = new ArrayList<>();
     private final List<String> doubtfulThresholds = new ArrayList<>();
     private final String ledgerTicker;
 
@@ -83,22 +91,63 @@ public final class AccountImport {
         this.csv = CsvFile.read(
                 file,
                 content,
+                LAYOUT,
                 ROWS_THAT_FIT,
                 "Split it, and import each part" + (ROWS_THAT_FIT < MAX_ROWS ? ". " + MemoryShortage.advice() : ""));
         this.primaryTicker = primaryTicker.toUpperCase(Locale.ROOT);
         coins.put(this.primaryTicker, AccountCells.unitOf(primaryTicker));
-        if (csv.columns().stream()
-                .noneMatch(column -> AccountField.named(column.name()).orElse(null) == AccountField.NAME)) {
+        if (columnsOf(csv, AccountField.NAME).isEmpty()) {
             throw csv.headingProblem("has no column name", HEADING_REMEDY);
         }
         csv.columns().forEach(this::addColumn);
         this.ledgerTicker = balancesTicker();
         csv.requireNoComments("No account name does. Correct the name, or delete the row");
-        this.cells = new AccountCells(csv.usesDecimalComma(columns.entrySet().stream()
+        this.cells = new AccountCells(csv.usesDecimalComma(columnsWithDecimals()));
+        this.rows = csv.map(row -> new RowReader(row).read());
+        csv.requireTotals(
+                columnsOf(csv, AccountField.OPENING_BALANCE),
+                text -> WrittenValue.parse(
+                                inCoins(text, AccountField.OPENING_BALANCE, ledgerTicker),
+                                cells.usesDecimalComma(),
+                                "0.5")
+                        .number());
+    }
+
+    private static List<Column> columnsOf(CsvFile csv, AccountField field) {
+        return csv.columns().stream()
+                .filter(column -> AccountField.named(column.name()).orElse(null) == field)
+                .toList();
+    }
+
+    /** A name as an export writes it is an account. So is {@code total}, unless it is new and would be credited a balance. */
+    private static Predicate<Row> certainRows(CsvFile csv) {
+        Column names = columnsOf(csv, AccountField.NAME).get(0);
+        List<Column> balances = columnsOf(csv, AccountField.OPENING_BALANCE);
+        List<Column> versions = columnsOf(csv, AccountField.VERSION);
+        return row -> {
+            String name = row.cell(names);
+            boolean mayBeSum = SUM_ROW.matcher(SpreadsheetText.unescape(name)).matches()
+                    && !balances.stream().map(row::cell).allMatch(String::isEmpty)
+                    && versions.stream().map(row::cell).allMatch(String::isEmpty);
+            return !mayBeSum
+                    && (EXACT_NAME.matcher(name).matches() || (CellText.hasAddress(name) && !name.contains(" ")));
+        };
+    }
+
+    private List<Column> columnsWithDecimals() {
+        return columns.entrySet().stream()
                 .filter(column -> column.getKey().field().hasDecimals())
                 .map(Map.Entry::getValue)
-                .toList()));
-        this.rows = csv.map(row -> new RowReader(row).read());
+                .toList();
+    }
+
+    private String headingUnit(AccountField field, String ticker) {
+        Column column = columns.get(new Key(field, ticker));
+        return column == null ? "" : column.unit();
+    }
+
+    private String inCoins(String text, AccountField field, String ticker) {
+        return cells.inCoins(text, headingUnit(field, ticker), ticker, Objects.requireNonNull(coins.get(ticker)));
     }
 
     /** An unknown column is ignored, unless it may be a misspelled setting, or balances that would be lost. */
@@ -110,12 +159,14 @@ public final class AccountImport {
                         "has the unknown column '" + csv.heading(column) + "', which looks like a setting or a balance",
                         "Rename or remove it. " + HEADING_REMEDY);
             }
-            ignoredHeadings.add(csv.heading(column));
+            csv.ignore(column);
             return;
         }
         String ticker = "";
         if (field.isPerCoin()) {
-            ticker = column.unit().isEmpty()
+            boolean isInSatoshis =
+                    WrittenValue.namesSatoshis(column.unit()) && CoinUnit.BITCOIN.equals(coins.get(primaryTicker));
+            ticker = column.unit().isEmpty() || isInSatoshis
                     ? primaryTicker
                     : RepeatLog.clean(column.unit()).toUpperCase(Locale.ROOT);
             coins.computeIfAbsent(ticker, AccountCells::unitOf);
@@ -127,18 +178,13 @@ public final class AccountImport {
 
     /** The cells give away a heading in another language, and the decimals that an unquoted comma has split off. */
     private boolean mayBeAboutMoney(Column column) {
-        Optional<Column> amountBefore = columns.entrySet().stream()
-                .filter(known ->
-                        known.getKey().field().hasDecimals() && known.getValue().index() == column.index() - 1)
-                .map(Map.Entry::getValue)
-                .findAny();
-        return AccountField.resemblesField(csv.heading(column))
-                || primaryTicker.equalsIgnoreCase(column.name())
+        if (primaryTicker.equalsIgnoreCase(column.name())
                 || primaryTicker.equalsIgnoreCase(column.unit())
-                || csv.hasRow(row -> isAmount(row.cell(column))
-                        || amountBefore
-                                .filter(before -> isAmount(row.cell(before) + "," + row.cell(column)))
-                                .isPresent());
+                || csv.hasSplitDecimals(column, columnsWithDecimals(), AMOUNT)) {
+            return true;
+        }
+        return !AccountField.isUnrelated(column.name())
+                && (AccountField.resemblesField(csv.heading(column)) || csv.hasRow(row -> isAmount(row.cell(column))));
     }
 
     private static boolean isAmount(String cell) {
@@ -152,7 +198,8 @@ public final class AccountImport {
                         && !key.ticker().equals(primaryTicker))
                 .map(Key::ticker)
                 .min(Comparator.naturalOrder());
-        if (other.isPresent() && columns.size() > 2) {
+        if (other.isPresent()
+                && (columns.size() > 2 || AccountCells.chainOf(other.get()).isEmpty())) {
             throw csv.headingProblem(
                     "has opening balances in " + other.get() + ", which is not the pool's primary coin",
                     "Write them in " + primaryTicker
@@ -179,9 +226,10 @@ public final class AccountImport {
 
     /** Returns what may be a mistake in the file. */
     public List<String> warnings() {
-        List<String> warnings = new ArrayList<>();
-        if (!ignoredHeadings.isEmpty()) {
-            warnings.add("These columns are ignored: " + Details.list(ignoredHeadings, ignoredHeadings.size()));
+        List<String> warnings = new ArrayList<>(csv.skipped());
+        if (!namesWithCapitals.isEmpty()) {
+            warnings.add(
+                    "These names are read in lower case: " + Details.list(namesWithCapitals, namesWithCapitals.size()));
         }
         if (!doubtfulThresholds.isEmpty()) {
             warnings.add("These thresholds are read as whole coins, not as base units such as satoshis: "
@@ -238,7 +286,7 @@ public final class AccountImport {
         }
 
         ImportAccountsAction.Row read() {
-            String name = cell(AccountField.NAME, "", AccountCells::name);
+            String name = cell(AccountField.NAME, "", this::name);
             if (name == null && problems.isEmpty()) {
                 problems.add(new ConfigProblem(
                         csv.heading(Objects.requireNonNull(columns.get(new Key(AccountField.NAME, "")))),
@@ -258,7 +306,8 @@ public final class AccountImport {
             if (balance != null
                     && version == null
                     && name != null
-                    && SUM_ROW.matcher(name).matches()) {
+                    && SUM_ROW.matcher(name).matches()
+                    && edits.stream().map(AccountEdit::payTo).allMatch(payTo -> payTo == null || payTo.isEmpty())) {
                 problems.add(new ConfigProblem(
                         "",
                         "looks like the sum of the other rows",
@@ -276,7 +325,16 @@ public final class AccountImport {
                     balance);
         }
 
-        private long openingBalance(String text) {
+        private String name(String text) {
+            String name = AccountCells.inLowerCase(AccountCells.name(text));
+            if (!name.equals(text)) {
+                namesWithCapitals.add(text);
+            }
+            return name;
+        }
+
+        private long openingBalance(String written) {
+            String text = inCoins(written, AccountField.OPENING_BALANCE, ledgerTicker);
             noteSymbol(text, ledgerTicker);
             return cells.amount(
                     text,
@@ -291,7 +349,8 @@ public final class AccountImport {
             }
         }
 
-        private OwnValue threshold(String text, String ticker, CoinUnit unit) {
+        private OwnValue threshold(String written, String ticker, CoinUnit unit) {
+            String text = inCoins(written, AccountField.THRESHOLD, ticker);
             noteSymbol(text, ticker);
             return cells.threshold(
                     text,
@@ -315,11 +374,6 @@ public final class AccountImport {
                     isPrimary ? cell(AccountField.SCHEDULE, "", AccountCells::schedule) : null,
                     isPrimary ? cell(AccountField.HELD, "", AccountCells::flag) : null,
                     isPrimary ? cell(AccountField.CLOSED, "", AccountCells::flag) : null);
-        }
-
-        private String headingUnit(AccountField field, String ticker) {
-            Column column = columns.get(new Key(field, ticker));
-            return column == null ? "" : column.unit();
         }
 
         /** Returns null for a cell that is missing, empty or invalid. */

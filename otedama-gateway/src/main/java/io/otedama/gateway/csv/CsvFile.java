@@ -3,30 +3,38 @@ package io.otedama.gateway.csv;
 import de.siegmar.fastcsv.reader.CommentStrategy;
 import de.siegmar.fastcsv.reader.CsvParseException;
 import de.siegmar.fastcsv.reader.CsvReader;
+import io.otedama.activity.Details;
 import io.otedama.chain.SavedText;
 import io.otedama.error.ConfigProblem;
 import io.otedama.error.ConfigurationException;
 import io.otedama.error.MemoryShortage;
+import io.otedama.error.NearestKey;
+import io.otedama.gateway.csv.RowKinds.Kind;
 import io.otedama.internal.BoundedFile;
 import io.otedama.internal.MemoryBudget;
 import io.otedama.security.RepeatLog;
 import java.io.IOException;
+import java.math.BigDecimal;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * A CSV file with a heading row, as a spreadsheet saves it: in UTF-8, UTF-16 or Windows-1252, separated by commas, semicolons or
- * tabs, with any line ending. Empty rows and lines that begin with {@code #} are skipped. Every error is a {@link
+ * tabs, with any line ending. Empty rows, comments, titles, totals and footers are {@linkplain #skipped skipped}. Every error is a {@link
  * ConfigurationException} that names the file and the line.
  */
 public final class CsvFile {
@@ -35,11 +43,21 @@ public final class CsvFile {
 
     private static final Pattern HEADING = Pattern.compile("([^(\\[]*)(?:[(\\[](.*)[)\\]])?", Pattern.DOTALL);
 
+    private static final Pattern SPLIT_QUANTITY = Pattern.compile("[-+]?\\d++,\\d++\\h?\\S{0,5}");
+
+    /** Titles, totals and footers do not count towards a table's limit, up to this number. */
+    private static final int SPARE_ROWS = 1_000;
+
     private final String file;
     private final char separator;
     private final Row headings;
-    private final List<Row> rows;
-    private final List<Long> commentLines;
+    private final CsvRows comments;
+    private final List<Row> titles;
+    private final List<Row> body;
+    private final List<Column> read;
+    private final Optional<Column> key;
+    private final List<Kind> kinds = new ArrayList<>();
+    private final Map<Integer, String> ignoredColumns = new TreeMap<>();
 
     /** @param line counted from 1 */
     public record Row(long line, List<String> cells) {
@@ -47,17 +65,75 @@ public final class CsvFile {
         public String cell(Column column) {
             return column.index() < cells.size() ? cells.get(column.index()) : "";
         }
+
+        List<Column> asColumns() {
+            return IntStream.range(0, cells.size())
+                    .filter(index -> !cells.get(index).isEmpty())
+                    .mapToObj(index -> {
+                        String heading = cells.get(index);
+                        Matcher parts = HEADING.matcher(heading);
+                        boolean hasUnit = parts.matches() && parts.group(2) != null;
+                        return new Column(
+                                index,
+                                (hasUnit ? parts.group(1) : heading).strip().toLowerCase(Locale.ROOT),
+                                hasUnit ? parts.group(2).strip() : "");
+                    })
+                    .toList();
+        }
     }
 
     /** @param unit what the heading has in brackets, as in {@code hashrate (TH/s)}; empty if nothing */
     public record Column(int index, String name, String unit) {}
 
-    private CsvFile(String file, char separator, List<Row> allRows, List<Long> commentLines) {
-        this.commentLines = commentLines;
+    private CsvFile(String file, HeadingRow place, List<Row> allRows, CsvRows comments, TableLayout layout) {
         this.file = file;
-        this.separator = separator;
-        this.headings = allRows.get(0);
-        this.rows = allRows.subList(1, allRows.size());
+        this.separator = place.separator();
+        this.comments = comments;
+        this.titles =
+                allRows.stream().takeWhile(row -> row.line() < place.line()).toList();
+        if (allRows.size() < titles.size() + 2) {
+            throw problem(file, "has no rows below its heading", "Check that this is the right file");
+        }
+        this.headings = allRows.get(titles.size());
+        this.body = allRows.subList(titles.size() + 1, allRows.size());
+        this.read = headings.asColumns().stream()
+                .filter(column -> layout.isRead().test(column.name()))
+                .toList();
+        this.key = read.stream()
+                .filter(column -> layout.isKey().test(column.name()))
+                .findFirst();
+    }
+
+    private void findData(TableLayout layout) {
+        if (key.isEmpty()) { // The table's reader reports that, with its own remedy.
+            kinds.addAll(Collections.nCopies(body.size(), Kind.DATA));
+            return;
+        }
+        RowKinds rule = new RowKinds(
+                headings,
+                key.get(),
+                read,
+                layout.hasNames(),
+                layout.certainRows().apply(this));
+        reject(
+                titles.stream().filter(rule::isMisplaced).map(Row::line),
+                "looks like data, but is above the heading in line " + headings.line(),
+                "Move it below the heading, or delete it");
+        kinds.addAll(rule.of(body));
+        reject(
+                rows(Kind.NAME_OR_TEXT::equals).map(Row::line),
+                "has a single word, which could be a name or a caption",
+                "Fill another cell of the row, or end a caption with a colon");
+    }
+
+    private Stream<Row> rows(Predicate<Kind> isWanted) {
+        return IntStream.range(0, body.size())
+                .filter(i -> isWanted.test(kinds.get(i)))
+                .mapToObj(body::get);
+    }
+
+    private Stream<Row> data() {
+        return rows(Kind.DATA::equals);
     }
 
     /**
@@ -65,13 +141,13 @@ public final class CsvFile {
      *
      * @param maxRows besides the heading
      */
-    public static CsvFile read(Path file, int maxRows) {
-        return read(file, MAX_BYTES, maxRows, "Combine some of them");
+    public static CsvFile read(Path file, TableLayout layout, int maxRows) {
+        return read(file, layout, MAX_BYTES, maxRows, "Combine some of them");
     }
 
-    /** Like {@link #read(Path, int)}, for a file that may be larger than an upload. */
-    static CsvFile read(Path file, int maxBytes, int maxRows, String sizeRemedy) {
-        return read(file.toString(), content(file, maxBytes), maxRows, sizeRemedy, MemoryBudget.SPARE_BYTES);
+    /** Like {@link #read(Path, TableLayout, int)}, for a file that may be larger than an upload. */
+    static CsvFile read(Path file, TableLayout layout, int maxBytes, int maxRows, String sizeRemedy) {
+        return read(file.toString(), content(file, maxBytes), layout, maxRows, sizeRemedy, MemoryBudget.SPARE_BYTES);
     }
 
     /**
@@ -80,30 +156,25 @@ public final class CsvFile {
      * @param file what error messages call it
      * @param sizeRemedy what to do about more than {@code maxRows} rows
      */
-    public static CsvFile read(String file, byte[] content, int maxRows, String sizeRemedy) {
-        return read(file, content, maxRows, sizeRemedy, MemoryBudget.SPARE_BYTES / 4);
+    public static CsvFile read(String file, byte[] content, TableLayout layout, int maxRows, String sizeRemedy) {
+        return read(file, content, layout, maxRows, sizeRemedy, MemoryBudget.SPARE_BYTES / 4);
     }
 
-    private static CsvFile read(String file, byte[] content, int maxRows, String sizeRemedy, long maxHeapBytes) {
+    private static CsvFile read(
+            String file, byte[] content, TableLayout layout, int maxRows, String sizeRemedy, long maxHeapBytes) {
         List<Row> rows = new ArrayList<>();
-        CsvRows collector = new CsvRows(maxHeapBytes);
-        char separator;
+        CsvRows collector;
+        HeadingRow heading;
         try {
             CsvText text = new CsvText(content);
             if (text.isBinary()) {
                 throw problem(file, "is not a text file", "Save the sheet as CSV");
             }
-            separator = text.separator();
-            Iterator<Row> records = CsvReader.builder()
-                    .fieldSeparator(separator)
-                    .commentStrategy(CommentStrategy.READ)
-                    .allowExtraFields(true)
-                    .allowMissingFields(true)
-                    .trimWhitespacesAroundQuotes(true)
-                    .maxBufferSize(CsvText.BUFFER_CHARS)
-                    .build(collector, text.reader())
-                    .iterator();
-            while (records.hasNext() && rows.size() <= maxRows + 1) {
+            heading = findHeading(text, layout, maxHeapBytes);
+            collector = new CsvRows(maxHeapBytes, heading.line());
+            Iterator<Row> records =
+                    parser(heading.separator()).build(collector, text.reader()).iterator();
+            while (records.hasNext() && rows.size() <= maxRows + SPARE_ROWS) {
                 Row row = records.next();
                 if (collector.isTooWide()) {
                     throw problem(
@@ -127,13 +198,46 @@ public final class CsvFile {
                     : " after line " + rows.get(rows.size() - 1).line();
             throw problem(file, "is not a CSV file" + place, "Check its quotes, or save it again as CSV");
         }
-        if (rows.size() < 2) {
-            throw problem(file, "has no rows below its heading", "Check that this is the right file");
-        }
-        if (rows.size() > maxRows + 1) {
+        CsvFile csv = new CsvFile(file, heading, rows, collector, layout);
+        csv.findData(layout);
+        long count = csv.data().count();
+        if (count > maxRows || rows.size() > maxRows + SPARE_ROWS) {
             throw problem(file, "has more than " + maxRows + " rows", sizeRemedy);
         }
-        return new CsvFile(file, separator, rows, collector.commentLines());
+        if (count == 0) {
+            throw problem(
+                    file,
+                    "has no data from line " + csv.body.get(0).line() + " on, only text or totals",
+                    "Check that this is the right file, and its quotes");
+        }
+        return csv;
+    }
+
+    private static CsvReader.CsvReaderBuilder parser(char separator) {
+        return CsvReader.builder()
+                .fieldSeparator(separator)
+                .commentStrategy(CommentStrategy.READ)
+                .allowExtraFields(true)
+                .allowMissingFields(true)
+                .trimWhitespacesAroundQuotes(true)
+                .maxBufferSize(CsvText.BUFFER_CHARS);
+    }
+
+    private static HeadingRow findHeading(CsvText text, TableLayout layout, long maxHeapBytes) {
+        List<HeadingRow> candidates = new ArrayList<>();
+        for (char separator : List.of('\t', ';', ',')) {
+            // The wrong separator leaves characters after closing quotes, and may make one cell of the whole text.
+            parser(separator)
+                    .trimWhitespacesAroundQuotes(false)
+                    .allowExtraCharsAfterClosingQuote(true)
+                    .maxBufferSize(4 * CsvText.BUFFER_CHARS)
+                    .build(new CsvRows(maxHeapBytes, 0), text.beginning().replaceAll(" {1,64}\"", "\""))
+                    .stream()
+                    .filter(row -> !row.cells().isEmpty())
+                    .limit(HeadingRow.MAX_TITLE_LINES + 1L)
+                    .forEach(row -> candidates.add(HeadingRow.of(row, separator, layout)));
+        }
+        return HeadingRow.choose(candidates);
     }
 
     /** Returns the bytes of a file of at most {@link #MAX_BYTES}. */
@@ -153,18 +257,7 @@ public final class CsvFile {
 
     /** Returns the columns that have a heading. Their names are in lower case. */
     public List<Column> columns() {
-        return IntStream.range(0, headings.cells().size())
-                .filter(index -> !headings.cells().get(index).isEmpty())
-                .mapToObj(index -> {
-                    String heading = headings.cells().get(index);
-                    Matcher parts = HEADING.matcher(heading);
-                    boolean hasUnit = parts.matches() && parts.group(2) != null;
-                    return new Column(
-                            index,
-                            (hasUnit ? parts.group(1) : heading).strip().toLowerCase(Locale.ROOT),
-                            hasUnit ? parts.group(2).strip() : "");
-                })
-                .toList();
+        return headings.asColumns();
     }
 
     /** Returns the column that has one of these names. */
@@ -185,20 +278,84 @@ public final class CsvFile {
     /** Returns whether the numbers in these columns have a decimal comma, as they do where semicolons separate cells. */
     public boolean usesDecimalComma(List<Column> columns) {
         return separator == ';'
-                || rows.stream()
-                        .flatMap(row -> columns.stream().map(row::cell))
-                        .anyMatch(WrittenValue::hasDecimalComma);
+                || data().flatMap(row -> columns.stream().map(row::cell)).anyMatch(WrittenValue::hasDecimalComma);
     }
 
     boolean hasRow(Predicate<Row> test) {
-        return rows.stream().anyMatch(test);
+        return data().anyMatch(test);
+    }
+
+    /** Returns whether a column that is not read may be a misspelling of one of these, or hold values that were meant for one. */
+    public boolean mayBeMeantAs(Column column, List<String> knownHeadings) {
+        return hasSplitDecimals(column, read, SPLIT_QUANTITY)
+                || (!CellText.isRemarksHeading(column.name())
+                        && (NearestKey.of(column.name(), knownHeadings).isPresent()
+                                || hasRow(row -> CellText.isValue(row.cell(column)))));
+    }
+
+    /** Returns whether a column holds decimals that an unquoted comma has split off one of these columns. */
+    boolean hasSplitDecimals(Column column, List<Column> numbers, Pattern whole) {
+        return separator == ','
+                && numbers.stream()
+                        .filter(before -> before.index() == column.index() - 1)
+                        .anyMatch(before -> hasRow(row -> whole.matcher(row.cell(before) + "," + row.cell(column))
+                                .matches()));
+    }
+
+    /** Lists a column among what was {@link #skipped}. */
+    public void ignore(Column column) {
+        ignoredColumns.put(column.index(), heading(column));
+    }
+
+    /** Describes the columns and lines that {@link #map} has left out, in sentences without a full stop. */
+    public List<String> skipped() {
+        List<String> notes = new ArrayList<>();
+        if (!ignoredColumns.isEmpty()) {
+            notes.add("These columns are ignored: " + Details.list(ignoredColumns.values(), name -> name));
+        }
+        List<Row> lines =
+                Stream.concat(titles.stream(), rows(kind -> kind != Kind.DATA)).toList();
+        if (!lines.isEmpty()) {
+            notes.add("These titles, totals and footers are skipped: "
+                    + Details.list(
+                            lines,
+                            row -> "line " + row.line() + " "
+                                    + quoted(String.join(" ", row.cells())
+                                            .strip()
+                                            .replaceAll("\\s+", " "))));
+        }
+        if (comments.remarks() > 0) {
+            notes.add("These comments are skipped: "
+                    + Details.list(
+                            comments.remarkLines().stream()
+                                    .map(line -> "line " + line)
+                                    .toList(),
+                            comments.remarks()));
+        }
+        return notes;
+    }
+
+    /**
+     * Rejects a total or subtotal that disagrees with its rows. Call it after {@link #map}, whose errors are more precise.
+     *
+     * @param amounts the columns whose sum has a meaning
+     * @param parser reads their cells
+     */
+    public void requireTotals(List<Column> amounts, Function<String, BigDecimal> parser) {
+        if (kinds.contains(Kind.TOTAL)) {
+            new TotalRows(this, key.orElseThrow(), body, kinds).verify(amounts, parser, read);
+        }
+    }
+
+    static String quoted(String text) {
+        return "'" + RepeatLog.clean(text) + "'";
     }
 
     /** Converts every row, or reports those that the parser rejects. */
     public <T> List<T> map(Function<Row, T> parser) {
         List<T> values = new ArrayList<>();
         List<ConfigProblem> problems = new ArrayList<>();
-        for (Iterator<Row> each = rows.iterator(); each.hasNext() && problems.size() < SavedText.MAX_PROBLEMS; ) {
+        for (Iterator<Row> each = data().iterator(); each.hasNext() && problems.size() < SavedText.MAX_PROBLEMS; ) {
             Row row = each.next();
             try {
                 requireHeadings(row);
@@ -219,12 +376,17 @@ public final class CsvFile {
         return new ConfigProblem("", file + " line " + line + column + ": " + found.problem(), found.remedy());
     }
 
-    /** Rejects comments below the heading, for a file in which a skipped row would be a silent loss. */
+    /** Rejects the lines that begin with {@code #} but may be data, which would be a silent loss. */
     public void requireNoComments(String remedy) {
-        if (!commentLines.isEmpty()) {
-            throw new ConfigurationException(commentLines.stream()
-                    .map(line -> located(line, new ConfigProblem("", "begins with #", remedy)))
-                    .toList());
+        reject(comments.commentLines().stream(), "begins with #", remedy);
+    }
+
+    private void reject(Stream<Long> lines, String problem, String remedy) {
+        List<ConfigProblem> problems = lines.limit(SavedText.MAX_PROBLEMS)
+                .map(line -> located(line, new ConfigProblem("", problem, remedy)))
+                .toList();
+        if (!problems.isEmpty()) {
+            throw new ConfigurationException(problems);
         }
     }
 
@@ -233,15 +395,25 @@ public final class CsvFile {
         return RepeatLog.clean(headings.cell(column));
     }
 
-    /** An unquoted decimal comma splits a number in two, and would otherwise lose its decimals without a sign. */
+    /**
+     * Allows only remarks beside the table. An unquoted comma splits a number in two, which would lose its decimals without a sign,
+     * or moves a part of a text into the key's column.
+     */
     private void requireHeadings(Row row) {
+        boolean mayBeShifted =
+                separator == ',' && key.filter(column -> column.index() > 0).isPresent();
         for (int index = 0; index < row.cells().size(); index++) {
             String cell = row.cells().get(index);
             boolean hasHeading = index < headings.cells().size()
                     && !headings.cells().get(index).isEmpty();
             if (!hasHeading && !cell.isEmpty() && index > 0) {
-                throw WrittenValue.invalid(
-                        cell, "is in a column without a heading", "Use a decimal point in numbers, or add the heading");
+                if (mayBeShifted || CellText.isValue(cell)) {
+                    throw WrittenValue.invalid(
+                            cell,
+                            "is in a column without a heading",
+                            "Use a decimal point in numbers, or add the heading");
+                }
+                ignoredColumns.putIfAbsent(index, "column " + (index + 1) + " (no heading)");
             }
         }
     }

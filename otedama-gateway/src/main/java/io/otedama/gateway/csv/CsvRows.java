@@ -19,11 +19,15 @@ final class CsvRows extends AbstractBaseCsvCallbackHandler<Row> {
 
     private final List<String> cells = new ArrayList<>();
     private final List<Long> commentLines = new ArrayList<>();
+    private final List<Long> remarkLines = new ArrayList<>();
     private final long maxBytes;
+    private final long headingLine;
+    private int remarks;
     private long bytes;
     private boolean isTooWide;
 
-    CsvRows(long maxBytes) {
+    CsvRows(long maxBytes, long headingLine) {
+        this.headingLine = headingLine;
         this.maxBytes = maxBytes;
     }
 
@@ -54,8 +58,13 @@ final class CsvRows extends AbstractBaseCsvCallbackHandler<Row> {
 
     @Override
     protected void handleComment(char[] buffer, int offset, int length) {
-        if (bytes > 0 && commentLines.size() < SavedText.MAX_PROBLEMS) {
-            commentLines.add(getStartingLineNumber());
+        if (getStartingLineNumber() > headingLine) {
+            boolean isRemark = length > 0 && buffer[offset] == ' ';
+            remarks += isRemark ? 1 : 0;
+            List<Long> lines = isRemark ? remarkLines : commentLines;
+            if (lines.size() < SavedText.MAX_PROBLEMS) {
+                lines.add(getStartingLineNumber());
+            }
         }
     }
 
@@ -68,7 +77,16 @@ final class CsvRows extends AbstractBaseCsvCallbackHandler<Row> {
         return row;
     }
 
-    /** Returns the first comments below the heading. */
+    /** Returns the first lines below the heading that begin with {@code #} and a space. */
+    List<Long> remarkLines() {
+        return remarkLines;
+    }
+
+    int remarks() {
+        return remarks;
+    }
+
+    /** Returns the first other comments below the heading. They may be rows that begin with an error such as {@code #REF!}. */
     List<Long> commentLines() {
         return commentLines;
     }

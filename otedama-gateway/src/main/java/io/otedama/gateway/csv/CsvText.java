@@ -6,12 +6,10 @@ import java.io.IOException;
 import java.io.InputStreamReader;
 import java.io.Reader;
 import java.nio.charset.Charset;
-import java.util.Comparator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
-/** The text of a CSV file, with its encoding and separator. It is decoded on each pass, because a copy may not fit the heap. */
+/** The text of a CSV file, with its encoding. It is decoded on each pass, because a copy may not fit the heap. */
 final class CsvText {
     /** A byte order mark, and the line in which Excel names the separator. */
     private static final Pattern PREAMBLE = Pattern.compile("(?i)\ufeff?(?:\"?sep=.\"?)?");
@@ -57,17 +55,8 @@ final class CsvText {
         return reader;
     }
 
-    /** A heading row without a separator has one column, in which a comma is then part of a number. */
-    char separator() {
-        String first = beginning
-                .substring(preambleChars())
-                .lines()
-                .filter(line -> !line.isBlank() && !line.startsWith("#"))
-                .findFirst()
-                .orElse("");
-        return Stream.of('\t', ';', ',')
-                .max(Comparator.comparingLong(
-                        candidate -> first.chars().filter(c -> c == candidate).count()))
-                .orElseThrow();
+    /** Returns the part that is searched for the heading. */
+    String beginning() {
+        return beginning.substring(preambleChars());
     }
 }

@@ -68,7 +68,7 @@ record SheetCells(CoinUnit unit, String ticker, boolean usesDecimalComma) {
         return amount;
     }
 
-    private BigDecimal coins(String text, boolean withDecimalComma) {
+    BigDecimal coins(String text, boolean withDecimalComma) {
         WrittenValue value = WrittenValue.parse(text, withDecimalComma, "0.25");
         if (!value.unit().isEmpty() && !WrittenValue.namesCoins(value.unit(), ticker)) {
             throw invalid(text, "is not an amount in " + CoinUnit.symbolOf(ticker), "Write it in coins, such as 0.25");

@@ -20,10 +20,14 @@ import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -38,10 +42,18 @@ public final class SheetImport {
 
     private static final int MAX_LINES = 500_000;
     private static final String HEADING_REMEDY =
-            "Keep the headings that --csv wrote, and remove other columns. Remarks belong in the column note";
+            "Keep the headings that --csv wrote. If the column holds no edits, call it remarks";
+
+    private static final List<String> HEADINGS = Stream.of(SheetColumn.values())
+            .filter(column -> column != SheetColumn.NOTE)
+            .map(SheetColumn::heading)
+            .toList();
+    private static final TableLayout LAYOUT =
+            new TableLayout(SheetColumn.LINE.heading()::equals, HEADINGS::contains, false, SheetImport::certainRows);
 
     private final CsvFile csv;
     private final Map<SheetColumn, Column> columns = new EnumMap<>(SheetColumn.class);
+    private final List<Column> numbers;
     private final SheetCells cells;
     private final Map<List<Object>, Long> linesOfEdits = new HashMap<>();
     private final List<AccountEdit> accounts = new ArrayList<>();
@@ -56,13 +68,13 @@ public final class SheetImport {
 
     private SheetImport(Path file, Network chain) {
         String ticker = chain.rules().ticker();
-        this.csv = CsvFile.read(file, MAX_BYTES, MAX_LINES, "Delete the lines that you have not edited");
+        this.csv = CsvFile.read(file, LAYOUT, MAX_BYTES, MAX_LINES, "Delete the lines that you have not edited");
         if (csv.column(SheetColumn.LINE.heading()).isEmpty()) {
             throw csv.headingProblem("has no column line", "Begin the file with the heading row that --csv wrote");
         }
         csv.columns().forEach(column -> addColumn(column, ticker));
         csv.requireNoComments("Delete the row, or put the text into the column note");
-        List<Column> numbers = Stream.of(
+        this.numbers = Stream.of(
                         SheetColumn.RESTORED,
                         SheetColumn.PAID,
                         SheetColumn.CORRECTION,
@@ -76,20 +88,43 @@ public final class SheetImport {
         this.cells = new SheetCells(CoinUnit.of(chain), ticker, csv.usesDecimalComma(numbers));
     }
 
-    /** Returns the edits in a file. An untouched export has only those that its sheet included. */
-    public static Edits read(Path file, Network chain) {
-        return new SheetImport(file, chain).readLines();
+    /**
+     * Returns the edits in a file. An untouched export has only those that its sheet included.
+     *
+     * @param skipped receives {@link CsvFile#skipped}
+     */
+    public static Edits read(Path file, Network chain, Consumer<String> skipped) {
+        SheetImport sheet = new SheetImport(file, chain);
+        Edits edits = sheet.readLines();
+        sheet.csv.skipped().forEach(skipped);
+        return edits;
     }
 
-    /** An unknown column is an error, because it may be a misspelled one, or hold amounts that were meant as edits. */
+    /** Like {@link #read(Path, Network, Consumer)}, without reporting what was skipped. */
+    public static Edits read(Path file, Network chain) {
+        return read(file, chain, skipped -> {});
+    }
+
+    private static Predicate<Row> certainRows(CsvFile csv) {
+        Column line = csv.column(SheetColumn.LINE.heading()).orElseThrow();
+        Optional<Column> check = csv.column(SheetColumn.CHECK.heading());
+        return row -> SheetLine.named(SpreadsheetText.unescape(row.cell(line))).isPresent()
+                || check.map(row::cell).flatMap(SheetCheck::parse).isPresent();
+    }
+
     private void addColumn(Column column, String ticker) {
         SheetColumn known = Stream.of(SheetColumn.values())
                 .filter(candidate -> candidate.heading().equals(column.name()))
                 .filter(candidate -> column.unit().isEmpty() || WrittenValue.namesCoins(column.unit(), ticker))
                 .findFirst()
-                .orElseThrow(() ->
-                        csv.headingProblem("has the unknown column '" + csv.heading(column) + "'", HEADING_REMEDY));
-        if (columns.put(known, column) != null) {
+                .orElse(null);
+        if (known == null) {
+            if (csv.mayBeMeantAs(column, HEADINGS)) {
+                throw csv.headingProblem(
+                        "has the unknown column '" + csv.heading(column) + "', which may hold edits", HEADING_REMEDY);
+            }
+            csv.ignore(column);
+        } else if (columns.put(known, column) != null && known != SheetColumn.NOTE) {
             throw csv.headingProblem("has more than one column " + known.heading(), HEADING_REMEDY);
         }
     }
@@ -101,6 +136,7 @@ public final class SheetImport {
                     "is not followed by the sheet line, which says what restore the file belongs to",
                     "Copy that line and the column restore from a new export");
         }
+        csv.requireTotals(numbers, text -> cells.coins(text, cells.usesDecimalComma()));
         addRests();
         return new Edits(restore, accounts, transactions, addresses, payments);
     }
@@ -131,9 +167,7 @@ public final class SheetImport {
         LineReader(Row row) {
             this.row = row;
             String word = text(SheetColumn.LINE);
-            this.kind = Stream.of(SheetLine.values())
-                    .filter(line -> line.word().equalsIgnoreCase(word))
-                    .findFirst()
+            this.kind = SheetLine.named(word)
                     .orElseThrow(() -> new ConfigurationException(
                             SheetColumn.LINE.heading(),
                             word.isEmpty() ? "is empty" : quoted(SheetColumn.LINE) + " is not a kind of line",
@@ -174,9 +208,13 @@ public final class SheetImport {
         }
 
         private boolean hasExportedKeys() {
+            List<String> keys = kind.keys.stream().map(this::text).toList();
+            Stream<String> withNameInLowerCase = kind.keys.stream()
+                    .map(column ->
+                            column == SheetColumn.ACCOUNT ? text(column).toLowerCase(Locale.ROOT) : text(column));
             return SheetCheck.parse(text(SheetColumn.CHECK))
-                    .filter(check ->
-                            check.key() == SheetCheck.keyOf(kind.keys.stream().map(this::text)))
+                    .filter(check -> check.key() == SheetCheck.keyOf(keys.stream())
+                            || check.key() == SheetCheck.keyOf(withNameInLowerCase))
                     .isPresent();
         }
 

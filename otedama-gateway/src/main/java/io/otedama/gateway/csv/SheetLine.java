@@ -2,6 +2,8 @@ package io.otedama.gateway.csv;
 
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /** The kinds of line in a reconciliation sheet's CSV file, and the columns that each one uses. */
 @SuppressWarnings("ImmutableEnumChecker") // The lists are unmodifiable.
@@ -49,6 +51,12 @@ enum SheetLine {
         this.readOnly = readOnly;
         this.editable = editable;
         this.advice = advice;
+    }
+
+    static Optional<SheetLine> named(String word) {
+        return Stream.of(values())
+                .filter(line -> line.name().equalsIgnoreCase(word))
+                .findFirst();
     }
 
     String word() {

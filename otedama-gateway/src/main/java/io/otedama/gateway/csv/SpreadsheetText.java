@@ -10,7 +10,8 @@ public final class SpreadsheetText {
      */
     private static final Pattern NOT_PLAIN =
             Pattern.compile("(?is)[^\\p{L}\\d].*|\\d[^\\p{L}]*(?:(?:e|t|am|pm)[^\\p{L}]*)?|true|false"
-                    + "|\\d{0,2}\\W?(?:jan|feb|mar|apr|may|jun|jul|aug|sep|oct|nov|dec)[a-z]{0,6}\\W?[\\d\\W]*");
+                    + "|(?=.*\\d)\\d{0,2}\\W?(?:jan(?:uary?)?|feb(?:ruary?)?|mar(?:ch|s|zo)?|apr(?:ile?)?|mayo?|jun(?:e|io?)?|jul(?:y|io?)?"
+                    + "|aug(?:ust)?|sep(?:t|tember)?|oct(?:ober)?|nov(?:ember)?|dec(?:ember)?)[\\d\\W]*");
 
     /** In some locales a spreadsheet splits at these characters, which would start a new cell inside the text. */
     private static final Pattern FORMULA_AFTER_DELIMITER = Pattern.compile("([;\\t\\r\\n][ \"]{0,64})([=+@-])");

@@ -59,6 +59,10 @@ public record WrittenValue(BigDecimal number, String unit) {
     }
 
     private boolean isInSatoshis() {
+        return namesSatoshis(unit);
+    }
+
+    static boolean namesSatoshis(String unit) {
         return SATOSHIS.matcher(unit).matches();
     }
 

@@ -131,6 +131,19 @@ class SheetCsvTest {
     }
 
     @Test
+    void titlesTotalsRemarksAndCapitalsChangeNothing() throws IOException {
+        String table =
+                export(ROWS, EDITED).replace("\r\n", ",asked on 2 May\n").replaceFirst("asked on 2 May", "Remarks");
+        String kept = "Restore of 14 November\n\n" + table.replace(",bob,", ",BOB,")
+                + "Total,,1235.69289012,3,-0.00001\n\nChecked by Jane\n";
+
+        assertThat(read(kept)).isEqualTo(EDITED);
+        assertThatThrownBy(() -> read(kept.replace(",3,", ",4,")))
+                .hasMessageContaining("column paid: looks like a total");
+        assertThatThrownBy(() -> read(kept.replace("correction", "adjustment"))).hasMessageContaining("unknown column");
+    }
+
+    @Test
     void namesStayTextAndNeverMakeTheFileUnreadable() throws IOException {
         List<Row> rows = Stream.of("=1+1", "a;@b", "1e5", "#x", " zoë ", "a\0b\ufffd", "a,\"b\"\nc")
                 .map(name -> new Row(name, 1, 0, 0, 0, 0, 1, 0))

@@ -119,6 +119,11 @@ public final class CommandOutput {
         note("otedama-pool: " + message);
     }
 
+    /** Prints what may be a mistake, but does not stop the command. */
+    public void printWarning(String warning) {
+        printMessage("warning: " + warning);
+    }
+
     /**
      * Draws a status line that overwrites the previous one. Does nothing unless standard error is a terminal. Any other
      * output ends the status line.

@@ -74,7 +74,7 @@ public final class LedgerReconcileCommand extends ActionCommand<Report> {
 
     @Override
     protected OperatorAction<Report> action(Network chain) {
-        Edits edits = editsFile == null ? Edits.NONE : SheetFile.read(editsFile, chain);
+        Edits edits = editsFile == null ? Edits.NONE : SheetFile.read(editsFile, chain, output()::printWarning);
         if (csv != null) {
             SheetFile.requireReplaceable(csv, edits, chain);
         }

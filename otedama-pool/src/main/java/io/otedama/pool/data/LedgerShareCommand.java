@@ -62,7 +62,7 @@ public final class LedgerShareCommand extends BookingCommand<RewardSharing.Repor
         return new RewardSharingAction(new RewardSharing(
                 blockHash(),
                 sharingMethod(),
-                PaidAmounts.parse(payees, chain.rules().ticker()),
+                PaidAmounts.parse(payees, chain.rules().ticker(), output()::printWarning),
                 reason()));
     }
 

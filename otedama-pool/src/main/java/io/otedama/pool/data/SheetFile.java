@@ -14,16 +14,18 @@ import java.nio.channels.Channels;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Consumer;
 
 /** The CSV file of {@code ledger reconcile}. Errors name the option that gave it. */
 final class SheetFile {
     private SheetFile() {}
 
-    static Edits read(Path file, Network chain) {
+    static Edits read(Path file, Network chain, Consumer<String> skipped) {
         try {
-            return SheetImport.read(file, chain);
+            return SheetImport.read(file, chain, skipped);
         } catch (ConfigurationException e) {
             throw Problems.renamed(e, key -> "--edits");
         }
@@ -41,10 +43,15 @@ final class SheetFile {
 
     private static boolean losesNoEdits(Path file, Edits written, Network chain) {
         Edits earlier;
+        List<String> additions = new ArrayList<>();
         try {
-            earlier = SheetImport.read(file, chain);
+            earlier = SheetImport.read(file, chain, additions::add);
         } catch (ConfigurationException notASheet) {
             return false;
+        }
+        if (!additions.isEmpty()) {
+            throw new ConfigurationException(
+                    "--csv", file + " has rows or columns of your own, which would be lost", "Name another file");
         }
         return includes(written.accounts(), earlier.accounts())
                 && includes(written.transactions(), earlier.transactions())

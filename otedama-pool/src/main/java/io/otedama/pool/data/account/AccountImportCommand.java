@@ -98,7 +98,7 @@ final class AccountImportCommand extends AccountActionCommand<ImportAccountsActi
                     + " unchanged=" + summary.unchanged() + " addressChanges=" + summary.addressChanges());
             printBalances(summary.openingBalances(), CoinUnit.of(chain));
         }
-        summary.warnings().forEach(warning -> output().printMessage("warning: " + warning));
+        summary.warnings().forEach(output()::printWarning);
         if (isDryRun()) {
             output().note("dry run: nothing was changed");
         }

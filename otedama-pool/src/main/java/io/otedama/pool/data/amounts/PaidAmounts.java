@@ -4,9 +4,11 @@ import com.fasterxml.jackson.core.exc.StreamConstraintsException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import de.siegmar.fastcsv.reader.CsvParseException;
+import io.otedama.activity.Details;
 import io.otedama.chain.SavedText;
 import io.otedama.error.ConfigurationException;
 import io.otedama.error.MemoryShortage;
+import io.otedama.gateway.csv.ColumnSum;
 import io.otedama.internal.BoundedFile;
 import io.otedama.internal.MemoryBudget;
 import io.otedama.internal.WrittenDecimals;
@@ -18,11 +20,13 @@ import io.otedama.pool.input.Problems;
 import io.otedama.pool.input.TypedPath;
 import io.otedama.security.RepeatLog;
 import java.io.IOException;
+import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -50,6 +54,7 @@ public final class PaidAmounts {
 
     private final Problems problems = new Problems(key -> key);
     private final Map<String, Long> paid = new LinkedHashMap<>();
+    private final List<String> skipped = new ArrayList<>();
     private final WrittenAmounts amounts;
 
     private PaidAmounts(String ticker) {
@@ -80,6 +85,11 @@ public final class PaidAmounts {
      * @throws ConfigurationException listing every error
      */
     public static Map<String, Long> parse(List<String> payees, String ticker) {
+        return parse(payees, ticker, skipped -> {});
+    }
+
+    /** Like {@link #parse(List, String)}, and reports the lines of each list that were skipped. */
+    public static Map<String, Long> parse(List<String> payees, String ticker, Consumer<String> skipped) {
         PaidAmounts amounts = new PaidAmounts(ticker);
         for (String payee : payees) {
             if (payee.startsWith(LIST_PREFIX)) {
@@ -89,6 +99,7 @@ public final class PaidAmounts {
             }
         }
         amounts.problems.throwIfAny();
+        amounts.skipped.forEach(skipped);
         return amounts.paid;
     }
 
@@ -139,7 +150,13 @@ public final class PaidAmounts {
             }
         }
         int sizeBefore = paid.size();
-        List<InvalidLine> invalid = addLines(new PaymentTable(amounts).read(rows));
+        PaymentTable table = new PaymentTable(amounts);
+        List<InvalidLine> invalid = addLines(table.read(rows));
+        List<Integer> skippedLines = table.skippedLines();
+        if (!skippedLines.isEmpty()) {
+            skipped.add("These titles, totals and footers of " + argument + " are skipped: "
+                    + Details.list(skippedLines, line -> "line " + line));
+        }
         if (!invalid.isEmpty()) {
             InvalidLine first = invalid.get(0);
             String shown = text.lines().skip(first.line() - 1L).findFirst().orElse("");
@@ -176,7 +193,7 @@ public final class PaidAmounts {
         boolean decimalComma = lines.stream()
                 .anyMatch(line -> line instanceof Row row && WrittenDecimals.hasDecimalComma(row.number()));
         List<InvalidLine> invalid = new ArrayList<>();
-        List<Row> totals = new ArrayList<>();
+        List<Row> rows = new ArrayList<>();
         long sum = 0;
         for (Line line : lines) {
             if (!(line instanceof Row row)) {
@@ -184,27 +201,37 @@ public final class PaidAmounts {
                 continue;
             }
             long units = amounts.baseUnits(row.number(), decimalComma);
+            rows.add(row);
             if (WrittenDecimals.isAmbiguous(row.number(), decimalComma)) {
                 invalid.add(new InvalidLine(
                         row.line(), "is ambiguous: its separator may mark thousands or decimals", DECIMAL_POINT_HINT));
             } else if (units < 0) {
                 invalid.add(new InvalidLine(row.line(), "has no " + amounts.describeValidAmount(), FORMAT_HINT));
-            } else if (row.miner() == null) {
-                totals.add(row);
-            } else if (units > 0 && paid.put(row.miner(), units) != null) {
-                invalid.add(new InvalidLine(row.line(), DUPLICATE_PROBLEM, DUPLICATE_HINT));
-            } else {
+            } else if (row.miner() != null) {
                 sum += units;
+                if (units > 0 && paid.put(row.miner(), units) != null) {
+                    invalid.add(new InvalidLine(row.line(), DUPLICATE_PROBLEM, DUPLICATE_HINT));
+                }
             }
         }
-        for (Row total : totals) {
-            if (invalid.isEmpty() && amounts.baseUnits(total.number(), decimalComma) != sum) {
-                invalid.add(new InvalidLine(
-                        total.line(),
+        return invalid.isEmpty() ? wrongTotal(rows, sum, decimalComma) : invalid;
+    }
+
+    private List<InvalidLine> wrongTotal(List<Row> rows, long sum, boolean decimalComma) {
+        ColumnSum column = new ColumnSum(BigDecimal.valueOf(sum));
+        for (Row row : rows) {
+            long units = amounts.baseUnits(row.number(), decimalComma);
+            if (row.miner() != null) {
+                column.add(BigDecimal.valueOf(units));
+            } else if (row.isLabelled() ? column.agreesWith(BigDecimal.valueOf(units)) : units == sum) {
+                column.beginGroup();
+            } else {
+                return List.of(new InvalidLine(
+                        row.line(),
                         "names no miner, and is not the total of the other lines, " + amounts.format(sum),
                         "Check whether a miner is missing, then correct or delete that line"));
             }
         }
-        return invalid;
+        return List.of();
     }
 }

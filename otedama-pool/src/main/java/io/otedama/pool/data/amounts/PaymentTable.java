@@ -6,6 +6,7 @@ import static io.otedama.pool.data.amounts.TableCells.SEPARATORS;
 import static io.otedama.pool.data.amounts.TableCells.filled;
 import static io.otedama.pool.data.amounts.TableCells.split;
 
+import io.otedama.gateway.csv.CellText;
 import io.otedama.payment.PayoutPlan.Skipped.Reason;
 import java.text.Normalizer;
 import java.util.ArrayList;
@@ -42,6 +43,12 @@ final class PaymentTable {
     private static final Pattern INTEGER = Pattern.compile("\\d+");
     private static final Pattern ONE_NUMBER = Pattern.compile("[^.,]*\\d,(\\d+|\\d{3}\\.\\d+)[^\\d.,-]*");
     private static final Pattern TOTAL = Pattern.compile("(?i)((grand )?totals?|sum|summe|gesamt):?");
+    private static final Pattern ACCOUNT_NAME = Pattern.compile("[a-z0-9_-]+");
+
+    /** Matches the numbers of a footer that cannot be amounts. */
+    private static final Pattern PAGE_OR_TIME = Pattern.compile(
+            "(?i)\\bpage \\d+ ?(of|/) ?\\d+|\\b\\d\\d?:\\d\\d(:\\d\\d)?|\\b\\d\\d?\\.? \\p{L}{3,9} 20\\d\\d\\b");
+
     private static final Pattern MULTIPLE_PAYEES =
             Pattern.compile("([^\\s=,;]+=[\\d.]+\\s++){1,1000}+[^\\s=,;]+=[\\d.]+");
 
@@ -58,6 +65,7 @@ final class PaymentTable {
 
     private final WrittenAmounts amounts;
     private final List<Line> lines = new ArrayList<>();
+    private final List<Integer> titleLines = new ArrayList<>();
     private TableHeader header = TableHeader.NONE;
 
     /** The line of the first header; 0 if the list begins without one. */
@@ -76,8 +84,9 @@ final class PaymentTable {
      * A row with an amount.
      *
      * @param miner null for the row that holds the total
+     * @param isLabelled whether it says that it is a total. A bare amount is no subtotal, because it may have lost its miner
      */
-    record Row(int line, @Nullable String miner, String number) implements Line {}
+    record Row(int line, @Nullable String miner, String number, boolean isLabelled) implements Line {}
 
     record InvalidLine(int line, String problem, String remedy) implements Line {}
 
@@ -100,6 +109,14 @@ final class PaymentTable {
             }
         }
         return lines;
+    }
+
+    /** Returns the lines of the titles, totals and footers that {@link #read} has found. */
+    List<Integer> skippedLines() {
+        Stream<Integer> totals = lines.stream()
+                .flatMap(line ->
+                        line instanceof Row row && row.miner() == null ? Stream.of(row.line()) : Stream.empty());
+        return Stream.concat(titleLines.stream(), totals).sorted().toList();
     }
 
     private static String normalize(TableRows.Row row) {
@@ -127,7 +144,9 @@ final class PaymentTable {
                     line, "has a # before its miner, which begins a comment", "Put that cell in double quotes"));
         } else if (MULTIPLE_PAYEES.matcher(content).matches()) {
             Arrays.stream(content.split(" ")).forEach(payee -> lines.add(parseRow(line, payee)));
-        } else if (!isTitle(line, text)) {
+        } else if (isTitle(line, text)) {
+            titleLines.add(line);
+        } else {
             lines.add(parseRow(line, text));
         }
     }
@@ -148,14 +167,15 @@ final class PaymentTable {
             return false;
         }
         List<String> cells = filled(text, DELIMITERS);
-        List<String> words = cells.size() == 1 ? filled(cells.get(0), BLANKS) : List.of();
+        List<String> words =
+                cells.size() == 1 ? filled(PAGE_OR_TIME.matcher(cells.get(0)).replaceAll("-"), BLANKS) : List.of();
         if (line < firstHeaderLine && lines.isEmpty()) {
             return cells.size() == 1 ? !isNameAndAmount(words) : !hasPaymentCells(cells);
         }
         // A name has no spaces. Where spaces separate the cells, though, two words may be a name and a damaged amount.
         return hasDelimiters
                 && text.indexOf('#') < 0
-                && words.size() > 1
+                && (words.size() > 1 || (cells.size() == 1 && matches(PAGE_OR_TIME, cells.get(0))))
                 && words.stream().allMatch(word -> matches(WORD, word) || matches(DATE, word));
     }
 
@@ -215,7 +235,7 @@ final class PaymentTable {
         boolean isTotal = !hasAddress(text)
                 && (labels.isEmpty()
                         ? miners.isEmpty() && !cells.where(this::isBareAmount).isEmpty()
-                        : matches(TOTAL, cells.get(labels.get(0))));
+                        : isTotalLabel(cells.get(labels.get(0)), miners.isEmpty() || miners.contains(labels.get(0))));
         List<Integer> payees = isTotal ? List.of() : miners;
         List<Integer> numbers = cells.where(this::isNumber).stream()
                 .filter(i -> !payees.contains(i))
@@ -223,6 +243,11 @@ final class PaymentTable {
         return numbers.isEmpty() || (payees.isEmpty() && !isTotal)
                 ? Optional.empty()
                 : Optional.of(chooseCells(line, cells, payees, cells.columns.amounts(numbers)));
+    }
+
+    /** @param isPayee whether no other cell names the payee */
+    private static boolean isTotalLabel(String cell, boolean isPayee) {
+        return matches(TOTAL, cell) || (isPayee && CellText.isTotalLabel(cell) && !matches(ACCOUNT_NAME, cell));
     }
 
     /** Returns whether a cell is an amount, and not a name and an amount that the wrong separator has left together. */
@@ -299,7 +324,8 @@ final class PaymentTable {
                 .orElseGet(() -> new Row(
                         line,
                         miners.isEmpty() ? null : cells.get(miners.get(0)),
-                        amounts.number(cells.get(index)).orElseThrow()));
+                        amounts.number(cells.get(index)).orElseThrow(),
+                        miners.isEmpty() && !cells.where(CellText::isTotalLabel).isEmpty()));
     }
 
     private static boolean isSplitAtComma(List<String> cells, int index) {

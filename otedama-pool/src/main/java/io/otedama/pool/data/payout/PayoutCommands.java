@@ -310,7 +310,7 @@ public final class PayoutCommands extends CommandGroup {
         @Override
         protected OperatorAction<Long> action(Network chain) {
             Hash256 txid = txid(transaction, "");
-            Map<String, Long> paid = PaidAmounts.parse(payees, chain.rules().ticker());
+            Map<String, Long> paid = PaidAmounts.parse(payees, chain.rules().ticker(), output()::printWarning);
             payeeCount = paid.size();
             return new HandPaymentAction(txid, paid, deductedFee(chain));
         }

@@ -1,18 +1,24 @@
 package io.otedama.pool.data.simulate;
 
 import io.otedama.error.ConfigurationException;
+import io.otedama.gateway.csv.CellText;
 import io.otedama.gateway.csv.CsvFile;
 import io.otedama.gateway.csv.CsvFile.Column;
 import io.otedama.gateway.csv.CsvFile.Row;
+import io.otedama.gateway.csv.TableLayout;
 import io.otedama.pool.data.simulate.WrittenQuantities.Quantity;
 import io.otedama.security.RepeatLog;
 import io.otedama.simulator.PayoutSimulation;
 import io.otedama.simulator.SimulatedMiner;
+import java.math.BigDecimal;
+import java.math.MathContext;
 import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -20,7 +26,12 @@ import org.jspecify.annotations.Nullable;
 final class MinersFile {
     private static final String HEADING_REMEDY =
             "Begin the file with the heading row name,hashrate,from,until. The last two are optional";
+    private static final MathContext DIGITS = new MathContext(15);
     private static final int MAX_NAME_CHARS = 128;
+
+    private static final List<String> HEADINGS = List.of("name", "miner", "hashrate", "from", "until", "to");
+    private static final TableLayout LAYOUT =
+            new TableLayout(List.of("name", "miner")::contains, HEADINGS::contains, true, MinersFile::certainRows);
 
     private final CsvFile csv;
     private final Column name;
@@ -50,18 +61,42 @@ final class MinersFile {
                 .toList();
         for (Column column : csv.columns()) {
             if (!column.equals(name) && !numbers.contains(column)) {
-                throw csv.headingProblem(
-                        "has the unknown column '" + RepeatLog.clean(column.name()) + "'", HEADING_REMEDY);
+                if (csv.mayBeMeantAs(column, HEADINGS)) {
+                    throw csv.headingProblem(
+                            "has the unknown column '" + RepeatLog.clean(column.name()) + "'", HEADING_REMEDY);
+                }
+                csv.ignore(column);
             }
         }
         this.usesDecimalComma = csv.usesDecimalComma(numbers);
     }
 
     /** @param isScaled whether the pool's hashrate is given too, so that the file may have percentages */
-    static List<SimulatedMiner> read(Path file, boolean isScaled) {
-        CsvFile csv = CsvFile.read(file, PayoutSimulation.MAX_MINERS);
+    static List<SimulatedMiner> read(Path file, boolean isScaled, Consumer<String> skipped) {
+        CsvFile csv = CsvFile.read(file, LAYOUT, PayoutSimulation.MAX_MINERS);
         csv.requireNoComments("Put such a name in quotes, or delete the row");
-        return csv.map(new MinersFile(csv, isScaled)::miner);
+        MinersFile reader = new MinersFile(csv, isScaled);
+        List<SimulatedMiner> miners = csv.map(reader::miner);
+        csv.requireTotals(
+                List.of(reader.hashrate),
+                text -> BigDecimal.valueOf(valueOf(reader.quantity(text))).round(DIGITS));
+        csv.skipped().forEach(skipped);
+        return miners;
+    }
+
+    private static Predicate<Row> certainRows(CsvFile csv) {
+        Optional<Column> hashrates = csv.column("hashrate");
+        return row -> !SummaryRows.isLabelled(row)
+                && hashrates.map(row::cell).filter(CellText::isNumber).isPresent();
+    }
+
+    private Quantity quantity(String text) {
+        return WrittenQuantities.parse(text, usesDecimalComma, "200T or 50 PH/s")
+                .orIn(hashrate.unit());
+    }
+
+    private static double valueOf(Quantity quantity) {
+        return quantity.unit().equals("%") ? quantity.number().doubleValue() : quantity.hashrate();
     }
 
     private Column required(String... headings) {
@@ -70,7 +105,6 @@ final class MinersFile {
     }
 
     private SimulatedMiner miner(Row row) {
-        SummaryRows.reject(row);
         String minerName = row.cell(name);
         if (minerName.isEmpty()
                 || minerName.length() > MAX_NAME_CHARS
@@ -86,12 +120,11 @@ final class MinersFile {
     }
 
     private double hashrate(Row row) {
-        Quantity quantity = WrittenQuantities.parse(row.cell(hashrate), usesDecimalComma, "200T or 50 PH/s")
-                .orIn(hashrate.unit());
+        Quantity quantity = quantity(row.cell(hashrate));
         Notation written = quantity.unit().isEmpty()
                 ? Notation.WITHOUT_UNIT
                 : quantity.unit().equals("%") ? Notation.PERCENTAGE : Notation.WITH_UNIT;
-        double value = written == Notation.PERCENTAGE ? quantity.number().doubleValue() : quantity.hashrate();
+        double value = valueOf(quantity);
         if (value <= 0) {
             throw WrittenQuantities.invalid(quantity.text(), "is no hashrate", "Give one above 0, or delete the row");
         }

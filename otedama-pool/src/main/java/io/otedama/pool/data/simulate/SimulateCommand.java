@@ -147,7 +147,7 @@ public final class SimulateCommand extends DirectoryCommand implements ReadingCo
         if (isGiven("--chain")) {
             location().loadChains();
         }
-        PayoutSimulation simulation = synthetic.simulation(problems);
+        PayoutSimulation simulation = synthetic.simulation(problems, output()::printWarning);
         payouts.forEach(payout -> simulation.payout(terms(payout, () -> synthetic.network(problems))));
         simulation.progress(new SimulationProgress(output(), System::nanoTime));
         SimulationReport report;

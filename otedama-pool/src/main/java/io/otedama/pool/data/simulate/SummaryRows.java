@@ -9,12 +9,8 @@ final class SummaryRows {
 
     private SummaryRows() {}
 
-    /** Throws a {@link io.otedama.error.ConfigurationException} if a cell of the row has such a label. */
-    static void reject(Row row) {
-        for (String cell : row.cells()) {
-            if (LABEL.matcher(cell).matches()) {
-                throw WrittenQuantities.invalid(cell, "marks a summary of other rows", "Delete this row, or rename it");
-            }
-        }
+    /** Returns whether a cell of the row is such a label and nothing else. A miner may well be called Total Mining. */
+    static boolean isLabelled(Row row) {
+        return row.cells().stream().anyMatch(LABEL.asMatchPredicate());
     }
 }

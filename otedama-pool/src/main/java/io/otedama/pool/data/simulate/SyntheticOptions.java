@@ -120,14 +120,18 @@ final class SyntheticOptions {
      *
      * @throws ConfigurationException listing the earlier problems and every option that cannot be read
      */
-    PayoutSimulation simulation(Problems problems) {
+    PayoutSimulation simulation(Problems problems, Consumer<String> warnings) {
         PayoutSimulation simulation =
                 new PayoutSimulation().established(established).strategies(!omitsStrategies);
         Network network = network(problems);
         simulation.chain(network);
         apply("--hashrate", hashrate, problems, text -> simulation.hashrate(WrittenQuantities.hashrate(text)));
         apply("--difficulty", difficulty, problems, text -> simulation.difficulty(WrittenQuantities.difficulty(text)));
-        apply("--miners", miners, problems, file -> simulation.miners(MinersFile.read(file, hashrate != null)));
+        apply(
+                "--miners",
+                miners,
+                problems,
+                file -> simulation.miners(MinersFile.read(file, hashrate != null, warnings)));
         apply("--height", height, problems, simulation::height);
         apply("--subsidy", subsidy, problems, text -> simulation.subsidy(WrittenQuantities.coins(text, network)));
         apply("--growth", growth, problems, text -> simulation.growth(WrittenQuantities.percentage(text)));
@@ -139,12 +143,12 @@ final class SyntheticOptions {
         apply("--step", step, problems, text -> simulation.step(duration(text)));
         apply("--share-rate", shareRate, problems, simulation::shareRate);
         apply("--threads", threads, problems, simulation::threads);
-        applyFees(simulation, network, problems);
+        applyFees(simulation, network, problems, warnings);
         problems.throwIfAny();
         return simulation;
     }
 
-    private void applyFees(PayoutSimulation simulation, Network network, Problems problems) {
+    private void applyFees(PayoutSimulation simulation, Network network, Problems problems, Consumer<String> warnings) {
         if (fees == null || WrittenQuantities.looksLikeAmount(fees)) {
             apply("--fees", fees, problems, text -> simulation.fees(WrittenQuantities.coins(text, network)));
             if (feeInterval != null) {
@@ -159,7 +163,7 @@ final class SyntheticOptions {
                     "--fees",
                     fees,
                     problems,
-                    file -> simulation.fees(FeesFile.read(TypedPath.parse(file), network), interval));
+                    file -> simulation.fees(FeesFile.read(TypedPath.parse(file), network, warnings), interval));
         }
     }
 

@@ -49,6 +49,7 @@ class PaymentListTest {
                 "ALICE,\u20bf1234.5\nBOB,0.5 \u20bf",
                 "ALICE,1234.5\nBOB,0.5\nTotal,1235.0",
                 "ALICE,1234.5\nBOB,0.5\n,1235",
+                "ALICE,1234.5\nSubtotal,1234.5\nBOB,0.5\nHall B total,0.5\nTotal,1235\nPrinted 2 May 2026 14:05\nPage 1 of 1",
                 "Payments 2026\n\nNo.,Date,Address,Amount (BTC),Fee\n1,2026-01-02,ALICE,1234.5,0.1\n2,2026-01-02,BOB,0.5,0.1",
                 "| address | amount |\n|---|---|\n| ALICE | 1234.5 |\n| BOB | 0.5 |",
                 "ALICE,1234.5\nbcrt1qnobodyispaidanythinghere,0.00\nBOB,0.5",
@@ -78,6 +79,7 @@ class PaymentListTest {
                 "ALICE,1.5 mBTC -> line 1 -> in BTC",
                 "address,amount (USD)/ALICE,1.5 -> line 2 -> in BTC",
                 "ALICE,1/ALICE,2 -> line 2 -> sum once",
+                "ALICE,1/Subtotal,2/BOB,2 -> line 2 -> missing",
                 "ALICE,1/Total,1.5 -> line 2 -> missing",
                 "rig 1,ALICE,1/rig #2,BOB,0.5 -> line 2 -> double quotes"
             })

@@ -187,6 +187,14 @@ class SimulateCommandTest {
                         MINERS,
                         "# fleet\n\n\"until\", \"Hashrate (TH/s)\", \"name\",from\n,\"1,500.0\",Müller \n7.5,5E+02,\"bob\",2"
                                 .getBytes(UTF_8)),
+                saved(
+                        "--miners",
+                        MINERS,
+                        ("Our fleet\n" + MINERS.replace("until", "until,notes") + "Total,2P").getBytes(UTF_8)),
+                saved(
+                        "--fees",
+                        FEES,
+                        "Fees\ndate,fees\na,0.05\nb,0.125\nc,0\nSum,0.175\nAverage:,0.06".getBytes(UTF_8)),
                 saved("--fees", FEES, "\ufeffFees (BTC)\r\n0,05\r\n0,125\r\n0\r\n\r\n".getBytes(UTF_8)),
                 saved("--fees", FEES, "date;fees\n01.02.2026;0,05\n02.02.2026;0,125\n03.02.2026;0".getBytes(UTF_8)),
                 saved(
@@ -220,10 +228,12 @@ class SimulateCommandTest {
                 Arguments.of("--miners", "name,hashrate\n\"a,5P\nb,3P", "line 2"),
                 Arguments.of("--miners", "name,hashrate\n" + "a,5P\n".repeat(1_001), "more than 1000 rows"),
                 Arguments.of("--miners", "PK\3\4\0\0", "Save the sheet as CSV"),
-                Arguments.of("--miners", "name,hashrate\na,5P\nb,3P\nTotal,8P", "line 4: 'Total' marks a summary"),
-                Arguments.of("--miners", "name,hashrate\n\33[32ma,5P", "is not a name"),
                 Arguments.of(
-                        "--fees", "date,fees\n2026-01-01,0.05\nAverage:,0.05", "line 3: 'Average:' marks a summary"),
+                        "--miners",
+                        "name,hashrate\na,5P\nb,3P\nTotal,9P",
+                        "line 4, column hashrate: looks like a total"),
+                Arguments.of("--miners", "name,hashrate\n\33[32ma,5P", "is not a name"),
+                Arguments.of("--fees", "date,fees\n2026-01-01,0.05\n2026-01-02,", "line 3: ''"),
                 Arguments.of("--fees", "", "has no rows"),
                 Arguments.of("--fees", "date,fees\n2026-01-01,0,05", "line 2: '05' is in a column without a heading"),
                 Arguments.of("--fees", "date,fees\n2026-01-01,#N/A", "line 2: '#N/A'"),
