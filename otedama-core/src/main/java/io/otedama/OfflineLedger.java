@@ -2,6 +2,7 @@ package io.otedama;
 
 import io.otedama.account.AccountDirectory;
 import io.otedama.accounting.Accounting;
+import io.otedama.accounting.FeeChange;
 import io.otedama.accounting.SafetyHold;
 import io.otedama.accounting.Transfers;
 import io.otedama.accounting.UnpaidTransfers;
@@ -110,7 +111,7 @@ public final class OfflineLedger {
         return changeOfTerms(journal, snapshots, terms, warning -> {});
     }
 
-    /** Like {@link #changeOfTerms(JournalSource, LedgerStore, PayoutTerms)}, and warns if unpaid work may be lost. */
+    /** Like {@link #changeOfTerms(JournalSource, LedgerStore, PayoutTerms)}, and warns if unpaid work may be lost, or gets another fee. */
     @Internal
     public static Optional<String> changeOfTerms(
             JournalSource journal,
@@ -120,8 +121,24 @@ public final class OfflineLedger {
         try (Accounting accounting = new OfflineReplay(journal, snapshots).latest()) {
             return Network.ofGenesis(accounting.genesis()).flatMap(chain -> {
                 PayoutSchemeChange.warning(accounting, terms, chain).ifPresent(warnings);
+                PayoutSchemeChange.feeWarning(accounting, terms, chain).ifPresent(warnings);
+                if (terms != null && snapshots != null && FeeChange.changesPoolFee(accounting, terms)) {
+                    warnOfMergedFees(journal, snapshots, terms, warnings);
+                }
                 return PayoutSchemeChange.describe(accounting, terms, chain);
             });
+        }
+    }
+
+    /** Merge-mined coins inherit the pool's fee. */
+    private static void warnOfMergedFees(
+            JournalSource journal, LedgerStore snapshots, PayoutTerms terms, Consumer<ConfigProblem> warnings) {
+        for (OfflineCoin coin : OfflineCoin.all(journal, snapshots, undefinedChain -> {})) {
+            try (Accounting merged = new OfflineReplay(coin.journal(journal), coin.snapshots(snapshots)).latest()) {
+                coin.network(journal, snapshots)
+                        .flatMap(chain -> PayoutSchemeChange.feeWarning(merged, terms, chain))
+                        .ifPresent(warnings);
+            }
         }
     }
 

@@ -4,7 +4,7 @@ import { put } from "./api.js";
 import { actionButton } from "./ask.js";
 import { h } from "./dom.js";
 import { amountField, checkField, fieldGroup, InvalidInput, percentField, readFields, rowsField, selectField, textField } from "./fields.js";
-import { badge, basisPointsAsPercent, encode, sanitize } from "./format.js";
+import { badge, basisPointsAsPercent, encode, sanitize, withFullStop } from "./format.js";
 import { fact } from "./parts.js";
 
 const MAX_ADDRESSES = 20;
@@ -64,7 +64,8 @@ export function withAccountPreview(coins, request, refresh) {
       const draft = request(values);
       const account = await putAccount({ ...draft, dryRun: true }).finally(refresh);
       const delays = coins.filter((coin) => forCoin(account.addressChanges, coin)).map((coin) => accountAddressAlert(account, coin));
-      return { request: draft, summary: [h("p", null, "Settings of ", h("strong", null, sanitize(account.name)), ":"), accountFacts(account, coins), delays] };
+      const warnings = (account.warnings ?? []).map((warning) => h("p", { class: "trouble" }, withFullStop(sanitize(warning))));
+      return { request: draft, summary: [h("p", null, "Settings of ", h("strong", null, sanitize(account.name)), ":"), accountFacts(account, coins), warnings, delays] };
     },
     run: (draft) => putAccount(draft).finally(refresh),
   };

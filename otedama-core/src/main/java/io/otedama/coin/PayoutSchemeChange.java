@@ -7,6 +7,7 @@ import static io.otedama.operation.Operation.LEDGER_STATEMENT;
 import io.otedama.accounting.Accounting;
 import io.otedama.accounting.ActiveSchemes;
 import io.otedama.accounting.ChangeForecast;
+import io.otedama.accounting.FeeChange;
 import io.otedama.accounting.UnpaidWork;
 import io.otedama.chain.Address;
 import io.otedama.chain.CoinUnit;
@@ -115,6 +116,14 @@ public final class PayoutSchemeChange {
                                 "payout", "has changed: " + effect, PrintedCommand.forCoin(chain, remedy(forecast)))));
     }
 
+    /** Returns a warning if these terms have another fee, which applies to work that is not settled yet. */
+    public static Optional<ConfigProblem> feeWarning(
+            Accounting accounting, @Nullable PayoutTerms terms, Network chain) {
+        return FeeChange.ofPool(accounting, terms)
+                .flatMap(change -> change.describe(chain))
+                .map(effect -> new ConfigProblem("payout", "changes the pool's fee. " + effect, FeeChange.REMEDY));
+    }
+
     private static String remedy(ChangeForecast forecast) {
         boolean hasOnlyGains = forecast.work() == UnpaidWork.GOES_ON
                 && forecast.losses().values().stream().allMatch(loss -> loss < 0);
@@ -132,6 +141,7 @@ public final class PayoutSchemeChange {
 
     /** Logs the effect of starting this coin, with the amounts that the operator needs to make up for a loss. */
     static void log(Accounting accounting, MinedCoin coin, Log log) {
+        feeWarning(accounting, coin.terms(), coin.chain()).ifPresent(warning -> coin.warn(log, warning.toString()));
         forecast(accounting, coin.terms(), coin.chain()).ifPresent(forecast -> {
             boolean isUnconfirmed = coin.terms() == null && !coin.keepsRewards();
             describe(accounting, coin.terms(), coin.chain(), forecast)

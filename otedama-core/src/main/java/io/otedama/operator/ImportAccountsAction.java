@@ -111,16 +111,23 @@ public record ImportAccountsAction(List<Row> rows, int maxListed, boolean byOper
     @Override
     public Report preview(CoinLedger ledger) {
         OpeningCredits credits = new OpeningCredits(ledger);
-        return report(ledger, plan(ledger, credits), credits);
+        List<Change> changes = plan(ledger, credits);
+        return report(ledger, changes, credits, FeeWarnings.of(ledger, outcomes(changes)));
     }
 
     @Override
     public Report apply(CoinLedger ledger) {
         OpeningCredits credits = new OpeningCredits(ledger);
         List<Change> changes = plan(ledger, credits);
-        AccountChanges.write(ledger, changes.stream().map(Change::after).toList());
+        List<String> feeWarnings = FeeWarnings.of(ledger, outcomes(changes));
+        FeeWarnings.log(ledger, feeWarnings);
+        AccountChanges.write(ledger, outcomes(changes));
         credits.write();
-        return report(ledger, changes, credits);
+        return report(ledger, changes, credits, feeWarnings);
+    }
+
+    private static List<AccountOutcome> outcomes(List<Change> changes) {
+        return changes.stream().map(Change::after).toList();
     }
 
     private List<Change> plan(CoinLedger ledger, OpeningCredits credits) {
@@ -213,8 +220,11 @@ public record ImportAccountsAction(List<Row> rows, int maxListed, boolean byOper
                 "Export the accounts again, and repeat your change in the new file");
     }
 
-    private Report report(CoinLedger ledger, List<Change> changes, OpeningCredits credits) {
+    private Report report(CoinLedger ledger, List<Change> changes, OpeningCredits credits, List<String> feeWarnings) {
         List<String> warnings = new ArrayList<>(credits.warnings());
+        if (byOperator) { // A sign-up service may read nothing of the ledger.
+            warnings.addAll(feeWarnings);
+        }
         if (ledger.accountScope().rejectsNames()
                 && changes.stream()
                         .anyMatch(change -> change.before() == null

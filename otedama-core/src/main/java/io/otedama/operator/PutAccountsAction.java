@@ -73,6 +73,7 @@ public record PutAccountsAction(List<Account> accounts, boolean adopt, boolean o
     @Override
     public Report apply(CoinLedger ledger) {
         Report report = preview(ledger);
+        FeeWarnings.log(ledger, FeeWarnings.of(ledger, report.accounts()));
         AccountChanges.write(ledger, report.accounts());
         return report;
     }

@@ -11,10 +11,12 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.otedama.account.Account;
 import io.otedama.account.Payout;
 import io.otedama.account.Schedule;
+import io.otedama.chain.Target;
 import io.otedama.gateway.csv.AccountImport;
 import io.otedama.gateway.csv.CsvFile;
 import io.otedama.operator.AccountEdit.OwnValue;
 import io.otedama.testkit.FakeAddresses;
+import io.otedama.testkit.FakeMiner;
 import io.otedama.testkit.Tags;
 import java.net.http.HttpResponse;
 import java.nio.charset.Charset;
@@ -212,7 +214,8 @@ class AccountImportTest {
                     .asString()
                     .contains("line 4, column " + example[0] + ": ", example[2]);
         }
-        assertThat(errors("name,closed\nBob,\ncarol,\ncarol,\nalice,yes\nveteran,\nchain,\n" + RigPool.BOB + ",yes"))
+        assertThat(errors(
+                        "name,closed\nBob.rig,\ncarol,\ncarol,\nalice,yes\nveteran,\nchain,\n" + RigPool.BOB + ",yes"))
                 .zipSatisfy(
                         List.of(
                                 "line 2, column name: is neither a valid account name",
@@ -323,6 +326,36 @@ class AccountImportTest {
     }
 
     @Test
+    void namesThatDifferOnlyInCaseAreRejected() {
+        assertThat(errors("name\nNova\nNOVA")).singleElement().asString().contains("is the same account as in line 2");
+    }
+
+    @Test
+    void onlyTheOperatorIsToldOfTheWorkThatANewFeeAppliesTo() throws InterruptedException {
+        imported("name\nacme");
+        FakeMiner miner = rig.pool.connect("acme.rig");
+        var job = rig.pool.frontEnd.ingress().currentJob();
+        miner.submit(miner.solve(job, 1, Target.MAX, job.networkTarget()));
+        byte[] file = "name,version,fee\nacme,1,5%".getBytes(UTF_8);
+        String change = "{\"version\":1,\"feeBasisPoints\":500,\"dryRun\":true}";
+
+        for (String key : List.of(rig.http.adminKey, rig.key("accounts:write"))) {
+            assertThat(List.of(
+                            rig.upload(key, file, true),
+                            rig.http.send("PUT", CustomersRig.ACCOUNTS + "/acme", key, change)))
+                    .map(response -> ok(response)
+                            .path("warnings")
+                            .toString()
+                            .contains("work of acme: shares that would earn 100%"))
+                    .containsOnly(key.equals(rig.http.adminKey));
+        }
+        assertThat(ok(rig.upload(rig.http.adminKey, file, false)).get("warnings"))
+                .hasSize(1);
+        assertThat(ok(rig.upload(rig.http.adminKey, file, false)).get("warnings"))
+                .isEmpty();
+    }
+
+    @Test
     void aSignUpKeyCannotChangeAnAddressThatHasEarned() {
         String key = rig.key("accounts:write");
         byte[] file = ("name,fee\nnew,1%\n" + RigPool.ALICE + ",50%").getBytes(UTF_8);
@@ -375,8 +408,8 @@ class AccountImportTest {
                 .singleElement()
                 .asString()
                 .contains("nobody else is owed");
-        assertThat(errors(file + "total;0,29")).singleElement().asString().contains("line 5: looks like the sum");
-        assertThat(errors(file.replace("BTC", "sats")))
+        assertThat(errors(file + "total;0,3")).singleElement().asString().contains("line 5", "looks like a total");
+        assertThat(errors(file.replace("BTC", "DOGE")))
                 .singleElement()
                 .asString()
                 .contains("a coin that this pool mines");

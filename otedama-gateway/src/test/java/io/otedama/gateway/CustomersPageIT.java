@@ -6,6 +6,8 @@ import static org.awaitility.Awaitility.await;
 
 import io.otedama.account.Account;
 import io.otedama.account.Payout;
+import io.otedama.chain.Target;
+import io.otedama.testkit.FakeMiner;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -88,17 +90,33 @@ class CustomersPageIT extends BrowserSession {
     }
 
     @Test
+    void aNewFeeIsPreviewedWithTheWorkThatItAppliesTo() throws InterruptedException {
+        FakeMiner miner = rig.pool.connect("00123.rig");
+        var job = rig.pool.frontEnd.ingress().currentJob();
+        miner.submit(miner.solve(job, 1, Target.MAX, job.networkTarget()));
+        signIn(rig.http.adminKey);
+        page.find("td[data-label=Account] a").sendKeys(Keys.ENTER);
+        DashboardDialog dialog = DashboardDialog.open(page, "edit-account");
+        page.find(".ask [name=feeBasisPoints]").sendKeys("5");
+        dialog.submit();
+
+        page.awaitText(".ask .summary", "unsettled work of 00123");
+        assertThat(rig.accounts.find("00123").orElseThrow().feeBasisPoints()).isNull();
+        checkBothWidths("customers-fee-preview");
+    }
+
+    @Test
     void openingBalancesArePreviewedWithTheirTotal(@TempDir Path directory) throws IOException {
         Path file = Files.writeString(
                 directory.resolve("moving.csv"),
-                "name,<i>Company</i>,opening balance\nberg,Berg AG,0.25\nacme,Acme,0.04\n");
+                "Our customers\n\nname,<i>Company</i>,opening balance\nBERG,Berg AG,0.25\nacme,Acme,0.04\nTotal,,0.29\n");
         signIn(rig.http.adminKey);
         DashboardDialog dialog = DashboardDialog.open(page, "import-accounts");
         page.find(".ask [name=file]").sendKeys(file.toString());
         dialog.submit();
 
         page.awaitText(".ask .summary", "Opening balances of 0.29 BTC for 2 accounts");
-        assertThat(dialog.summary()).contains("0.25000000 BTC", "ignored: <i>Company</i>");
+        assertThat(dialog.summary()).contains("0.25000000 BTC", "ignored: <i>Company</i>", "line 6 'Total 0.29'");
         checkBothWidths("customers-import-balances");
         dialog.finish();
 

@@ -53,6 +53,7 @@ class HostCustomersGuideIT extends GuideRunner {
         laptop.run(init.text()).assertShows(initOutput.text());
         RunningPool pool = laptop.startPool(run.text());
 
+        pool.awaitReady();
         laptop.run(writeCustomers.text());
         laptop.run(fund.text());
         laptop.run(importCustomers.text()).assertShows(imported.text());
@@ -60,6 +61,9 @@ class HostCustomersGuideIT extends GuideRunner {
 
         laptop.run(mine.text());
         await().pollInterval(Duration.ofSeconds(1)).until(() -> earnings(laptop).signum() > 0);
+        assertThat(pool.get("payments").path("status").asInt()).isEqualTo(401);
+        assertThat(laptop.run("otedama account set acme --fee 3% --dry-run").output())
+                .contains("unsettled work of acme: about ");
         laptop.run(mature.text());
         pool.command().awaitOutput("payment 2 sends.*\\n");
         pool.command().assertShows(payment.text());

@@ -1,5 +1,6 @@
 package io.otedama.gateway.route;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.otedama.Accounts;
 import io.otedama.account.Account;
@@ -21,6 +22,7 @@ import io.otedama.gateway.view.AccountView;
 import io.otedama.gateway.view.PoolSource;
 import io.otedama.operation.Operation;
 import io.otedama.operator.AccountOutcome;
+import io.otedama.operator.FeeChangeQuery;
 import io.otedama.operator.ImportAccountsAction;
 import io.otedama.operator.LinkKind;
 import io.otedama.operator.OperatorAction;
@@ -116,8 +118,12 @@ public final class AccountRoutes {
      * An account after a PUT.
      *
      * @param changed false if it already had these settings
+     * @param warnings empty for a sign-up service, which may read nothing of the ledger
      */
-    record Stored(@JsonUnwrapped AccountView account, boolean changed) {}
+    record Stored(
+            @JsonUnwrapped AccountView account,
+            boolean changed,
+            @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> warnings) {}
 
     private Reply put(ApiRequest request) {
         String name = request.param("name");
@@ -136,9 +142,14 @@ public final class AccountRoutes {
                                     .get(0))) {
                 throw new ProblemException(ProblemType.FORBIDDEN, "This address " + NEEDS_ADMIN);
             }
+            List<String> warnings = isOperator && patch.feeBasisPoints() != null
+                    ? ledger(pool)
+                            .preview(new FeeChangeQuery(name, accounts.get(0).feeBasisPoints()))
+                            .warnings()
+                    : List.of();
             AccountOutcome result =
                     perform(request, ledger(pool), action).accounts().get(0);
-            return Reply.ok(new Stored(view(result.account()), result.isChanged()));
+            return Reply.ok(new Stored(view(result.account()), result.isChanged(), warnings));
         } catch (ProblemException e) {
             throw e.type() == ProblemType.BAD_REQUEST && canBeAdopted(accounts) ? nameInLedger() : e;
         }

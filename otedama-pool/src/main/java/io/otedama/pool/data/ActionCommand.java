@@ -115,6 +115,17 @@ public abstract class ActionCommand<R> extends StoppedPoolCommand {
         }
     }
 
+    /** Runs a query beside the action, on the running pool if there is one. Returns empty if that did not take it. */
+    protected final <Q> Optional<Q> query(OperatorAction<Q> query, Class<Q> resultType) {
+        try (LedgerStore snapshots = snapshots();
+                JournalReader journal = JournalReader.open(DataDirectory.existingJournal(data()))) {
+            return isInUse()
+                    ? new RequestSender(data()).preview(ledgerChain(journal, snapshots), query, resultType)
+                    : Optional.of(storedLedger(journal, snapshots, progress(journal))
+                            .preview(journal, query, accountSetup(journal, snapshots)));
+        }
+    }
+
     private StoredLedger storedLedger(JournalSource journal, LedgerStore snapshots, LongConsumer progress) {
         Network chain = ledgerChain(journal, snapshots);
         return new StoredLedger(chain, snapshots, progress, output()::note)

@@ -107,6 +107,30 @@ class CheckTermsTest {
         }
     }
 
+    @Test
+    void everyWayToChangeAFeeReportsTheUnsettledWorkFirst(@TempDir Path directory) throws Exception {
+        try (RegtestServer node = RegtestServer.start(RegtestChain.builder().build())) {
+            journalHalfABlockUnder("pplns");
+            String work = "unsettled work of " + ADDRESS + ": shares that would earn 25% of a BTC block";
+            Path file = Files.writeString(
+                    directory.resolve("pool.yaml"),
+                    "{nodes: ['%s'], address: %s, data: '%s', listen: '127.0.0.1:0', http: 'off', payout: 'pplns:fee=2%%'}"
+                            .formatted(node.url(), ADDRESS, data));
+
+            assertThat(run(node, "--payout", "pplns:fee=1%").err()).doesNotContain("unsettled");
+            assertThat(run(node, "--payout", "pplns:fee=2%").err()).contains(work);
+            assertThat(StartCheck.requireForReload(PoolOptions.ofFile(file).load(), key -> key)
+                            .toString())
+                    .contains(work);
+            assertThat(CommandRun.of("account", "create", ADDRESS, "--fee=5%", "--dry-run", "--data=" + data)
+                            .err())
+                    .contains(work);
+            assertThat(LoggedLines.of(
+                            "otedama-pool", () -> start(node, "pplns:fee=2%").close()))
+                    .contains(work);
+        }
+    }
+
     private void journalHalfABlockUnder(String scheme) {
         ByteBuffer bytes = ByteBuffer.allocate(512).order(ByteOrder.LITTLE_ENDIAN);
         int bits = NetworkBits.ofWork(1_000);

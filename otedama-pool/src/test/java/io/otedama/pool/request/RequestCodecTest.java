@@ -43,6 +43,7 @@ import io.otedama.operator.CorrectionAction;
 import io.otedama.operator.DepositAction;
 import io.otedama.operator.EditAccountAction;
 import io.otedama.operator.FeeBumpAction;
+import io.otedama.operator.FeeChangeQuery;
 import io.otedama.operator.HandPaymentAction;
 import io.otedama.operator.IgnoreSendsAction;
 import io.otedama.operator.ImportAccountsAction;
@@ -175,6 +176,8 @@ class RequestCodecTest {
             new AccountOutcome(STORED.withOwner(new Ownership("hash", STORED.addressChanges(), 1, 2)), true, List.of()),
             new ApproveAddressAction("alice", "BTC", "a"),
             PUT_REPORT.accounts().get(0),
+            new FeeChangeQuery("alice", 350),
+            new FeeChangeQuery.Report(List.of("a warning")),
             new OwnerLimitsQuery(),
             new OwnerLimitsQuery.Report(List.of(Schedule.DAILY), Map.of("BTC", new OwnerLimits.Range(1, 2))));
 

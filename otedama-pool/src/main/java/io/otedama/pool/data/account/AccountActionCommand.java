@@ -24,6 +24,7 @@ abstract class AccountActionCommand<R> extends ActionCommand<R> {
     @Override
     protected final int run() {
         try {
+            warn();
             if (!dryRun) {
                 return super.run();
             }
@@ -43,6 +44,9 @@ abstract class AccountActionCommand<R> extends ActionCommand<R> {
             throw inUsersTerms(e);
         }
     }
+
+    /** Prints what the operator must know before the action takes effect. */
+    protected void warn() {}
 
     /** Restates the rejection of an account's fields in terms of this command's input. */
     protected ConfigurationException inUsersTerms(ConfigurationException rejection) {

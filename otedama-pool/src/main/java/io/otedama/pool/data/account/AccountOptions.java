@@ -10,9 +10,11 @@ import io.otedama.error.ConfigurationException;
 import io.otedama.gateway.csv.AccountNotation;
 import io.otedama.operator.AccountEdit;
 import io.otedama.operator.AccountEdit.OwnValue;
+import io.otedama.operator.FeeChangeQuery;
 import io.otedama.pool.input.WrittenAmount;
 import java.math.BigDecimal;
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -65,6 +67,14 @@ final class AccountOptions {
 
     boolean isEmpty() {
         return Stream.of(fee, payTo, threshold, schedule, held, closed).allMatch(option -> option == null);
+    }
+
+    /** Returns the query for the effect of {@code --fee}; empty without a valid one. */
+    Optional<FeeChangeQuery> feeQuery(String account) {
+        Long basisPoints = fee == null ? null : fee.value();
+        return fee == null || (basisPoints != null && basisPoints > Payout.WHOLE)
+                ? Optional.empty()
+                : Optional.of(new FeeChangeQuery(account, basisPoints == null ? null : basisPoints.intValue()));
     }
 
     AccountEdit edit(Network chain) {
