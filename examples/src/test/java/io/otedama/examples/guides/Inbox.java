@@ -25,7 +25,7 @@ final class Inbox implements AutoCloseable {
 
     /** The kinds that report no problem of the pool. A test's miners connect for one share, and so do go offline. */
     private static final Pattern INFORMATION = Pattern.compile(
-            "block-found|payment-sent|address-changed|signer-report|worker-(silent|resumed|slow|recovered)");
+            "block-found|payment-sent|address-changed|signer-report|logins-rejected|worker-(silent|resumed|slow|recovered)");
 
     private final Host host;
     private final HttpServer server;

@@ -52,6 +52,7 @@ record Notification(
         WORKER_RESUMED("workers", "worker back online", "workers back online"),
         WORKER_SLOW("workers", "worker underperforming", "workers underperforming"),
         WORKER_RECOVERED("workers", "worker back to normal", "workers back to normal"),
+        LOGINS_REJECTED("workers", "rejected logins", "reports of rejected logins"),
         ADDRESS_CHANGED("accounts", "payout address changed", "payout addresses changed"),
         SIGNER_ALARM("alarms", "signer alarm", "signer alarms"),
         SIGNER_REFUSED("alarms", "signature refused", "signatures refused"),

@@ -210,6 +210,10 @@ final class Outbox implements AutoCloseable {
         if (!target.only().isEmpty() && target.only().stream().noneMatch(notification::hasTopic)) {
             return false;
         }
+        if (kind == Kind.LOGINS_REJECTED) {
+            return target.form() != NotifyTarget.Form.EVENTS
+                    && !target.workerSilence().isZero();
+        }
         if (!kind.isWorkerChange()) {
             return true;
         }

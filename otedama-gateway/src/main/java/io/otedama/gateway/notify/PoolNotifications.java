@@ -24,6 +24,7 @@ final class PoolNotifications implements BuiltInListener, AutoCloseable {
     private final Outbox outbox;
 
     private final WorkerNotifications workers;
+    private final RejectedLoginNotifications rejectedLogins = new RejectedLoginNotifications();
     private final HealthNotifications healthNotifications;
 
     PoolNotifications(
@@ -68,6 +69,9 @@ final class PoolNotifications implements BuiltInListener, AutoCloseable {
         pool.fleet()
                 .map(Fleet::latest)
                 .ifPresent(scan -> workers.check(scan, pool.accounts().policy().workerSilence()));
+        pool.fleet()
+                .flatMap(fleet -> rejectedLogins.check(fleet::rejectedLogins, nowMillis))
+                .ifPresent(notifications::add);
         return notifications;
     }
 
