@@ -144,6 +144,28 @@ class WalletMoveTest extends WalletFixture {
         assertThat(fees()).isEqualTo(4 * COIN);
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aWalletThatLacksThePoolsPaymentsIsNewAlsoAfterThePause(boolean isPaying) {
+        beginMove();
+        payouts().release();
+        assertPays();
+        wallet.mine(policy.confirmations());
+        payouts().refresh().join();
+        long fees = fees();
+        sweepWhileStopped(fees, FEE);
+        start();
+        if (isPaying) {
+            wallet.fund(COIN);
+            rig.credit("alice", COIN);
+            assertThat(payouts().runNow().join().openPayments()).isOne();
+            start();
+        }
+
+        assertQuiet();
+        assertThat(fees()).isEqualTo(fees - FEE);
+    }
+
     @Test
     void aSweepExplainsOnlyOneGap() {
         beginMove();
@@ -159,9 +181,13 @@ class WalletMoveTest extends WalletFixture {
     }
 
     private void sweepWhileStopped(long fee) {
+        sweepWhileStopped(10 * COIN, fee);
+    }
+
+    private void sweepWhileStopped(long balance, long fee) {
         rig.close();
         String address = wallet.foreignAddress;
-        long amount = 10 * COIN - fee;
+        long amount = balance - fee;
         Hash256 txid = Hash256.ofDisplay("ab".repeat(32));
         wallet = new FakeWallet();
         wallet.listsRewards = true;

@@ -24,8 +24,11 @@ final class UnseenSweep {
     /** The wallet's history is read only once for a gap that lasts. */
     private long judgedGap;
 
-    /** @param mayEndMove whether the pool is in the state in which a change of wallet leaves it */
-    private record Start(boolean mayEndMove, long lastPaymentId) {}
+    /**
+     * @param mayEndMove whether the pool is in a state in which a change of wallet can leave it
+     * @param closedPayments how many payments a former wallet would have made
+     */
+    private record Start(boolean mayEndMove, boolean isPaused, long closedPayments) {}
 
     UnseenSweep(AuditedCoin coin) {
         this.coin = coin;
@@ -34,13 +37,17 @@ final class UnseenSweep {
     /** Only the first call counts, because the operator ends the pause right after the start. */
     void noteStart(WalletAccess access) {
         if (start == null) {
-            boolean isPaused = !coin.policy().externalAddress() && access.isPausedByOperator();
-            start = coin.ledger()
-                    .ask(accounting -> new Start(
-                            isPaused
-                                    && accounting.tracksRoutine()
-                                    && !accounting.restoreStatus().isUnreconciled(),
-                            accounting.payments().lastId()));
+            boolean isPaused = access.isPausedByOperator();
+            start = coin.ledger().ask(accounting -> {
+                long closedPayments = accounting.payments().lastId()
+                        - accounting.payments().open().size();
+                // Before the pool's first payment, only the pause tells a new wallet from its first.
+                boolean mayEndMove = (isPaused || closedPayments > 0)
+                        && !coin.policy().externalAddress()
+                        && accounting.tracksRoutine()
+                        && !accounting.restoreStatus().isUnreconciled();
+                return new Start(mayEndMove, isPaused, closedPayments);
+            });
         }
     }
 
@@ -55,8 +62,8 @@ final class UnseenSweep {
         if (gap == judgedGap || gap <= 0 || gap > coin.policy().maxFee()) {
             return false;
         }
-        // A restart would forget the pause, so only a doubtful gap waits for a second reading.
-        if (!isSeenTwice && mayBeReward(access.wallet(), gap)) {
+        // A restart would forget the pause, so after one only a doubtful gap waits for a second reading.
+        if (!isSeenTwice && (!start.isPaused || mayBeReward(access.wallet(), gap))) {
             return false;
         }
         Optional<WalletReceipt> sweep = isNew(access, start) ? findSweep(access.wallet()) : Optional.empty();
@@ -70,9 +77,9 @@ final class UnseenSweep {
         return wallet.rewards(Integer.MAX_VALUE).orElse(List.of()).stream().anyMatch(reward -> reward.amount() <= gap);
     }
 
-    /** Whether the wallet has sent nothing but the payments since the start. */
+    /** Whether the wallet has sent nothing but the payments that were open at the start, and later ones. */
     private boolean isNew(WalletAccess access, Start since) {
-        long payments = coin.ledger().ask(accounting -> accounting.payments().lastId()) - since.lastPaymentId;
+        long payments = coin.ledger().ask(accounting -> accounting.payments().lastId()) - since.closedPayments;
         return access.anyUnbookedTransaction().isEmpty()
                 && coin.ledger()
                         .ask(accounting ->
