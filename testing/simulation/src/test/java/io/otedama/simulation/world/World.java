@@ -402,13 +402,15 @@ public final class World implements AutoCloseable {
         }
         step = next;
         time.skipTo(stepStartMillis());
+        // An action can make the pool check its payments, which must not see hours without a block.
+        for (int i = 1; i < blocks; i++) {
+            coins.forEach(Coin::mineForeignBlock);
+        }
         List<Runnable> due = scheduled.remove(step);
         if (due != null) {
             due.forEach(Runnable::run);
         }
-        for (int i = 0; i < blocks; i++) {
-            coins.forEach(Coin::mineForeignBlock);
-        }
+        coins.forEach(Coin::mineForeignBlock);
         announceTip();
     }
 
