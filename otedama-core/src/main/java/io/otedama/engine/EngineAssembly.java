@@ -471,10 +471,8 @@ final class EngineAssembly {
         FleetWatch watch = new FleetWatch(
                 workers, settings.config.accounts().workerSilence(), health::isServing, events, settings.clock);
         shutdown.add(Phase.STOP_MONITORING, watch);
-        meters.gauge(
-                "workers.silent",
-                "Workers that are offline and not dismissed, for at most 30 days",
-                watch::silentWorkers);
+        meters.gauge("workers.silent", "Workers that are offline and not dismissed", watch::silentWorkers);
+        meters.gauge("workers.underperforming", "Workers that are slow or keep pausing", watch::underperformingWorkers);
         watch.allowForRegions(role::currentSinceMillis);
         Fleet fleet = new PoolFleet(watch, this::rejectedLogins, accounting, settings.clock, settings.activity);
         watch.start(errors);

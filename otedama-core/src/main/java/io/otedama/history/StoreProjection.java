@@ -40,8 +40,8 @@ import org.jspecify.annotations.Nullable;
  * credits, payments, rounds, work totals and workers. Not thread-safe.
  */
 public final class StoreProjection {
-    /** Format 1 ends before the uptime and the fractions of fees. */
-    private static final int STATE_FORMAT = 2;
+    /** Format 1 ends before the uptime and the fractions of fees. Format 2 has less of the uptime. */
+    private static final int STATE_FORMAT = 3;
 
     /** The records that accompany any stream of shares. Unless they cause a posting, nobody waits for their rows. */
     private static final Set<RecordType> ROUTINE_RECORDS = EnumSet.of(
@@ -254,8 +254,12 @@ public final class StoreProjection {
         batchStart = new StorePosition(in.getLong(), in.getHash());
         accounting.restore(in.getBytes());
         rounds.read(in);
-        if (format > 1) {
+        if (format == 2) {
+            uptime.readLastSlots(in, accounting);
+        } else if (format > 2) {
             uptime.read(in);
+        }
+        if (format > 1) {
             postings.withheld().read(in);
         }
         in.end();

@@ -18,11 +18,11 @@ public record WorkerCondition(State state, long sinceMillis, double usualHashrat
 
     /** The conclusions about a worker. */
     public enum State {
-        /** It has only just appeared, or has been gone for 30 days. */
+        /** It has only just appeared. */
         UNKNOWN,
         /** Its shares arrive as usual. */
         MINING,
-        /** Its hashrate has fallen by over 20%, and bad luck cannot explain that. */
+        /** It keeps pausing, or its hashrate has fallen by over 20%, or by over 10% for hours, and bad luck cannot explain that. */
         UNDERPERFORMING,
         /** It is missing, but the pool or its regional server is unavailable, or was until recently. */
         EXCUSED,

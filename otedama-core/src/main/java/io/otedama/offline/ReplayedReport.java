@@ -1,6 +1,7 @@
 package io.otedama.offline;
 
 import io.otedama.accounting.Accounting;
+import io.otedama.accounting.MergedJournal;
 import io.otedama.coin.OfflineReplay;
 import io.otedama.history.UptimeRows;
 import io.otedama.ledger.Bucket;
@@ -17,6 +18,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
@@ -29,6 +31,7 @@ public final class ReplayedReport implements OfflineReplay.Observer {
 
     private final long fromMillis;
     private final long toMillis;
+    private final boolean isMerged;
     private final UptimeRows uptime = new UptimeRows();
     private final Map<String, AccountSums> within = new HashMap<>();
     private final Map<String, AccountSums> later = new HashMap<>();
@@ -37,7 +40,8 @@ public final class ReplayedReport implements OfflineReplay.Observer {
     /** The time after which the replay has every record; null before the first. */
     private @Nullable Long knownAfterMillis;
 
-    private ReplayedReport(long fromMillis, long toMillis) {
+    private ReplayedReport(long fromMillis, long toMillis, boolean isMerged) {
+        this.isMerged = isMerged;
         this.fromMillis = fromMillis;
         this.toMillis = toMillis;
     }
@@ -49,7 +53,7 @@ public final class ReplayedReport implements OfflineReplay.Observer {
             long fromMillis,
             long toMillis,
             LongConsumer progress) {
-        ReplayedReport report = new ReplayedReport(fromMillis, toMillis);
+        ReplayedReport report = new ReplayedReport(fromMillis, toMillis, journal instanceof MergedJournal);
         try (Accounting accounting = new OfflineReplay(journal, snapshots, progress, note -> {}).observe(report)) {
             List<PeriodReport.Row> rows = accounting.accounts().names().stream()
                     .sorted()
@@ -68,11 +72,15 @@ public final class ReplayedReport implements OfflineReplay.Observer {
         uptime.apply(record, accounting);
         for (StoredUptime row : uptime.take(accounting)) {
             long start = row.day() * DAY_MILLIS;
-            // A snapshot does not say which workers were offline, and those count for a week.
-            if (knows(7 * DAY_MILLIS) && Math.max(start, fromMillis) < Math.min(start + DAY_MILLIS, toMillis)) {
+            if (knowsWorkers() && Math.max(start, fromMillis) < Math.min(start + DAY_MILLIS, toMillis)) {
                 sums(within, row.account()).add(row);
             }
         }
+    }
+
+    /** A snapshot names the dead workers, at most a day late. That of a merged coin does not. */
+    private boolean knowsWorkers() {
+        return isMerged ? Objects.equals(knownAfterMillis, Long.MIN_VALUE) : knows(DAY_MILLIS);
     }
 
     /** Returns whether the replay covers the period and this long before it. */

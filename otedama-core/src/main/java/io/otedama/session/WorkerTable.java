@@ -3,6 +3,7 @@ package io.otedama.session;
 import io.otedama.account.AccountDirectory;
 import io.otedama.annotation.Internal;
 import io.otedama.chain.Difficulty;
+import io.otedama.metrics.WorkerCondition;
 import io.otedama.spi.MergedName;
 import io.otedama.spi.MinerAuthenticator;
 import io.otedama.spi.Owner;
@@ -221,6 +222,11 @@ public final class WorkerTable {
         if (excess > 0 && Math.abs(nowMillis - lastFailedScanMillis) >= SCAN_INTERVAL_MS) {
             byName.values().stream()
                     .filter(worker -> worker.isEvictable(nowMillis))
+                    // Its owner's page should keep showing a worker that awaits repair.
+                    .map(worker ->
+                            Map.entry(worker.statistics().condition().state() == WorkerCondition.State.OFFLINE, worker))
+                    .sorted(Map.Entry.comparingByKey())
+                    .map(Map.Entry::getValue)
                     .limit(excess + capacity / 16)
                     .forEach(worker -> removeIf(worker.name(), existing -> existing.isEvictable(nowMillis)));
             if (byName.size() >= capacity) {

@@ -5,7 +5,7 @@ package io.otedama.spi;
  *
  * @param account the account's name or address
  * @param day the UTC date, in days since 1970
- * @param online the quarter-hours in which a worker had a share accepted
- * @param expected the quarter-hours from a worker's first share until it is dismissed or has been offline for a week
+ * @param online {@code expected} less the time lost to pauses, outages and underperformance
+ * @param expected the quarter-hours from a worker's first share until it is dismissed
  */
 public record StoredUptime(String account, long day, long online, long expected) {}

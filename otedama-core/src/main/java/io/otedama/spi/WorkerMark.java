@@ -8,7 +8,7 @@ import io.otedama.annotation.Internal;
  * @param worker its name, without merged-mining addresses
  * @param silentSinceMillis its last share, if it is offline or dismissed; otherwise 0
  * @param slowSinceMillis since when it has been underperforming; 0 if it is not
- * @param usualHashrateBits its usual hashes per second as the bits of a double, which the ledger only stores; 0 if unknown
+ * @param usualHashrateBits its usual hashes per second as the bits of a double, which the ledger only stores; 0 or negative if unknown
  */
 @Internal
 public record WorkerMark(

@@ -311,7 +311,7 @@ class PeriodReportTest {
     }
 
     @Test
-    void offlineWorkerLowersUptimeForAWeekOrUntilItIsDismissed() {
+    void offlineWorkerLowersUptimeUntilItIsDismissed() {
         List.of("steady", "dead", "dismissed").forEach(name -> rig.register(Account.named(name), false));
         for (int quarter = 0; quarter <= 10 * 96; quarter++) {
             rig.share("steady", 1);
@@ -325,8 +325,8 @@ class PeriodReportTest {
         }
 
         assertThat(replayed("steady").uptimeBasisPoints()).isEqualTo(10_000);
-        assertThat(replayed("dead").uptimeBasisPoints()).isEqualTo(10_000 / 8);
-        assertThat(replayed("dismissed").uptimeBasisPoints()).isEqualTo(5_000);
+        assertThat(replayed("dead").uptimeBasisPoints()).isCloseTo(1_000, within(25L));
+        assertThat(replayed("dismissed").uptimeBasisPoints()).isCloseTo(5_000, within(125L));
     }
 
     @Test

@@ -18,6 +18,7 @@ import io.otedama.metrics.RejectReason;
 import io.otedama.metrics.WorkerActivity;
 import io.otedama.metrics.WorkerStatistics;
 import io.otedama.payout.PayoutTerms;
+import io.otedama.share.ShareVerdict;
 import io.otedama.spi.MinerAuthenticator;
 import io.otedama.testkit.InMemoryQueryStore;
 import io.otedama.testkit.Tags;
@@ -51,7 +52,7 @@ class MinerPageRoutesTest {
                 .contains(workers.get(0).name()));
     }
 
-    /** Builds a connected worker from its events: {@code a} is an accepted share, {@code r} a rejected one. */
+    /** Builds a connected worker from its events: {@code a} is an accepted share, {@code r} a bad one, {@code p} one that the pool could not take. */
     private static WorkerSnapshot worker(String name, String agent, Duration ago, String shares) {
         WorkerStatistics statistics = new WorkerStatistics();
         statistics.loggedIn(agent, NOW - ago.toMillis());
@@ -59,7 +60,7 @@ class MinerPageRoutesTest {
             if (share == 'a') {
                 statistics.accepted(NOW - ago.toMillis(), 0, 1);
             } else {
-                statistics.rejected(RejectReason.LOW_DIFFICULTY);
+                statistics.rejected(share == 'p' ? ShareVerdict.NO_WORK.reason() : RejectReason.LOW_DIFFICULTY);
             }
         }
         WorkerActivity activity = statistics.activity();
@@ -76,6 +77,25 @@ class MinerPageRoutesTest {
                 new HashrateSnapshot(1, 1, 1, 1),
                 BestShares.NONE.with(1e9 * shares.length(), NOW),
                 activity);
+    }
+
+    @Test
+    void thePoolsOwnRejectionsBlameNoWorker() {
+        try (GatewayRig rig = GatewayRig.open(PublicAccess.MINERS)) {
+            addWorkers(
+                    rig,
+                    List.of(
+                            worker("c.old", "", Duration.ZERO, "arpppppp"),
+                            worker("c.new", "", Duration.ZERO, "p"),
+                            worker("c.back", "", Duration.ZERO, "apppppa")));
+
+            JsonNode page = get(rig, "/api/v1/miners/c");
+
+            assertThat(page.get("silent")).isEmpty();
+            assertThat(page.get("waitingCount").asInt()).isEqualTo(2);
+            assertThat(page.get("onlineCount").asInt()).isOne();
+            assertThat(get(rig, "/api/v1/workers/c.old").get("reason").asText()).contains("the pool or its upstream");
+        }
     }
 
     @Test

@@ -8,15 +8,22 @@ import io.otedama.event.EventBus;
 import io.otedama.event.PoolEvent;
 import io.otedama.internal.Threads;
 import io.otedama.metrics.Fleet;
+import io.otedama.metrics.Fleet.Finding;
+import io.otedama.metrics.Fleet.Scan;
 import io.otedama.metrics.WorkerCondition;
 import io.otedama.metrics.WorkerCondition.State;
+import io.otedama.session.SessionKeeper;
+import io.otedama.session.Worker;
 import io.otedama.session.WorkerTable;
 import io.otedama.spi.PoolClock;
 import io.otedama.spi.WorkerMark;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -27,15 +34,19 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
+import java.util.stream.Stream;
 
 /**
  * Judges every worker by its {@link WorkerTrack} in a periodic scan, off the path of shares. The results go to each worker's
  * statistics, to the journal, and to listeners as {@link PoolEvent.WorkerSilent} and {@link PoolEvent.WorkerResumed}. An event for
  * which the listeners have no room is published by a later scan. Thread-safe.
  */
-public final class FleetWatch implements Fleet, AutoCloseable {
-    /** After this long, a silent worker counts as retired and is forgotten, as the worker table may forget it. */
-    static final long RETIRED_MS = TimeUnit.DAYS.toMillis(30);
+public final class FleetWatch implements AutoCloseable {
+    /** After this long the worker table may evict a worker, and so no longer limits the number of tracks. */
+    public static final long LONG_GONE_MS = SessionKeeper.FORGET_MS;
+
+    /** Beyond this many such workers, offline ones are dismissed. Beyond as many dismissed ones, those are forgotten. */
+    public static final int MAX_LONG_GONE = 40_000;
 
     static final long DEFAULT_SILENCE_MS =
             AccountPolicy.defaults().workerSilence().toMillis();
@@ -63,6 +74,10 @@ public final class FleetWatch implements Fleet, AutoCloseable {
 
     private long previousRunMillis;
     private long hostMillis;
+
+    /** A worker without a track that has been silent since before this was dismissed and then forgotten. */
+    private long forgottenBeforeMillis;
+
     private ToLongFunction<String> regionCurrentSinceMillis = server -> 0;
     private BooleanSupplier isOverloaded = () -> false;
     private Consumer<List<WorkerMark>> store = marks -> {};
@@ -115,16 +130,24 @@ public final class FleetWatch implements Fleet, AutoCloseable {
             track.recall(mark);
             track.saved = mark;
         }
+        List<WorkerLogins> undated = new ArrayList<>();
         WorkerLogins.forEach(workers, worker -> {
             WorkerTrack marked = tracks.get(worker.name());
             long lastShare = worker.lastShareMillis();
             previousRunMillis = Math.max(previousRunMillis, lastShare);
+            long unmarkedMs = unmarkedRunMillis - lastShare;
             if (marked != null && worker.acceptedShares() > 0) {
                 worker.recallLastShare(marked.activeMillis()); // A new leader has no other record of it.
-            } else if (lastShare > 0 && unmarkedRunMillis - lastShare >= silenceMs) {
+                if (worker.lastShareMillis() == 0 && marked.activeMillis() == 0) {
+                    undated.add(worker);
+                }
+            } else if (lastShare > 0 && unmarkedMs >= silenceMs && unmarkedMs < LONG_GONE_MS) {
                 track(worker.name()).recall(new WorkerMark(worker.name(), true, false, lastShare, 0, 0));
             }
         });
+        long endMillis = previousRunMillis > 0 ? Math.min(previousRunMillis, servingSinceMillis) : servingSinceMillis;
+        undated.forEach(worker -> worker.recallLastShare(endMillis - Worker.REMEMBER_MILLIS));
+        forgottenBeforeMillis = endMillis - LONG_GONE_MS;
         judgeAll();
     }
 
@@ -173,9 +196,16 @@ public final class FleetWatch implements Fleet, AutoCloseable {
     private void judgeAll() {
         Pass pass = new Pass(clock.epochMillis());
         WorkerLogins.forEach(workers, pass::judge);
+        tracks.forEach(pass::finish);
+        pass.enforceLimits();
         silentWorkers = publishesEvents ? pass.announced : 0;
-        latest = new Scan(pass.now, previousRunMillis, pass.mining, List.copyOf(pass.findings));
-        tracks.values().forEach(track -> track.endPass(pass.now - RETIRED_MS));
+        latest = new Scan(
+                pass.now,
+                previousRunMillis,
+                pass.mining,
+                List.copyOf(pass.findings),
+                Collections.unmodifiableSet(pass.dismissed));
+        forgottenBeforeMillis = pass.now - LONG_GONE_MS;
         tracks.values().removeIf(track -> track.isGone() && track.saved == null);
     }
 
@@ -183,6 +213,8 @@ public final class FleetWatch implements Fleet, AutoCloseable {
         private final long now;
         private final List<Finding> findings = new ArrayList<>();
         private final Map<String, Long> servedSinceByRegion = new HashMap<>();
+        private final Set<String> dismissed = new HashSet<>();
+        private final List<WorkerTrack> longDismissed = new ArrayList<>();
         private int mining;
         private int announced;
 
@@ -191,26 +223,63 @@ public final class FleetWatch implements Fleet, AutoCloseable {
         }
 
         void judge(WorkerLogins worker) {
-            if (worker.activeMillis() == 0 || now - worker.activeMillis() >= RETIRED_MS) {
-                worker.setCondition(WorkerCondition.UNKNOWN);
+            WorkerTrack known = tracks.get(worker.name());
+            if (worker.activeMillis() == 0 || (known == null && worker.activeMillis() <= forgottenBeforeMillis)) {
+                worker.setCondition(
+                        worker.isConnected() ? WorkerCondition.UNKNOWN : dismissedSince(worker.activeMillis()));
                 return;
             }
-            WorkerTrack track = track(worker.name());
+            WorkerTrack track = known == null ? track(worker.name()) : known;
             Finding finding =
                     track.judge(worker, servedSinceByRegion.computeIfAbsent(worker.region(), this::servedSince), now);
+            worker.setCondition(add(track, finding));
+        }
+
+        private WorkerCondition add(WorkerTrack track, Finding finding) {
             State state = finding.condition().state();
             boolean isFinding = state != State.MINING || finding.silenceMs() > 0;
-            if (isFinding && (state == State.DISMISSED || isClosed(worker.account()))) {
-                worker.setCondition(new WorkerCondition(State.DISMISSED, track.activeMillis(), 0, 0));
-                return;
+            if (isFinding && (state == State.DISMISSED || isClosed(finding.account()))) {
+                if (state == State.OFFLINE) {
+                    track.dismiss(now);
+                }
+                dismissed.add(finding.worker());
+                return dismissedSince(track.activeMillis());
             }
-            worker.setCondition(finding.condition());
             announce(track, finding);
             announced += track.announcedMillis > 0 ? 1 : 0;
             mining += state == State.MINING ? 1 : 0;
             if (isFinding) {
                 findings.add(finding);
             }
+            return finding.condition();
+        }
+
+        void finish(String worker, WorkerTrack track) {
+            Finding evicted = track.findingIfEvicted();
+            if (evicted != null) {
+                var unused = add(track, evicted);
+            }
+            if (track.isDismissed() || track.isAccepted()) {
+                dismissed.add(worker);
+            }
+            if (track.isDismissed() && now - track.activeMillis() > LONG_GONE_MS) {
+                longDismissed.add(track);
+            }
+            track.endPass();
+        }
+
+        /** Strangers' workers go first, so that they cannot raise a customer's uptime. */
+        void enforceLimits() {
+            List<Finding> longGone = findings.stream()
+                    .filter(finding -> finding.condition().state() == State.OFFLINE
+                            && now - finding.condition().sinceMillis() > LONG_GONE_MS)
+                    .toList();
+            Comparator<Finding> strangersFirst =
+                    Comparator.comparing(finding -> workers.accounts().isRegisteredName(finding.account()));
+            surplus(longGone, strangersFirst.thenComparingLong(Finding::lastShareMillis))
+                    .forEach(finding -> track(finding.worker()).dismiss(now));
+            surplus(longDismissed, Comparator.comparingLong(WorkerTrack::dismissedMillis))
+                    .forEach(WorkerTrack::forget);
         }
 
         private long servedSince(String region) {
@@ -233,6 +302,16 @@ public final class FleetWatch implements Fleet, AutoCloseable {
             }
             track.announcedMillis = isAnnounced ? 0 : track.activeMillis();
         }
+    }
+
+    private static <T> Stream<T> surplus(List<T> all, Comparator<T> order) {
+        return all.size() > MAX_LONG_GONE
+                ? all.stream().sorted(order).limit(all.size() - MAX_LONG_GONE)
+                : Stream.empty();
+    }
+
+    private static WorkerCondition dismissedSince(long activeMillis) {
+        return new WorkerCondition(State.DISMISSED, activeMillis, 0, 0);
     }
 
     private WorkerTrack track(String worker) {
@@ -259,22 +338,22 @@ public final class FleetWatch implements Fleet, AutoCloseable {
         }
     }
 
-    @Override
+    /** See {@link Fleet#latest}. */
     public Scan latest() {
         return latest;
     }
 
-    @Override
+    /** See {@link Fleet#dismissWorker}. */
     public int dismissWorker(String worker) {
         return dismiss(finding ->
                 finding.worker().equals(worker) && finding.condition().state() != State.MINING);
     }
 
-    @Override
+    /** See {@link Fleet#dismissAccount}. */
     public int dismissAccount(String account) {
         Set<State> missing = EnumSet.of(State.STOPPED, State.OFFLINE);
-        return dismiss(
-                finding -> (account.equals(ALL_ACCOUNTS) || finding.account().equals(account))
+        return dismiss(finding ->
+                (account.equals(Fleet.ALL_ACCOUNTS) || finding.account().equals(account))
                         && missing.contains(finding.condition().state()));
     }
 
@@ -282,8 +361,13 @@ public final class FleetWatch implements Fleet, AutoCloseable {
         var unused = checkService();
         judgeAll(); // Otherwise a share from before the dismissal would end it.
         List<Finding> meant = latest.findings().stream().filter(isMeant).toList();
-        meant.forEach(
-                finding -> track(finding.worker()).dismiss(finding.condition().state()));
+        for (Finding finding : meant) {
+            if (finding.condition().state() == State.UNDERPERFORMING) {
+                track(finding.worker()).acceptHashrate();
+            } else {
+                track(finding.worker()).dismiss(latest.epochMillis());
+            }
+        }
         judgeAll();
         saveMarks();
         return meant.size();
@@ -292,6 +376,12 @@ public final class FleetWatch implements Fleet, AutoCloseable {
     /** Returns the number of workers that have been reported as offline, and are neither back nor dismissed. */
     public int silentWorkers() {
         return silentWorkers;
+    }
+
+    public long underperformingWorkers() {
+        return latest.findings().stream()
+                .filter(finding -> finding.condition().state() == State.UNDERPERFORMING)
+                .count();
     }
 
     @Override

@@ -1,5 +1,8 @@
 package io.otedama.watch.fleet;
 
+import io.otedama.ledger.StateReader;
+import io.otedama.ledger.StateWriter;
+
 /** Shares and the time that they took, weighted so that old ones can fade. Not thread-safe. */
 final class ShareWindow {
     private double millis;
@@ -32,6 +35,24 @@ final class ShareWindow {
         millis *= factor;
         hashes *= factor;
         squaredHashes *= factor;
+    }
+
+    void write(StateWriter out) {
+        putDoubles(out, millis, hashes, squaredHashes);
+    }
+
+    void read(StateReader in) {
+        add(getDouble(in), getDouble(in), getDouble(in));
+    }
+
+    static void putDoubles(StateWriter out, double... values) {
+        for (double value : values) {
+            out.putLong(Double.doubleToLongBits(value));
+        }
+    }
+
+    static double getDouble(StateReader in) {
+        return Double.longBitsToDouble(in.getLong());
     }
 
     double millis() {

@@ -20,7 +20,13 @@ final class WorkerTrack {
     private static final long RETURN_MS = 300_000;
 
     /** By how much the usual hashrate may change before it is journaled again. */
-    private static final double UNSAVED_DRIFT = 0.05;
+    private static final double UNSAVED_DRIFT = 0.02;
+
+    /** Smaller, because the uptime of an underperforming worker is measured against it. */
+    private static final double UNSAVED_SLOW_DRIFT = 0.005;
+
+    /** Keeps a mark that has nothing else from being a clear one. */
+    private static final double UNKNOWN_HASHRATE = -1;
 
     private final String name;
     private final long offlineAfterMs;
@@ -40,6 +46,16 @@ final class WorkerTrack {
     /** For how long it has been disconnected while it could have connected. */
     private long disconnectedMs;
 
+    /** All such time since its last share. */
+    private long awayMs;
+
+    private double gapLimitMs;
+    private long dismissedMillis;
+
+    /** Whether its last problem ended because the operator accepted its hashrate. */
+    private boolean isAccepted;
+
+    private Fleet.@Nullable Finding finding;
     private boolean isOffline;
     private boolean isDismissed;
     private boolean isJudged;
@@ -68,10 +84,11 @@ final class WorkerTrack {
 
     /** @param servedSinceMillis since when its shares have been able to arrive without interruption */
     Fleet.Finding judge(WorkerLogins worker, long servedSinceMillis, long now) {
-        boolean hasMined = worker.acceptedShares() > 0;
+        boolean hasMined = worker.acceptedShares() > 0 || isOffline;
         boolean isInGrace = now - servedSinceMillis < offlineAfterMs;
         countShares(worker, servedSinceMillis, now);
-        activeMillis = isDismissed && !hasMined ? activeMillis : worker.activeMillis();
+        activeMillis =
+                (isDismissed || isOffline) && worker.lastShareMillis() == 0 ? activeMillis : worker.activeMillis();
         excusedMs += Math.max(0, servedSinceMillis - Math.max(scannedMillis, activeMillis));
         long servedMs = Math.max(0, now - Math.max(scannedMillis, servedSinceMillis));
         scannedMillis = now;
@@ -81,31 +98,43 @@ final class WorkerTrack {
         connectedMillis = mayBeConnected ? now : Math.min(connectedMillis, now);
         disconnectedMs = mayBeConnected ? 0 : disconnectedMs + servedMs;
 
+        awayMs += mayBeConnected ? 0 : servedMs;
         long quietMs = now - activeMillis - excusedMs;
         boolean isOverdue = quietMs > luckLimitMs(worker, hasMined);
         long missingSince = isOverdue ? activeMillis : Math.max(activeMillis, connectedMillis);
         long missingMs = Math.max(0, isOverdue ? quietMs : Math.min(quietMs, disconnectedMs));
         // An interruption gives it the full time to return, but repeated ones must not excuse it for ever.
-        long silenceMs = Math.max(missingMs / 2, now - Math.max(missingSince, servedSinceMillis));
+        long silenceMs = baseline.explains(quietMs)
+                ? 0
+                : Math.max(missingMs / 2, now - Math.max(missingSince, servedSinceMillis));
         isOffline |= hasMined && !isDismissed && silenceMs >= offlineAfterMs;
 
-        State state = baseline.isSlow() ? State.UNDERPERFORMING : State.MINING;
+        State state = State.MINING;
         if (isDismissed) {
             state = State.DISMISSED;
         } else if (isOffline || silenceMs >= offlineAfterMs) {
             state = State.OFFLINE;
+        } else if (baseline.isSlow()) {
+            state = State.UNDERPERFORMING;
         } else if (!mayBeConnected || (isOverdue && quietMs >= MIN_STOPPED_MS)) {
             state = isInGrace && activeMillis <= servedSinceMillis ? State.EXCUSED : State.STOPPED;
         } else if (isInGrace && activeMillis < servedSinceMillis && !worker.isConnected()) {
             state = State.EXCUSED;
         }
-        return new Fleet.Finding(
+        isAccepted &= state != State.OFFLINE && state != State.UNDERPERFORMING;
+        finding = new Fleet.Finding(
                 name, worker.account(), worker.isConnected(), condition(state), hasMined ? activeMillis : 0, silenceMs);
+        return finding;
+    }
+
+    /** Returns the last finding of an offline worker that the worker table has evicted; otherwise null. */
+    Fleet.@Nullable Finding findingIfEvicted() {
+        return isJudged || !isOffline || isDismissed ? null : finding;
     }
 
     private double luckLimitMs(WorkerLogins worker, boolean hasMined) {
         if (tally.shares() > 0) {
-            return gaps.limitMs() * worker.pinnedRise();
+            return gapLimitMs * worker.pinnedRise();
         }
         // A worker without a share among the replayed ones may be a slow one.
         return hasMined ? ShareGaps.MAX_DOUBT_MS : FleetWatch.DEFAULT_SILENCE_MS;
@@ -114,9 +143,11 @@ final class WorkerTrack {
     private void countShares(WorkerLogins worker, long servedSinceMillis, long now) {
         ShareTally before = tally;
         tally = worker.tally();
-        if (tally.shares() == before.shares()) {
+        if (tally.shares() == before.shares() && tally.lastMillis() == before.lastMillis()) {
             return;
         }
+        double knownPauseMs = (double) awayMs;
+        awayMs = 0;
         // At the first scan the shares are replayed ones, which a mark may already include.
         if (tally.lastMillis() > activeMillis || (scannedMillis > 0 && tally.shares() > before.shares())) {
             isOffline = false;
@@ -124,7 +155,7 @@ final class WorkerTrack {
             excusedMs = 0;
         }
         double hashes = tally.hashes() - before.hashes();
-        if (tally.shares() < before.shares() || hashes <= 0) {
+        if (tally.shares() <= before.shares() || hashes <= 0) {
             return; // The table has dropped one of its logins.
         }
         // The difference of two large sums can round to nothing.
@@ -132,26 +163,26 @@ final class WorkerTrack {
                 tally.squaredHashes() - before.squaredHashes(), hashes * hashes / (tally.shares() - before.shares()));
         if (before.shares() == 0) {
             double millis = firstSpanMs(worker.firstLoginMillis(), worker.acceptedShares() > tally.shares());
-            gaps.add(millis, hashes, squares, tally.lastHashes());
+            var unused = addGap(millis, 0, hashes, squares);
             if (baseline.usualHashrate() == 0 || baseline.isSlow()) {
                 baseline.add(millis, 0, hashes, squares, gaps.shareHashes(), now);
             }
             return;
         }
-        // A long outage must not pass for the worker's pace.
         double millis = Math.max(0, tally.lastMillis() - before.lastMillis());
-        double pauseMs = Math.min(millis, (double) Math.max(0, scannedMillis - before.lastMillis()));
-        double outageMs =
-                Math.max(0, pauseMs - Math.max(gaps.limitMs() * sizeRise(), (double) FleetWatch.DEFAULT_SILENCE_MS));
-        gaps.add(millis - outageMs, hashes, squares, tally.lastHashes());
+        double connectedMs = Math.max(0, millis - knownPauseMs);
+        double silentMs = Math.min(connectedMs, scannedMillis - before.lastMillis() - knownPauseMs);
+        double runningMs = Math.max(0, connectedMs - addGap(connectedMs, silentMs, hashes, squares));
         // The ASICs that share one name return one by one after an outage of the pool.
         if (before.lastMillis() - servedSinceMillis >= Math.min(offlineAfterMs, RETURN_MS)) {
-            baseline.add(millis - outageMs, pauseMs - outageMs, hashes, squares, gaps.shareHashes(), now);
+            baseline.add(runningMs, millis - runningMs, hashes, squares, gaps.shareHashes(), now);
         }
     }
 
-    private double sizeRise() {
-        return gaps.shareHashes() > 0 ? Math.max(1, tally.lastHashes() / gaps.shareHashes()) : 1;
+    private double addGap(double millis, double silentMs, double hashes, double squares) {
+        double pausedMs = gaps.add(millis, silentMs, hashes, squares, tally.lastHashes(), false);
+        gapLimitMs = gaps.limitMs();
+        return pausedMs;
     }
 
     /** Returns the time that the first shares took. A start replays at least {@link Worker#REMEMBER_MILLIS}. */
@@ -171,12 +202,27 @@ final class WorkerTrack {
         };
     }
 
-    void dismiss(State state) {
-        if (state == State.UNDERPERFORMING) {
-            baseline.accept();
-        } else {
-            isDismissed = true;
-        }
+    void acceptHashrate() {
+        baseline.accept();
+        isAccepted = true;
+    }
+
+    void dismiss(long now) {
+        dismissedMillis = isDismissed ? dismissedMillis : now;
+        isDismissed = true;
+    }
+
+    boolean isDismissed() {
+        return isDismissed;
+    }
+
+    boolean isAccepted() {
+        return isAccepted;
+    }
+
+    /** Returns when it was dismissed or, if an earlier run did that, when it was last active. */
+    long dismissedMillis() {
+        return Math.max(dismissedMillis, activeMillis);
     }
 
     /** Returns whether it has gone offline since its last share, even if it was dismissed afterwards. */
@@ -185,9 +231,13 @@ final class WorkerTrack {
     }
 
     /** A stray name without shares leaves the worker table whenever it disconnects, and must stay dismissed. */
-    void endPass(long retiredBeforeMillis) {
-        isGone = !isJudged && !(isDismissed && activeMillis > retiredBeforeMillis);
+    void endPass() {
+        isGone = !isJudged && !isDismissed && findingIfEvicted() == null;
         isJudged = false;
+    }
+
+    void forget() {
+        isGone = true;
     }
 
     /** Returns whether there is nothing left to remember. */
@@ -205,15 +255,24 @@ final class WorkerTrack {
         boolean isAnnounced = announcedMillis > 0;
         boolean isHealthy = !isAnnounced && !isDismissed && !baseline.isSlow();
         double usual = baseline.hashrateToRecall();
-        if (isGone || (isHealthy && usual == 0)) {
+        // A start finds a new worker among the replayed shares. Any other needs a mark to be missed.
+        boolean isNew =
+                saved == null && (tally.shares() == 0 || scannedMillis - tally.firstMillis() < Worker.REMEMBER_MILLIS);
+        if (isGone || (isHealthy && usual == 0 && isNew)) {
             return null;
         }
-        if (isHealthy
-                && saved != null
-                && saved.isHealthy()
-                && Math.abs(Double.longBitsToDouble(saved.usualHashrateBits()) - usual) < UNSAVED_DRIFT * usual) {
-            return saved;
+        if (saved != null) {
+            double savedUsual = Double.longBitsToDouble(saved.usualHashrateBits());
+            double drift = baseline.isSlow() ? UNSAVED_SLOW_DRIFT : UNSAVED_DRIFT;
+            if (Math.abs(savedUsual - usual) < drift * usual && saved.equals(markWith(savedUsual))) {
+                return saved;
+            }
         }
+        return markWith(isHealthy && usual == 0 ? UNKNOWN_HASHRATE : usual);
+    }
+
+    private WorkerMark markWith(double usual) {
+        boolean isAnnounced = announcedMillis > 0;
         long dismissedSince = isDismissed ? activeMillis : 0;
         return new WorkerMark(
                 name,

@@ -7,6 +7,7 @@ import io.otedama.event.EventBus;
 import io.otedama.event.PoolEvent;
 import io.otedama.event.PoolEvent.WorkerResumed;
 import io.otedama.event.PoolEvent.WorkerSilent;
+import io.otedama.metrics.Fleet.Finding;
 import io.otedama.session.Worker;
 import io.otedama.session.WorkerTable;
 import io.otedama.spi.MinerAuthenticator;
@@ -25,6 +26,7 @@ import org.junit.jupiter.api.Test;
 
 class FleetWatchTest {
     private static final Duration SILENCE = Duration.ofMinutes(10);
+    private static final Duration MONTHS = Duration.ofDays(60);
     private static final Duration MOMENT = Duration.ofMillis(1);
 
     private final VirtualClock clock = new VirtualClock(1_700_000_000);
@@ -130,14 +132,54 @@ class FleetWatchTest {
     }
 
     @Test
-    void aRetiredWorkerIsForgottenAndNotReportedAgain() {
-        share("alice.rig");
-        scanAfter(SILENCE);
-        scanAfter(Duration.ofMillis(FleetWatch.RETIRED_MS));
-        scanAfter(MOMENT);
+    void aDeadWorkerOutlastsItsEvictionFromTheWorkerTable() {
+        WorkerTable small = new WorkerTable(1);
+        try (FleetWatch own = new FleetWatch(small, SILENCE, () -> true, bus, clock)) {
+            long lastShare = clock.epochMillis();
+            small.restore(1, "alice.rig").statistics().accepted(lastShare, 0, 1);
+            own.recall(List.of(), 0);
+            clock.advance(MONTHS);
+            own.scan();
 
-        assertThat(watch.silentWorkers()).isZero();
-        assertThat(delivered()).hasSize(1);
+            small.acquire("bob.rig", Owner.of("bob"), clock.epochMillis()).release();
+            own.scan();
+            own.scan();
+            assertThat(small.find("alice.rig")).isNull();
+            assertThat(own.silentWorkers()).isOne();
+
+            Worker repaired = small.acquire("alice.rig", Owner.of("alice"));
+            repaired.statistics().loggedIn("", clock.epochMillis());
+            own.scan();
+            assertThat(own.latest().findings())
+                    .extracting(Finding::lastShareMillis)
+                    .containsExactly(lastShare);
+            repaired.statistics().accepted(clock.epochMillis(), 0, 1);
+            own.scan();
+        }
+        assertThat(delivered()).hasExactlyElementsOfTypes(WorkerSilent.class, WorkerResumed.class);
+    }
+
+    @Test
+    void beyondTheLimitTheLongestDeadWorkerIsDismissedAndThenForgotten() {
+        share("first.rig");
+        clock.advance(MOMENT);
+        for (int i = 1; i < FleetWatch.MAX_LONG_GONE; i++) {
+            share("farm.rig" + i);
+        }
+        scanAfter(MONTHS);
+        share("last.rig");
+        scanAfter(MOMENT);
+        assertThat(watch.latest().dismissed()).isEmpty();
+
+        scanAfter(MONTHS);
+        scanAfter(MOMENT);
+        assertThat(watch.latest().dismissed()).containsExactly("first.rig");
+
+        assertThat(watch.dismissAccount("*")).isEqualTo(FleetWatch.MAX_LONG_GONE);
+        scanAfter(MOMENT);
+        scanAfter(MOMENT);
+        assertThat(watch.latest().dismissed()).hasSize(FleetWatch.MAX_LONG_GONE).doesNotContain("first.rig");
+        assertThat(watch.latest().findings()).isEmpty();
     }
 
     @Test

@@ -1,6 +1,7 @@
 package io.otedama.watch.fleet;
 
 import io.otedama.chain.Difficulty;
+import io.otedama.chain.ShareTarget;
 import io.otedama.event.EventBus;
 import io.otedama.event.PoolEvent;
 import io.otedama.metrics.WorkerCondition;
@@ -10,8 +11,8 @@ import io.otedama.session.Vardiff;
 import io.otedama.session.VardiffConfig;
 import io.otedama.session.Worker;
 import io.otedama.session.WorkerTable;
+import io.otedama.spi.MinerAuthenticator;
 import io.otedama.spi.Owner;
-import io.otedama.spi.WorkerMark;
 import io.otedama.testkit.VirtualClock;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -26,11 +27,13 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 /** Miners with Poisson shares under the real vardiff, worker statistics and {@link FleetWatch}, in virtual time. */
 final class SimulatedFleet implements AutoCloseable {
     static final Duration SCAN = Duration.ofMillis(FleetWatch.MAX_SCAN_MS);
+    private static final long JOB_MS = 300_000;
     private static final long TICK_MS = 5_000;
 
-    final VirtualClock clock = new VirtualClock(1_700_000_000);
+    final VirtualClock clock = new VirtualClock(1_700_006_400);
     final List<Miner> miners = new ArrayList<>();
     final SplittableRandom random;
+    final SimulatedReport report = new SimulatedReport();
     FleetWatch watch;
     boolean isServing = true;
     long shares;
@@ -39,7 +42,7 @@ final class SimulatedFleet implements AutoCloseable {
     private final Difficulty floor = policy.floorDifficulty();
     private final EventBus bus = new EventBus((where, error, isFatal) -> {});
     private final Queue<PoolEvent> events = new ConcurrentLinkedQueue<>();
-    private final Map<String, WorkerMark> marks = new HashMap<>();
+    private final Map<Difficulty, ShareTarget> targets = new HashMap<>();
     private final Queue<Share> replayable = new ArrayDeque<>();
     private WorkerTable table = new WorkerTable(10_000);
 
@@ -53,14 +56,18 @@ final class SimulatedFleet implements AutoCloseable {
 
     private void startWatch() {
         watch = new FleetWatch(table, Duration.ofMinutes(10), () -> isServing, bus, clock);
-        watch.storeWith(changed ->
-                changed.forEach(mark -> marks.compute(mark.worker(), (name, old) -> mark.isClear() ? null : mark)));
-        watch.recall(List.copyOf(marks.values()), 0);
+        watch.storeWith(changed -> changed.forEach(mark -> report.mark(clock.epochMillis(), mark)));
+        watch.recall(report.marks(), 0);
     }
 
     /** @param fixedDifficulty 0 for vardiff */
     Miner add(double hashrate, long fixedDifficulty) {
-        Miner miner = new Miner("farm.rig" + miners.size(), hashrate, fixedDifficulty);
+        return add("farm.rig" + miners.size(), hashrate, fixedDifficulty);
+    }
+
+    /** Miners with the same name share a login. */
+    Miner add(String name, double hashrate, long fixedDifficulty) {
+        Miner miner = new Miner(name, hashrate, fixedDifficulty);
         miners.add(miner);
         return miner;
     }
@@ -70,6 +77,9 @@ final class SimulatedFleet implements AutoCloseable {
             miners.forEach(Miner::mine);
             clock.advance(SCAN);
             watch.scan();
+            if (isServing && clock.epochMillis() % JOB_MS == 0) {
+                report.job(clock.epochMillis());
+            }
             while (!replayable.isEmpty()
                     && replayable.element().millis < clock.epochMillis() - Worker.REMEMBER_MILLIS) {
                 replayable.remove();
@@ -83,11 +93,14 @@ final class SimulatedFleet implements AutoCloseable {
         clock.advance(downtime);
         table = new WorkerTable(10_000);
         for (Miner miner : miners) {
-            miner.worker = table.restore(table.size() + 1, miner.name);
+            Worker shared = table.find(miner.name);
+            miner.worker = shared != null || miner.accepted == 0 ? shared : table.restore(miner.id, miner.name);
             miner.vardiff = null;
         }
         replayable.forEach(share -> share.miner.worker.statistics().accepted(share.millis, 0, share.hashes));
-        miners.forEach(miner -> miner.worker.statistics().recall(0, miner.accepted, 0));
+        miners.stream()
+                .filter(miner -> miner.accepted > 0)
+                .forEach(miner -> miner.worker.statistics().recall(0, miner.accepted, 0));
         startWatch();
     }
 
@@ -105,6 +118,7 @@ final class SimulatedFleet implements AutoCloseable {
 
     final class Miner {
         final String name;
+        final String account;
         double speed = 1;
         boolean hasPower = true;
 
@@ -115,15 +129,21 @@ final class SimulatedFleet implements AutoCloseable {
         private Difficulty difficulty;
         private long shareHashes;
         private long accepted;
+        private final int id;
+        private ShareTarget target;
 
         private Miner(String name, double hashrate, long fixedDifficulty) {
             this.name = name;
+            this.account = MinerAuthenticator.accountOf(name);
+            this.id = report.idOf(name, account);
             this.hashrate = hashrate;
             this.fixedDifficulty = fixedDifficulty;
         }
 
         WorkerCondition condition() {
-            return worker.statistics().condition();
+            return worker == null
+                    ? WorkerCondition.UNKNOWN
+                    : worker.statistics().condition();
         }
 
         State state() {
@@ -146,10 +166,13 @@ final class SimulatedFleet implements AutoCloseable {
                 return;
             }
             if (vardiff == null) {
-                worker = table.acquire(name, Owner.of("farm"));
+                worker = table.acquire(name, Owner.of(account));
                 worker.statistics().loggedIn("", now);
                 vardiff = policy.open(now * 1_000_000);
-                setDifficulty(fixedDifficulty > 0 ? Difficulty.of(fixedDifficulty) : policy.startDifficulty());
+                boolean isRemembered =
+                        difficulty != null && now - worker.statistics().lastShareMillis() < Worker.REMEMBER_MILLIS;
+                Difficulty start = isRemembered ? difficulty : policy.startDifficulty();
+                setDifficulty(fixedDifficulty > 0 ? Difficulty.of(fixedDifficulty) : start);
             }
             for (long tick = now; tick < now + FleetWatch.MAX_SCAN_MS; tick += TICK_MS) {
                 for (double at = nextGapMs(); at < TICK_MS; at += nextGapMs()) {
@@ -170,6 +193,7 @@ final class SimulatedFleet implements AutoCloseable {
             worker.statistics().accepted(millis, 0, shareHashes);
             worker.rememberDifficulty(difficulty, millis);
             replayable.add(new Share(this, millis, shareHashes));
+            report.share(millis, id, target);
             vardiff.onShare(millis * 1_000_000);
             retarget(millis);
         }
@@ -184,7 +208,8 @@ final class SimulatedFleet implements AutoCloseable {
 
         private void setDifficulty(Difficulty next) {
             difficulty = next;
-            shareHashes = (long) (next.toBigDecimal().doubleValue() * 0x1p32);
+            target = targets.computeIfAbsent(next, key -> ShareTarget.of(key, 1));
+            shareHashes = target.work().lo();
         }
     }
 }

@@ -181,6 +181,20 @@ class WorkerTrackTest {
     }
 
     @Test
+    void aSlowStartAfterCurtailmentIsNoFault() {
+        Miner miner = established(ASIC, 0);
+        miner.hasPower = false;
+        fleet.run(Duration.ofHours(6));
+        miner.hasPower = true;
+        for (int minute = 1; minute <= 15; minute++) {
+            miner.speed = minute / 15.0;
+            fleet.run(Duration.ofMinutes(1));
+        }
+
+        assertStays(miner, Duration.ofHours(2), State.MINING);
+    }
+
+    @Test
     void aSuspendedHostBlamesNoWorker() {
         Miner miner = established(ASIC, 0);
         fleet.clock.advance(Duration.ofHours(1));

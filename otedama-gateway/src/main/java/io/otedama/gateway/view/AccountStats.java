@@ -13,7 +13,7 @@ import java.util.function.Function;
  * An account's unpaid balance in one coin, and the state of its workers.
  *
  * @param hashrate the five-minute average, in hashes per second
- * @param offlineWorkers those that are not earning: disconnected, idle, or with rejected shares. A retired worker counts
+ * @param offlineWorkers those that are not earning: disconnected, idle, or with rejected shares. A retired or waiting one counts
  *     as neither online nor offline
  */
 public record AccountStats(long payable, long immature, double hashrate, int onlineWorkers, int offlineWorkers) {
@@ -55,12 +55,11 @@ public record AccountStats(long payable, long immature, double hashrate, int onl
 
     private static AccountStats of(WorkerSnapshot worker, long nowMillis) {
         WorkerStatus status = WorkerStatus.of(worker, nowMillis);
-        boolean isOnline = status == WorkerStatus.ONLINE || status == WorkerStatus.STARTING;
         return new AccountStats(
                 0,
                 0,
                 PoolPicture.displayedHashrate(worker.hashrate()),
-                isOnline ? 1 : 0,
+                status.isOnline() ? 1 : 0,
                 status.needsAttention() ? 1 : 0);
     }
 

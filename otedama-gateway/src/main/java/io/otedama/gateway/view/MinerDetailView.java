@@ -2,6 +2,7 @@ package io.otedama.gateway.view;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.otedama.WorkerSnapshot;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -11,6 +12,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param silent at most 100 workers that are rejected, offline or idle: rejected ones first, then the most recent
  * @param silentCount how many there are in all
+ * @param counts the other workers
  * @param notices how failed outcome checks affect this account
  * @param droppedCount how many of its workers have a {@link HashrateDrop}
  * @param settings null unless the account is registered and the caller has a credential for it
@@ -23,6 +25,7 @@ public record MinerDetailView(
         @JsonUnwrapped Prospects prospects,
         List<InactiveWorker> silent,
         int silentCount,
+        @JsonUnwrapped Counts counts,
         List<AccountNotice> notices,
         int droppedCount,
         AccountView.@Nullable Settings settings,
@@ -54,6 +57,7 @@ public record MinerDetailView(
                 prospects,
                 silent.stream().limit(MAX_INACTIVE_WORKERS).toList(),
                 silent.size(),
+                Counts.of(workers, nowMillis),
                 notices,
                 droppedCount,
                 settings,
@@ -69,6 +73,7 @@ public record MinerDetailView(
                 prospects.withoutNextBlock(),
                 silent,
                 silentCount,
+                counts,
                 notices,
                 droppedCount,
                 settings,
@@ -79,16 +84,49 @@ public record MinerDetailView(
 
     public MinerDetailView withoutSettings() {
         return new MinerDetailView(
-                miner, prospects, silent, silentCount, notices, droppedCount, null, terms, trialBlock, lastBlock);
+                miner,
+                prospects,
+                silent,
+                silentCount,
+                counts,
+                notices,
+                droppedCount,
+                null,
+                terms,
+                trialBlock,
+                lastBlock);
+    }
+
+    /**
+     * An account's workers by status.
+     *
+     * @param watchedCount all that are not retired
+     * @param slow at most 100 that have a {@link HashrateDrop}
+     */
+    public record Counts(int watchedCount, int onlineCount, int waitingCount, List<InactiveWorker> slow) {
+        private static Counts of(List<WorkerSnapshot> workers, long nowMillis) {
+            List<WorkerStatus> statuses = workers.stream()
+                    .map(worker -> WorkerStatus.of(worker, nowMillis))
+                    .toList();
+            return new Counts(
+                    statuses.size() - Collections.frequency(statuses, WorkerStatus.RETIRED),
+                    (int) statuses.stream().filter(WorkerStatus::isOnline).count(),
+                    Collections.frequency(statuses, WorkerStatus.WAITING),
+                    workers.stream()
+                            .filter(worker -> HashrateDrop.of(worker, nowMillis) != null)
+                            .limit(MAX_INACTIVE_WORKERS)
+                            .map(worker -> InactiveWorker.of(worker, nowMillis))
+                            .toList());
+        }
     }
 
     /** The newest block that an account has found, and the worker that found it. */
     public record LastBlock(String worker, BlockView block) {}
 
     /**
-     * A worker that is not earning.
+     * A worker that is not earning, or less than usual.
      *
-     * @param sinceAt its last accepted share or, if there was none, its first login
+     * @param sinceAt its last accepted share or, if there was none, its first login; for a slow worker, when it slowed down
      * @param reason as in {@link WorkerView}
      */
     public record InactiveWorker(
@@ -102,7 +140,9 @@ public record MinerDetailView(
             return new InactiveWorker(
                     worker.name(),
                     worker.connected(),
-                    WorkerStatus.lastActiveMillis(worker),
+                    status.isOnline()
+                            ? worker.activity().condition().sinceMillis()
+                            : WorkerStatus.lastActiveMillis(worker),
                     status,
                     status.reason(worker.activity()));
         }

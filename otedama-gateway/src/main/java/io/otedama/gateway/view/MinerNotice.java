@@ -57,6 +57,10 @@ public record MinerNotice(
     }
 
     private static String noWork(PoolHealth health) {
+        if (health.components().stream()
+                .anyMatch(component -> component.component().equals("upstreams"))) {
+            return NO_WORK + " The cause lies with the pool or its upstream, not with your miners.";
+        }
         return health.components().stream()
                 .filter(component -> component.component().equals("node"))
                 .flatMap(node -> node.parts().stream())
@@ -103,7 +107,7 @@ public record MinerNotice(
                         ? "The pool's trial blocks fail, so a block that you find now may be lost or misdirected. Consider your backup pool."
                         : null;
             case "merged" -> "Merged mining is interrupted. The main coin is mined as usual.";
-            case "node", "work" -> hasWork ? null : noWork(health);
+            case "node", "work", "upstreams" -> hasWork ? null : noWork(health);
             case "stratum" ->
                 down ? (hasWork ? "The pool is not accepting new connections at the moment." : noWork(health)) : null;
             case "journal", "pipeline", "reserve" ->

@@ -8,25 +8,25 @@ import java.time.Duration;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** Whether a worker is earning, and if not, why. Declared in display order: those that need attention come first. */
+/** Whether a worker is earning, and if not, why: the pool's {@link State} of it, with its connection and rejected shares. Declared in display order: those that need attention come first. */
 public enum WorkerStatus {
     /** Connected, but its shares are being rejected. */
     REJECTED,
     /** Not connected. */
     OFFLINE,
-    /** Connected, but without an accepted share for so long that the pool judges it offline. */
+    /** Connected, but without an accepted share for so long that the pool judges it stopped. */
     IDLE,
+    /** Not earning because of the pool or its upstream. */
+    WAITING,
     /** Logged in recently, and has not had a share accepted yet. */
     STARTING,
-    /** Connected and submitting valid shares. */
+    /** Submitting valid shares, even if slowly or with pauses. */
     ONLINE,
-    /** Dismissed, or offline for over a week and presumably taken out of service. */
+    /** Dismissed. */
     RETIRED;
 
     /** Applies only to a worker that the pool has not judged, as in the report of an older version. */
     private static final Duration IDLE_AFTER = Duration.ofMinutes(10);
-
-    private static final Duration RETIRED_AFTER = Duration.ofDays(7);
 
     /**
      * The number of consecutive rejections that marks a worker as rejected. A healthy worker can have a few stale
@@ -40,23 +40,33 @@ public enum WorkerStatus {
         if (state == State.DISMISSED) {
             return RETIRED;
         }
+        boolean isMissing = state == State.STOPPED || state == State.OFFLINE;
+        if (state == State.EXCUSED || (isRejectedByPool(worker.activity()) && !isMissing)) {
+            return WAITING;
+        }
         if (!worker.connected()) {
-            return inactiveMillis < RETIRED_AFTER.toMillis() ? OFFLINE : RETIRED;
+            return state == State.UNDERPERFORMING ? ONLINE : OFFLINE;
         }
         boolean neverAccepted = worker.acceptedShares() == 0;
         // A report from an older pool has no login times.
         boolean idle = state == State.UNKNOWN
                 ? lastActiveMillis(worker) > 0 && inactiveMillis >= IDLE_AFTER.toMillis()
-                : state == State.OFFLINE;
+                : isMissing;
         long rejected =
                 neverAccepted ? worker.rejectedShares() : worker.activity().rejectedInARow();
-        if (rejected >= CONSECUTIVE_REJECTIONS || (rejected > 0 && (neverAccepted || idle))) {
+        if (!isRejectedByPool(worker.activity())
+                && (rejected >= CONSECUTIVE_REJECTIONS || (rejected > 0 && (neverAccepted || idle)))) {
             return REJECTED;
         }
         if (idle) {
             return IDLE;
         }
         return neverAccepted ? STARTING : ONLINE;
+    }
+
+    /** Every rejection that a logged-in miner can cause has another reason. */
+    private static boolean isRejectedByPool(WorkerActivity activity) {
+        return activity.rejectedInARow() > 0 && activity.lastRejection() == RejectReason.OTHER;
     }
 
     /** Returns the time of the last accepted share or, if there was none, of the first login. */
@@ -72,6 +82,10 @@ public enum WorkerStatus {
         return ordinal();
     }
 
+    boolean isOnline() {
+        return this == ONLINE || this == STARTING;
+    }
+
     boolean needsAttention() {
         return this == REJECTED || this == OFFLINE || this == IDLE;
     }
@@ -84,9 +98,10 @@ public enum WorkerStatus {
                 describeRejection(Objects.requireNonNullElse(activity.lastRejection(), RejectReason.OTHER));
             case IDLE ->
                 "Connected, but not submitting shares. Check that it is hashing and that its difficulty is not too high.";
-            case OFFLINE ->
-                activity.condition().state() == State.EXCUSED
-                        ? "Not seen since an interruption at the pool. The miner itself may be fine."
+            case WAITING -> "Mining was interrupted at the pool or its upstream. The miner needs no attention.";
+            case ONLINE ->
+                activity.condition().state() == State.UNDERPERFORMING
+                        ? "Doing less work than usual. Check for restarts, overheating, a failed hashboard, or stopped ASICs that share this name."
                         : null;
             default -> null;
         };

@@ -17,9 +17,9 @@ class HashrateDropTest {
     private static final long HOUR = 3_600_000;
 
     @Test
-    void onlyAnOnlineWorkerHasADrop() {
+    void anUnderperformingWorkerHasADropAlsoDuringAPause() {
         assertThat(HashrateDrop.of(worker(true, State.UNDERPERFORMING), HOUR)).isEqualTo(new HashrateDrop(33.3, 300));
-        assertThat(HashrateDrop.of(worker(false, State.UNDERPERFORMING), HOUR)).isNull();
+        assertThat(HashrateDrop.of(worker(false, State.UNDERPERFORMING), HOUR)).isNotNull();
         assertThat(HashrateDrop.of(worker(true, State.MINING), HOUR)).isNull();
     }
 
@@ -28,11 +28,13 @@ class HashrateDropTest {
         "true, MINING, ONLINE",
         "true, OFFLINE, IDLE",
         "true, UNKNOWN, IDLE",
-        "false, EXCUSED, OFFLINE",
+        "true, STOPPED, IDLE",
+        "false, OFFLINE, OFFLINE",
+        "false, EXCUSED, WAITING",
         "false, DISMISSED, RETIRED"
     })
-    void statusAfterAnHourWithoutAShare(boolean connected, State state, WorkerStatus status) {
-        assertThat(WorkerStatus.of(worker(connected, state), HOUR)).isEqualTo(status);
+    void statusAfterMonthsWithoutAShare(boolean connected, State state, WorkerStatus status) {
+        assertThat(WorkerStatus.of(worker(connected, state), 2_000 * HOUR)).isEqualTo(status);
     }
 
     private static WorkerSnapshot worker(boolean connected, State state) {
