@@ -132,7 +132,7 @@ public final class OwnerRoutes {
     }
 
     private AccountRoutes.Stored view(RegisteredAccount account, boolean isChanged) {
-        return new AccountRoutes.Stored(AccountView.of(account, clock.epochMillis()), isChanged);
+        return new AccountRoutes.Stored(AccountView.of(account, clock.epochMillis()), isChanged, List.of());
     }
 
     /** New links, in one of two forms. Their secrets are shown only once. */
