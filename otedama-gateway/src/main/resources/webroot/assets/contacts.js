@@ -70,7 +70,7 @@ function addButton(channels) {
     fields: [
       textField({ name: "address", label: channels.map((channel) => ADDRESS_LABELS[channel]).join(" or "),
         hint: channels.includes("TELEGRAM") ? "For Telegram, start the operator's bot first, and enter your numeric ID, not your user name. The operator can tell you the bot's name and your ID." : undefined }),
-      checkField({ name: "workers", label: "Offline workers", value: true }),
+      checkField({ name: "workers", label: "Offline, slow and recovered workers", value: true }),
       checkField({ name: "payouts", label: "Payouts", value: true })],
     run: (contact) => post(OWN, contact),
     result: codeSent,
@@ -78,7 +78,7 @@ function addButton(channels) {
 }
 
 function codeSent() {
-  return h("p", null, "When the code arrives, choose “Enter a code”. It is valid for an hour. If none arrives, check the address and your spam folder.");
+  return h("p", null, "When the code arrives, choose “Enter a code”. It is valid for an hour. Mail can take a few minutes. If none arrives, check the address and your spam folder, or ask the operator.");
 }
 
 function confirmButton(refresh) {

@@ -18,7 +18,7 @@ public interface Contacts {
      *
      * @param id a random identifier
      * @param address empty if this host lacks it after a failover or a restore
-     * @param workers whether it is alerted to offline workers
+     * @param workers whether it is alerted to offline, underperforming and recovered workers
      * @param payouts whether it is alerted to payouts
      */
     record Contact(String id, String address, boolean workers, boolean payouts) {

@@ -96,9 +96,10 @@ final class MailFailure extends IOException {
         if (isGreeted || cause instanceof ConnectException || cause instanceof UnknownHostException) {
             return "";
         }
-        return isSmtps
-                ? ". If this port expects STARTTLS, write smtp://"
-                : ". If this port expects TLS from the start, write smtps://";
+        if (isSmtps) {
+            return cause instanceof SSLException ? ". If this port expects STARTTLS, write smtp://" : "";
+        }
+        return ". If this port expects TLS from the start, write smtps://";
     }
 
     private static String oneLine(String text) {

@@ -122,7 +122,6 @@ final class WorkerReports {
             return List.of();
         }
         scannedMillis = now;
-        told.keySet().removeIf(scan.dismissed()::contains);
         told.values().removeIf(last -> last.level == Level.MINING && now - last.improvedMillis >= RELAPSE.toMillis());
         List<Difference> differences = differences(scan);
         List<WorkerChange> changes = new ArrayList<>();
@@ -165,6 +164,10 @@ final class WorkerReports {
         long now = scan.epochMillis();
         Map<String, Finding> findings = new HashMap<>();
         scan.findings().forEach(finding -> findings.put(finding.worker(), finding));
+        // A worker whose hashrate was accepted is among the dismissed ones, even once it stops.
+        told.entrySet()
+                .removeIf(entry -> scan.dismissed().contains(entry.getKey())
+                        && (entry.getValue().level != Level.OFFLINE || !findings.containsKey(entry.getKey())));
         // A scan omits the workers that show no problem.
         told.forEach((worker, last) -> findings.computeIfAbsent(
                 worker, name -> new Finding(name, last.account, true, WorkerCondition.MINING, now, 0)));
