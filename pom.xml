@@ -65,6 +65,7 @@
     <slf4j.version>2.0.20</slf4j.version>
     <angus-mail.version>2.0.5</angus-mail.version>
     <greenmail.version>2.1.13</greenmail.version>
+    <subethasmtp.version>7.2.2</subethasmtp.version>
     <caffeine.version>3.3.1</caffeine.version>
     <sqlite.version>3.54.1.0</sqlite.version>
     <postgresql.version>42.7.14</postgresql.version>
@@ -379,6 +380,18 @@
         <groupId>com.icegreen</groupId>
         <artifactId>greenmail</artifactId>
         <version>${greenmail.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.github.davidmoten</groupId>
+        <artifactId>subethasmtp</artifactId>
+        <version>${subethasmtp.version}</version>
+        <exclusions>
+          <!-- jakarta.mail has the same classes -->
+          <exclusion>
+            <groupId>org.eclipse.angus</groupId>
+            <artifactId>angus-mail</artifactId>
+          </exclusion>
+        </exclusions>
       </dependency>
       <dependency>
         <groupId>org.apache.kafka</groupId>
