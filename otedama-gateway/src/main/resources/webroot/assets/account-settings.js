@@ -10,6 +10,11 @@ export function feeLabel({ feeBasisPoints }) {
   return feeBasisPoints === null ? "The pool's fee" : basisPointsAsPercent(feeBasisPoints);
 }
 
+/** For the account's owner, who is told the rate even if it is the pool's. */
+export function withEffectiveFee(settings, coin) {
+  return { ...settings, feeBasisPoints: settings?.feeBasisPoints ?? coin?.feeBasisPoints ?? null };
+}
+
 export function scheduleLabel({ schedule }) {
   return SCHEDULES[schedule] ?? sanitize(schedule);
 }
@@ -72,7 +77,7 @@ export function settingsAlerts(settings, coin) {
 export function settingsPanel(byCoin) {
   const [{ settings: common }] = byCoin;
   return section("Account settings",
-    h("dl", { class: "facts wide-facts" }, fact("Fee", feeLabel(common)), common.named && fact("Schedule", scheduleLabel(common)),
+    h("dl", { class: "facts wide-facts" }, fact("Fee", feeLabel(withEffectiveFee(common, byCoin[0].coin))), common.named && fact("Schedule", scheduleLabel(common)),
       byCoin.map(({ settings, coin }) => payoutFacts(settings, settings.named, coin))),
     h("p", { class: "quiet" }, "Ask the operator to change them."));
 }

@@ -1,6 +1,6 @@
 // The console's Activity page: who made which administrative change, and when.
 import { debounce, h, uniqueId } from "./dom.js";
-import { dateTime, safeName, sanitize } from "./format.js";
+import { asTyped, dateTime, safeName, sanitize } from "./format.js";
 import { section } from "./parts.js";
 import { PagedTable } from "./table.js";
 
@@ -23,7 +23,7 @@ function actor({ source, actor: name, credential }) {
 }
 
 function change({ action, details, note }) {
-  return h("div", { class: "activity-lines" }, h("strong", null, sanitize(action)), note ? h("span", null, sanitize(note)) : null, details ? h("code", { class: "quiet" }, sanitize(details)) : null);
+  return h("div", { class: "activity-lines" }, h("strong", null, sanitize(action)), note ? h("span", null, asTyped(note)) : null, details ? h("code", { class: "quiet" }, asTyped(details)) : null);
 }
 
 /** The changes of one account. */

@@ -1,41 +1,37 @@
-// The application shell: header, footer, routing, the live connection and error messages.
+// The application shell: signing in, routing, the live connection and error messages.
 import { get, hasKeyOrToken, Problem, setToken, signedInLink, token } from "./api.js";
-import { rememberedAccount } from "./connect.js";
-import { fill, h, outLink, redraw, setText } from "./dom.js";
-import { eventsPage } from "./events.js";
-import { minerHref, refreshTimes, safeName, sanitize } from "./format.js";
+import { fill, h, setText } from "./dom.js";
+import { refreshTimes, safeName, sanitize } from "./format.js";
+import { byId, markCurrentPage, showNavigation, showSite, startThemeButton } from "./frame.js";
 import { LiveFeed } from "./live.js";
 import { minerPage } from "./miner.js";
-import { dismiss, dismissAll, showNotice } from "./notices.js";
+import { clearConnectionErrors, dismissAll, showFailure, showNotice } from "./notices.js";
 import { overviewPage } from "./overview.js";
-import { blocksPage, paymentsPage } from "./pages.js";
+import { blocksPage, notFoundPage, paymentsPage, privatePoolPage } from "./pages.js";
 import { loadOnDemand, withOwnCredential } from "./parts.js";
-import { hasNoPayments } from "./payout.js";
 import { statementPage } from "./statement.js";
 import { watchHealth } from "./troubles.js";
-import { INVALID_LINK, ownerPage, watchPage } from "./watch.js";
+import { credentialInUrl, INVALID_LINK, LINK_ROUTE, ownerPage, watchPage } from "./watch.js";
 import { workerPage, workersPage } from "./workers.js";
 
 const PAGES = new Map([["", overviewPage], ["blocks", blocksPage], ["workers", workersPage], ["payments", paymentsPage], ["events", eventsPage], ["operator", operatorPage]]);
 /** Pages about the account, worker or sub-page that follows in the URL. */
 const SUBJECT_PAGES = new Map([["miner", minerPage], ["worker", workerPage], ["statement", statementPage], ["watch", watchPage], ["owner", ownerPage], ["account", accountPage], ["operator", operatorPage]]);
-const LINK_ROUTE = /^#\/(watch|owner)\//;
+/** The pages that a customer's link can open on a private pool. */
+const CUSTOMER_PAGES = ["miner", "worker", "statement", "watch", "owner", "operator", "account"];
+const SITE_REFRESH_MS = 5_000;
 const CONNECTION_LABELS = { connecting: "Connecting", live: "Live", reconnecting: "Reconnecting", polling: "Polling" };
-const THEMES = ["auto", "dark", "light"];
 const TIME_REFRESH_MS = 10_000;
-/** How long a temporary error is displayed; longer than the interval at which pages retry. */
-const TEMPORARY_ERROR_MS = 35_000;
 
-const byId = (id) => document.getElementById(id);
 const main = byId("main");
 let pool = null;
 let page = null;
+/** What the visitor may read: "pool"; "account", with a link to a private pool; or "nothing". */
+let access = "pool";
+let poolSubscriptions = [];
 const poolListeners = new Set();
 
 // errors
-
-const connectionErrors = new Set();
-const dismissTimers = new Map();
 
 function showError(problem) {
   if (problem.name === "AbortError" || problem.isNoStore) {
@@ -45,32 +41,21 @@ function showError(problem) {
     console.error(problem);
   }
   if (problem.status === 401 && signedInLink()) {
-    forgetToken();
-    showNotice(INVALID_LINK);
+    useToken(null);
+    if (!LINK_ROUTE.test(location.hash)) {
+      showNotice(INVALID_LINK); // A link's own page says so itself.
+    }
     return;
   }
   if (problem.status === 401 || problem.status === 403) {
     const rejectedToken = token();
-    if (problem.status === 401) {
-      forgetToken();
+    if (problem.status === 401 && rejectedToken) {
+      useToken(null); // Otherwise it would be sent again every few seconds.
     }
     showNotice(rejectedToken ? "Your key or token was not accepted: " + sanitize(problem.message) : "Sign in to see this.", h("button", { type: "button", class: "primary", click: openTokenDialog }, "Sign in"));
     return;
   }
-  const text = problem.title && problem.title !== problem.message ? sanitize(problem.title) + ": " + sanitize(problem.message) : sanitize(problem.message);
-  if (problem.status === 0) {
-    connectionErrors.add(text);
-  } else if (problem.isTemporary) {
-    // Other requests may succeed while this one still fails, so the message is dismissed only once the error stops recurring.
-    clearTimeout(dismissTimers.get(text));
-    dismissTimers.set(text, setTimeout(() => dismiss(text), TEMPORARY_ERROR_MS));
-  }
-  showNotice(text);
-}
-
-function clearConnectionErrors() {
-  connectionErrors.forEach(dismiss);
-  connectionErrors.clear();
+  showFailure(problem);
 }
 
 // pool state, shown in the header and published to the pages
@@ -83,24 +68,15 @@ const healthBanner = watchHealth(byId("troubles"), (state) => {
 function showPool(value) {
   const isFirstResponse = pool === null;
   pool = value;
-  setText(byId("pool-name"), sanitize(pool.name || "Mining pool"));
   healthBanner.show(pool);
-  setText(byId("foot-text"), "Powered by Otedama " + sanitize(pool.version ?? ""));
-  redraw(byId("links"), pool.links ?? [], () => (pool.links ?? []).map((link) => outLink(link.url, sanitize(link.name))));
-  redraw(byId("contact"), pool.site?.contact, () => contactLine(pool.site?.contact));
-  byId("nav-workers").hidden = (pool.site?.leaderboard === false || Boolean(pool.regionalServer)) && !hasKeyOrToken();
-  byId("nav-payments").hidden = Boolean(pool.regionalServer) || (hasNoPayments(pool) && pool.coins?.length === 1);
+  showSite(pool);
+  showNavigation(pool, access);
   poolListeners.forEach((listener) => listener(pool));
   if (isFirstResponse && page) {
     // The page was built before the pool responded, so it lacks the coins and shows errors.
     dismissAll();
     route(false);
   }
-}
-
-function contactLine(text) {
-  const url = /^https?:\/\/\S+$/i.test(text) ? text : /^(mailto:)?[^\s@]+@[^\s@]+$/.test(text) ? "mailto:" + text.replace("mailto:", "") : null;
-  return text && ["Contact: ", url ? outLink(url, sanitize(text.replace("mailto:", ""))) : sanitize(text)];
 }
 
 const live = new LiveFeed((state) => {
@@ -110,12 +86,41 @@ const live = new LiveFeed((state) => {
     clearConnectionErrors();
   }
 }, (text) => showNotice(sanitize(text)));
-live.on("pool", (message) => message.data && showPool(message.data));
-live.on("blocks", (message) => {
-  if (message.type === "block-found") {
-    byId("live").title = "Newest block: " + sanitize(message.data?.height ?? "");
+
+/** Connects with only those topics that the visitor may read, because any other would show an error. */
+function setAccess(value) {
+  live.stop();
+  access = value;
+  poolSubscriptions.forEach((unsubscribe) => unsubscribe());
+  poolSubscriptions = access !== "pool" ? [] : [
+    live.on("pool", (message) => message.data && showPool(message.data)),
+    live.on("blocks", (message) => {
+      if (message.type === "block-found") {
+        byId("live").title = "Newest block: " + sanitize(message.data?.height ?? "");
+      }
+    })];
+  if (access === "nothing") {
+    pool = null;
+    healthBanner.show({});
+  } else {
+    live.reconnect();
   }
-});
+  showNavigation(pool, access);
+}
+
+/** A link has no live updates of a private pool. While the pool has not responded, it is not known to be private. */
+async function refreshSite() {
+  const credential = token();
+  const site = await get("site").catch((problem) => credential === token() && showError(problem));
+  if (site && credential === token()) {
+    clearConnectionErrors();
+    if (site.ownAccountOnly) {
+      showPool(site);
+    } else {
+      start();
+    }
+  }
+}
 
 // pages
 
@@ -137,6 +142,10 @@ class PageContext {
     return pool;
   }
 
+  mayReadPool() {
+    return access === "pool";
+  }
+
   /** The pool's own coin, followed by the merge-mined ones. Returns `[undefined]` until the pool has responded. */
   coins() {
     return pool?.coins?.map((coin, index) => ({ ...coin, merged: index > 0 })) ?? [undefined];
@@ -156,7 +165,9 @@ class PageContext {
   }
 
   on(topic, listener) {
-    this.#cleanups.push(live.on(topic, listener));
+    if (access === "pool" || topic !== "blocks") {
+      this.#cleanups.push(live.on(topic, listener));
+    }
   }
 
   /** Repeats an action while the tab is visible. */
@@ -176,7 +187,12 @@ function route(navigated) {
     return;
   }
   const [kind, ...rest] = location.hash.slice(2).split("/");
-  const buildPage = (rest.length > 0 ? SUBJECT_PAGES : PAGES).get(kind);
+  if (pool?.ownAccountOnly && signedInLink() && !CUSTOMER_PAGES.includes(kind)) {
+    location.replace(signedInLink());
+    return;
+  }
+  const isLocked = access === "nothing" && kind !== "operator" && !LINK_ROUTE.test(location.hash);
+  const buildPage = isLocked ? privatePoolPage : (rest.length > 0 ? SUBJECT_PAGES : PAGES).get(kind);
   page?.context.dispose();
   const context = new PageContext();
   const subject = decode(rest.join("/"));
@@ -185,17 +201,7 @@ function route(navigated) {
   const heading = h("h1", { tabindex: "-1" }, view.title);
   fill(main, h("div", { class: view.untitled ? "hidden" : "title" }, heading, view.subject), view.node);
   document.title = view.title + " · " + sanitize(pool?.name || "Mining pool");
-  const account = rememberedAccount();
-  byId("nav-miner").hidden = !account && !signedInLink();
-  byId("nav-miner").setAttribute("href", signedInLink() ?? minerHref(account));
-  const current = ["operator", "account"].includes(kind) ? "#/operator" : location.hash || "#/";
-  for (const link of byId("nav").children) {
-    if (link.getAttribute("href") === current) {
-      link.setAttribute("aria-current", "page");
-    } else {
-      link.removeAttribute("aria-current");
-    }
-  }
+  markCurrentPage(kind, access);
   if (navigated) {
     scrollTo(0, 0);
     heading.focus({ preventScroll: true });
@@ -211,8 +217,8 @@ function decode(text) {
   }
 }
 
-function notFoundPage() {
-  return { title: "Page not found", node: [h("p", { class: "empty" }, "There is no such page. ", h("a", { href: "#/" }, "Go to the overview"))] };
+function eventsPage(context) {
+  return { title: "Status", node: loadOnDemand(context, import("./events.js"), ({ statusPanels }) => statusPanels(context)) };
 }
 
 function operatorPage(context, path) {
@@ -224,26 +230,7 @@ function accountPage(context, name) {
   return { title: "Account", subject, node: loadOnDemand(context, withOwnCredential(import("./operator.js")), (module) => module.accountPage(context, name)) };
 }
 
-// theme and token
-
-function theme() {
-  return document.documentElement.dataset.theme ?? "auto";
-}
-
-function setTheme(next) {
-  if (next === "auto") {
-    delete document.documentElement.dataset.theme;
-  } else {
-    document.documentElement.dataset.theme = next;
-  }
-  try {
-    localStorage.setItem("theme", next);
-  } catch (storageError) {
-    // Without storage, the choice lasts until the page is reloaded.
-  }
-  setText(byId("theme"), "Theme: " + next);
-  document.dispatchEvent(new Event("themechange"));
-}
+// token
 
 function openTokenDialog() {
   byId("token-input").value = token() ?? "";
@@ -255,7 +242,8 @@ function useToken(value) {
   byId("token-dialog").close();
   showSignInState();
   dismissAll();
-  live.reconnect();
+  live.stop();
+  page?.context.dispose();
   start();
 }
 
@@ -267,23 +255,36 @@ function useEnteredToken(value) {
   useToken(value);
 }
 
-/** Drops a rejected token, so that it is not sent again every few seconds. */
-function forgetToken() {
-  setToken(null);
-  showSignInState();
-}
-
 function showSignInState() {
   setText(byId("token-open"), token() ? "Signed in" : "Sign in");
   byId("nav-operator").hidden = !hasKeyOrToken();
 }
 
+async function readPool() {
+  const site = signedInLink() && await get("site");
+  return site?.ownAccountOnly ? site : get("pool");
+}
+
 async function start() {
-  try {
-    showPool(await get("pool"));
+  const credential = token();
+  const { view, problem } = await readPool().then((value) => ({ view: value }), (failure) => ({ problem: failure }));
+  if (credential !== token()) {
+    return; // The visitor has signed in or out meanwhile, which starts again.
+  }
+  if (view) {
+    setAccess(view.ownAccountOnly ? "account" : "pool");
+    page?.context.dispose();
+    page = null;
+    showPool(view);
     clearConnectionErrors();
-  } catch (problem) {
+  } else if (problem.status !== 401) {
+    setAccess(signedInLink() ? "account" : "pool");
     showError(problem);
+  } else if (credential) {
+    showError(problem); // Starts again without it.
+    return;
+  } else {
+    setAccess("nothing");
   }
   if (!pool || token()) {
     healthBanner.refresh();
@@ -291,7 +292,6 @@ async function start() {
   route(false);
 }
 
-byId("theme").addEventListener("click", () => setTheme(THEMES[(THEMES.indexOf(theme()) + 1) % THEMES.length]));
 byId("token-open").addEventListener("click", openTokenDialog);
 byId("token-cancel").addEventListener("click", () => byId("token-dialog").close());
 byId("token-clear").addEventListener("click", () => useEnteredToken(null));
@@ -304,8 +304,9 @@ byId("skip").addEventListener("click", (event) => {
   main.focus();
 });
 addEventListener("hashchange", () => route(true));
-setTheme(theme());
+startThemeButton();
+setToken(token() ?? credentialInUrl());
 showSignInState();
 setInterval(refreshTimes, TIME_REFRESH_MS);
-live.reconnect();
+setInterval(() => document.hidden || access !== "account" || refreshSite(), SITE_REFRESH_MS);
 start();

@@ -1,7 +1,9 @@
 // Getting started: the address lookup for a miner's page, and the settings to copy into a device.
+import { signedInLink } from "./api.js";
 import { fill, h, redraw } from "./dom.js";
-import { minerHref, sanitize, si } from "./format.js";
+import { basisPointsAsPercent, minerHref, sanitize, si } from "./format.js";
 import { copyLine, fact, loading, section, sectionWithControls, switcher } from "./parts.js";
+import { isAllUpstream } from "./payout.js";
 
 const ACCOUNT_KEY = "address";
 const LOOKUP_LABELS = { names: "Your account name", both: "Your payout address or account name" };
@@ -90,15 +92,15 @@ function userPlaceholder({ logins, scheme, coinUnit }, mergedTickers) {
 
 function loginFacts(pool, endpoint, account) {
   // A named account earns merged coins without addresses in its login.
-  const isNamed = pool.logins === "names";
+  const isNamed = pool.logins === "names" || pool.ownAccountOnly;
   const tickers = isNamed ? [] : (pool.coins ?? []).slice(1).map((coin) => sanitize(coin.ticker));
   const passwordRequired = pool.site?.passwordRequired;
   const user = account ?? userPlaceholder(pool, tickers);
   const addresses = tickers.map((ticker) => ticker + "=your address");
   const hint = (...text) => h("span", { class: "hint" }, text);
   const notes = [
-    isNamed ? hint("Miners log in with an account name. Ask the operator for one.") : null,
-    pool.logins === "both" ? hint("If the operator has given you an account name, use it instead of any address.") : null,
+    isNamed && !account ? hint("Miners log in with an account name. Ask the operator for one.") : null,
+    pool.logins === "both" && !pool.ownAccountOnly ? hint("If the operator has given you an account name, use it instead of any address.") : null,
     passwordRequired ? hint("This pool is private. Ask the operator for the password.") : null,
     tickers.length > 0 ? hint("Merged mining: without your " + tickers.join(" and ") + " address you earn none of it.") : null];
   if (endpoint.authorityKey) {
@@ -123,6 +125,13 @@ function xmrigFact(pool, { url, host, port, tls }, account) {
   return fact("Command line", copyLine("xmrig " + options.join(" "), "xmrig command line"));
 }
 
+/** The scheme does not apply to work for an upstream pool, and a customer's own fee is on their page. */
+function payoutFact(pool) {
+  const fee = pool.coins?.[0]?.feeBasisPoints;
+  return !signedInLink() && fact("Payout", isAllUpstream(pool) && pool.scheme && !pool.regionalServer ? "Your part of what the upstream pool pays. The standard fee is " + basisPointsAsPercent(fee)
+    : sanitize(pool.payout || "Rewards go to the pool's own address or account"));
+}
+
 /** The connection settings for each port. Given an account, it shows a complete user name with a copy button. */
 export function connectPanel(context, account) {
   const body = h("div", null, loading());
@@ -132,7 +141,7 @@ export function connectPanel(context, account) {
     const endpoints = [...endpointsOf(pool), ...regionEndpoints(pool)];
     const showEndpoint = (index) => redraw(settings, [endpoints[index], pool.payout, pool.site], () => [endpointFacts(endpoints[index]), loginFacts(pool, endpoints[index], account),
       xmrigFact(pool, endpoints[index], account),
-      fact("Payout", sanitize(pool.payout || "Rewards go to the pool's own address or account"))]);
+      payoutFact(pool)]);
     fill(ports, endpoints.length > 1 && switcher(pool.regions?.length > 0 ? "Port or region" : "Port", endpoints.map((endpoint, index) => [index, endpointLabel(endpoint)]), 0, showEndpoint));
     if (endpoints.length === 0) {
       return h("p", { class: "empty" }, "The pool is not accepting miners at the moment.");

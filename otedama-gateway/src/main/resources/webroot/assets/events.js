@@ -2,7 +2,7 @@
 import { amount } from "./amounts.js";
 import { get, query } from "./api.js";
 import { fill, h } from "./dom.js";
-import { dateTime, integer, safeName, sanitize, statusLabel, time } from "./format.js";
+import { asTyped, dateTime, integer, safeName, sanitize, statusLabel, time } from "./format.js";
 import { healthPanels } from "./health.js";
 import { load, loading, sectionWithControls } from "./parts.js";
 
@@ -19,7 +19,7 @@ const SENTENCES = {
   source: (event) => ["The miners now work for ", strong(sanitize(event.source)), "."],
   job: (event) => ["Job ", h("code", null, sanitize(event.jobId)), " for height ", integer(event.height), event.newBlock ? ", on a new block." : "."],
   state: (event) => ["The pool is now ", strong(sanitize(event.state).toLowerCase()), "."],
-  alarm: (event) => ["Alarm ", strong(sanitize(event.kind ?? "")), event.subject ? [" about ", safeName(event.subject)] : null, event.detail ? ": " + sanitize(event.detail) : "."],
+  alarm: (event) => ["Alarm ", strong(sanitize(event.kind ?? "")), event.subject ? [" about ", safeName(event.subject)] : null, event.detail ? ": " + asTyped(event.detail) : "."],
   ban: (event) => [safeName(event.network ?? event.address ?? ""), " was banned", event.reason ? ": " + sanitize(event.reason) : "."],
   "worker-silent": (event) => ["Worker ", safeName(event.worker), " has stopped submitting shares."],
   "worker-resumed": (event) => ["Worker ", safeName(event.worker), " is submitting shares again."],
@@ -112,11 +112,8 @@ function eventFeed(context) {
   return { node, showJobs };
 }
 
-export function eventsPage(context) {
+export function statusPanels(context) {
   const feed = eventFeed(context);
   const checkbox = h("input", { type: "checkbox", id: "show-jobs", change: (event) => feed.showJobs(event.target.checked) });
-  return {
-    title: "Status",
-    node: [healthPanels(context).node, sectionWithControls("Events", h("label", { for: "show-jobs", class: "check" }, checkbox, " Show jobs"), feed.node)],
-  };
+  return [healthPanels(context).node, sectionWithControls("Events", h("label", { for: "show-jobs", class: "check" }, checkbox, " Show jobs"), feed.node)];
 }

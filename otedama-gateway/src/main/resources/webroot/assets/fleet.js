@@ -2,11 +2,14 @@
 import { adminElsewhere, get, hasScope, post } from "./api.js";
 import { actionButton } from "./ask.js";
 import { h, redraw } from "./dom.js";
-import { count, hashrate, integer, safeName, sanitize, shortHash, time, withFullStop } from "./format.js";
-import { accountLink, loading, section, workerLink } from "./parts.js";
+import { asTyped, count, hashrate, integer, safeName, sanitize, shortAccount, time, withFullStop } from "./format.js";
+import { accountLink, foldedRows, loading, section, workerLink } from "./parts.js";
 
 const PATH = "admin/fleet";
 const ALL_ACCOUNTS = "*";
+const ALL_NAMES = "*";
+const ACCOUNTS_SHOWN = 10;
+const REJECTED_SHOWN = 3;
 
 /** By the name of their count in a response, the worst first. */
 const STATES = {
@@ -26,7 +29,8 @@ export async function readFleet(signal) {
 /** Returns one phrase for each kind of problem, such as "3 workers offline". */
 export function fleetFindings(fleet) {
   return [...statesOf(fleet).map(([key, { label }]) => count(fleet[key], "worker") + " " + label),
-    fleet.excused > 0 && "Waiting for " + count(fleet.excused, "worker")].filter(Boolean);
+    fleet.excused > 0 && "Waiting for " + count(fleet.excused, "worker"),
+    fleet.rejected > 0 && count(fleet.rejected, "rejected user name")].filter(Boolean);
 }
 
 function statesOf(counts) {
@@ -38,13 +42,16 @@ export function fleetPanel() {
   const head = h("div", null, loading());
   const list = h("div", { class: "fleet-accounts" });
   const foot = h("div");
+  const rejected = h("div", { class: "rejected" });
   const expanded = new Set();
+  const folds = { accounts: {}, rejected: {} };
   return {
-    node: section("Workers that need attention", h("div", { class: "fleet" }, head, list, foot)),
+    node: section("Fleet", h("div", { class: "fleet" }, head, list, foot), rejected),
     show(fleet, refresh) {
-      const { accounts = [], ...totals } = fleet;
+      const { accounts = [], rejectedLogins = [], ...totals } = fleet;
       redraw(head, totals, () => (fleet.unread ? h("p", { class: "empty" }, "Workers could not be checked. " + fleet.unread) : summary(fleet)));
-      redraw(list, accounts.map(withRoughHashrates), () => accounts.map((group) => accountGroup(group, expanded, refresh)));
+      redraw(list, accounts.map(withRoughHashrates), () => accounts.length > 0 && foldedRows("div", accounts.map((group) => accountGroup(group, expanded, refresh)), ACCOUNTS_SHOWN, folds.accounts));
+      redraw(rejected, [fleet.rejected, rejectedLogins.map(({ name, reason, address }) => [name, reason, address])], () => fleet.rejected > 0 && rejectedNames(fleet, folds.rejected, refresh));
       redraw(foot, [fleet.affectedAccounts, fleet.offline + fleet.stopped], () => fleet.affectedAccounts > 1 && footer(fleet, refresh));
     },
   };
@@ -63,6 +70,20 @@ function summary(fleet) {
     fleet.excused > 0 && h("p", { class: "quiet" }, "Waiting for " + count(fleet.excused, "worker") + " after a restart or an outage of the pool or a regional server. That time does not count against them.")];
 }
 
+/** Anybody can send a name, so it is never a link. */
+function rejectedNames({ rejected: total, rejectedLogins }, fold, refresh) {
+  const dismiss = (label, name, subject) => actionButton(label, "dismiss-rejected", () => ({
+    title: "Dismiss " + (name === ALL_NAMES ? "all rejected names" : "a rejected name"),
+    text: "This only clears the list. The miner earns nothing here until its user name is corrected.",
+    run: () => post(PATH + "/dismiss", { rejected: name }).finally(refresh),
+  }), { subject });
+  const row = ({ name, reason, address, region, sinceAt }) => h("li", null,
+    h("span", null, h("strong", null, name ? safeName(name) : "No name"), h("span", { class: "component-detail" }, "From " + sanitize(address), region && " at " + sanitize(region), ", first ", time(sinceAt), ": ", asTyped(reason))),
+    dismiss("Dismiss", name, asTyped(name)));
+  return [h("h3", null, "Rejected user names ", h("span", { class: "badge", "data-tone": "warn" }, integer(total))),
+    foldedRows("ul", rejectedLogins.map(row), REJECTED_SHOWN, fold), total > 1 && h("p", { class: "toolbar" }, dismiss("Dismiss all", ALL_NAMES, "rejected names"))];
+}
+
 function footer(fleet, refresh) {
   const unlisted = fleet.affectedAccounts - fleet.accounts.length;
   return h("p", { class: "toolbar" },
@@ -74,7 +95,7 @@ function accountGroup(group, expanded, refresh) {
   const { account, workers } = group;
   const unlisted = group.offline + group.stopped + group.underperforming - workers.length;
   return h("details", { open: expanded.has(account), toggle: (event) => (event.target.open ? expanded.add(account) : expanded.delete(account)) },
-    h("summary", null, h("strong", null, safeName(account, null, shortHash(account))),
+    h("summary", null, h("strong", null, safeName(account, null, shortAccount(account))),
       statesOf(group).map(([key, { label, tone }]) => [" ", h("span", { class: "badge", "data-tone": tone }, integer(group[key]) + " " + label)])),
     h("ul", null, workers.map((worker) => h("li", null,
       h("span", null, workerLink(worker.name, account), " ", h("span", { class: "quiet" }, symptom(worker))), dismissButton(worker, refresh)))),
@@ -92,16 +113,16 @@ export function dismissButton({ name, state }, refresh) {
   return actionButton("Dismiss", "dismiss", () => ({
     title: "Dismiss a worker",
     text: [safeName(name), state === "UNDERPERFORMING" ? " is then judged against its present hashrate. Choose this if it has been slowed down on purpose."
-      : " no longer counts as offline, here or on its owner's page. It is watched again from its next share."],
+      : " no longer counts as offline, here, on its owner's page or in their uptime. It is watched again from its next share."],
     run: () => post(PATH + "/dismiss", { worker: name }).finally(refresh),
-  }), { subject: name });
+  }), { subject: asTyped(name) });
 }
 
 function dismissAllButton({ account, offline, stopped }, refresh) {
   const owner = account === ALL_ACCOUNTS ? "all accounts" : account;
   return offline + stopped > 0 && actionButton(account === ALL_ACCOUNTS ? "Dismiss for all accounts" : "Dismiss all", account === ALL_ACCOUNTS ? "dismiss-all" : "dismiss-account", () => ({
     title: "Dismiss " + count(offline + stopped, "worker"),
-    text: ["The offline and stopped workers of ", safeName(owner), " no longer need attention. Each is watched again from its next share."],
+    text: ["The offline and stopped workers of ", safeName(owner), " no longer need attention, and no longer lower the uptime. Each is watched again from its next share."],
     run: () => post(PATH + "/dismiss", { account }).finally(refresh),
   }), { subject: "offline workers of " + owner });
 }

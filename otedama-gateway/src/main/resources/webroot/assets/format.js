@@ -11,6 +11,9 @@ const DATE_TIME = new Intl.DateTimeFormat("en", { dateStyle: "medium", timeStyle
 const TIME = new Intl.DateTimeFormat("en", { hour: "2-digit", minute: "2-digit", hourCycle: "h23" });
 const RELATIVE = new Intl.RelativeTimeFormat("en", { numeric: "always", style: "short" });
 const YEAR_S = 365.25 * 86_400;
+/** A dead worker's average decays for days without reaching zero. */
+const MIN_HASHRATE = 0.001;
+const MAX_ACCOUNT_CHARS = 40;
 export const NONE = "–";
 
 function isNumber(value) {
@@ -34,7 +37,7 @@ export function si(value) {
 }
 
 export function hashrate(value) {
-  const text = si(value);
+  const text = si(value > 0 && value < MIN_HASHRATE ? 0 : value);
   return text === NONE ? NONE : text + (/[a-zA-Z]$/.test(text) ? "" : "\u202f") + "H/s";
 }
 
@@ -44,6 +47,10 @@ export function integer(value) {
 
 export function percent(value, digits = 1) {
   return isNumber(value) ? value.toFixed(digits) + "%" : NONE;
+}
+
+export function uptimeLabel(figures) {
+  return isNumber(figures?.uptimeBasisPoints) ? percent(figures.uptimeBasisPoints / 100, 2) : NONE;
 }
 
 /** 350 as 3.5, for a form field. Empty if the value is missing. */
@@ -171,15 +178,29 @@ export function sanitize(text) {
     (character) => "\\u" + character.codePointAt(0).toString(16).padStart(4, "0"));
 }
 
+/** Undoes the percent-encoding of worker names, by the rule of the pool's TypedNames: only printable characters beyond ASCII. */
+export function asTyped(text) {
+  return sanitize(text).replace(/%[C-F][\dA-F](?:%[89AB][\dA-F]){1,3}/g, (encoded) => {
+    const bytes = Uint8Array.from(encoded.slice(1).split("%"), (digits) => parseInt(digits, 16));
+    const character = new TextDecoder("utf-8", { ignoreBOM: true }).decode(bytes);
+    return /[\p{C}\p{Zl}\p{Zp}\ufffd]/u.test(character) ? encoded : character;
+  });
+}
+
 /** Renders an untrusted name, isolated from the surrounding text direction. The tooltip has the full name; `displayText` may be an abbreviation. */
 export function safeName(text, href, displayText = text) {
-  const inner = h("bdi", { class: "name", title: sanitize(text) }, sanitize(displayText));
+  const inner = h("bdi", { class: "name", title: asTyped(text) }, asTyped(displayText));
   return href ? h("a", { href, class: "name-link" }, inner) : inner;
 }
 
 export function shortHash(hash) {
   const text = sanitize(hash);
   return text.length > 20 ? text.slice(0, 8) + "…" + text.slice(-8) : text;
+}
+
+/** Abbreviates an address, but not a customer's name. */
+export function shortAccount(account) {
+  return /^[a-z\d:]{26,}$/i.test(account) || account.length > MAX_ACCOUNT_CHARS ? shortHash(asTyped(account)) : asTyped(account);
 }
 
 export function minerHref(account) {
@@ -199,13 +220,14 @@ const STATUS_LABELS = {
   INTENDED: "Pending", BROADCAST: "Sent", CONFIRMED: "Confirmed", CONFLICTED: "Conflicted", CANCELLED: "Cancelled",
   UP: "Up", DEGRADED: "Degraded", DOWN: "Down", READY: "Available", AWAY: "Unavailable", MINING: "Mining",
   ONLINE: "Online", OFFLINE: "Offline", IDLE: "Idle", REJECTED: "Shares rejected", STARTING: "No shares yet", RETIRED: "Inactive",
+  WAITING: "Waiting for the pool", UNDERPERFORMING: "Underperforming",
   ACTIVE: "Mining", STANDBY: "Standby", RECOVERING: "Recovering",
   NO_CONTACT: "No contact", LAGGING: "Lagging", OTHER_TIP: "On another tip",
   OPEN: "Open", HELD: "Payouts on hold", CLOSED: "Closed", ADDRESS_CHANGE: "Address change pending",
 };
 const TONES = {
   good: ["MATURE", "CREDITED", "CONFIRMED", "UP", "READY", "MINING", "ONLINE", "ACTIVE", "OPEN"],
-  warn: ["DEGRADED", "AWAY", "CANCELLED", "IDLE", "STARTING", "RECOVERING", "HELD", "ADDRESS_CHANGE", "NO_CONTACT", "LAGGING", "OTHER_TIP"],
+  warn: ["DEGRADED", "AWAY", "CANCELLED", "IDLE", "UNDERPERFORMING", "STARTING", "RECOVERING", "HELD", "ADDRESS_CHANGE", "NO_CONTACT", "LAGGING", "OTHER_TIP"],
   bad: ["ORPHANED", "LOST", "CONFLICTED", "DOWN", "OFFLINE", "REJECTED", "CLOSED"],
 };
 

@@ -104,7 +104,7 @@ export function paymentListOptions(forMiner) {
       { label: "Status", spot: "c", cell: (payment) => badge(payment.status) },
       { label: "Transaction", spot: "g", cell: (payment) => (payment.txid ? copyableHash(payment.txid, "transaction ID", payment.coin, "transaction") : NONE) },
       forMiner ? null : { label: "Miners", spot: "e", hint: true, number: true, cell: (payment) => integer(payment.payees) },
-      { label: forMiner ? "Your fee" : "Fee", spot: "f", hint: true, number: true, cell: (payment) => coins(forMiner ? sum(payment.debited, -sum(payment.sent)) : payment.fee, payment.coin) },
+      { label: "Network fee", spot: "f", hint: true, number: true, cell: (payment) => coins(forMiner ? sum(payment.debited, -sum(payment.sent)) : payment.fee, payment.coin) },
       { label: "Amount", spot: "b", number: true, cell: (payment) => coins(payment.sent, payment.coin) },
       { label: "Time", spot: "d", number: true, cell: (payment) => time(payment.decidedAt) },
     ].filter(Boolean),
@@ -113,7 +113,7 @@ export function paymentListOptions(forMiner) {
 
 /** Explains a credit and, if the visitor may see it, how the rest of the block reward was distributed. */
 async function explainCredit(credit) {
-  const block = credit.block && await get(coinPath("blocks/" + credit.block + "/credits", credit.coin)).catch(() => null);
+  const block = credit.block && credit.percent !== null && await get(coinPath("blocks/" + credit.block + "/credits", credit.coin)).catch(() => null);
   return [credit.explanation, block?.explanation].filter(Boolean).join(" ");
 }
 

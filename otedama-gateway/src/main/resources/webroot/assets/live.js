@@ -16,6 +16,7 @@ export class LiveFeed {
   #socket = null;
   #lastMessageId = null;
   #failures = 0;
+  #isStopped = true;
   #retryTimer = 0;
   #idleTimer = 0;
   #pollTimer = 0;
@@ -25,7 +26,7 @@ export class LiveFeed {
   constructor(onStateChange, onError) {
     this.#onStateChange = onStateChange;
     this.#onError = onError;
-    addEventListener("online", () => this.reconnect());
+    addEventListener("online", () => this.#isStopped || this.reconnect());
   }
 
   /** Subscribes to a topic and returns a function that unsubscribes. `{type: "refresh"}` means that messages may have been missed. */
@@ -47,8 +48,17 @@ export class LiveFeed {
 
   /** Reconnects immediately with the current token. */
   reconnect() {
+    this.#isStopped = false;
     this.#disconnect();
     this.#open();
+  }
+
+  /** Stays disconnected until the next `reconnect`. */
+  stop() {
+    this.#isStopped = true;
+    this.#disconnect();
+    clearInterval(this.#pollTimer);
+    this.#pollTimer = 0;
   }
 
   #open() {

@@ -1,4 +1,5 @@
 // The figures of a miner's page. They depend on the payout scheme: odds for solo, the share window and balance for shared pools.
+import { feeLabel, withEffectiveFee } from "./account-settings.js";
 import { about, amount, isPositive, sum } from "./amounts.js";
 import { h, redraw } from "./dom.js";
 import { compactNumber, days, encode, integer, NONE, odds, percent, ratioAsPercent, relative, sanitize, shortHash, si, wait, withFullStop } from "./format.js";
@@ -18,9 +19,19 @@ export function hasLedger({ scheme, balance }) {
   return scheme !== "" || isPositive(sum(balance?.immature, balance?.payable, balance?.paying, balance?.paid));
 }
 
-export function headline(miner, coin, pool) {
-  const onlineWorkers = miner.connected - (miner.silent ?? []).filter((worker) => worker.connected).length;
-  const workers = ["workers", "Workers online", integer(onlineWorkers) + " of " + integer(miner.workers), miner.lastShareAt ? "last share " + relative(miner.lastShareAt) : "no shares yet"];
+/** Whether the page leads with uptime and earnings per day. A solo miner's leads with the odds of a block. */
+export function isCustomer(miner) {
+  return Boolean(miner.settings?.named && miner.balance) && !isSolo(miner);
+}
+
+/** `dayTiles` are a customer's uptime and earnings per day; undefined until they are known. */
+export function headline(miner, coin, pool, dayTiles) {
+  const workers = ["workers", "Workers online", integer(miner.onlineCount) + " of " + integer(miner.watchedCount), workersNote(miner)];
+  const payable = ["payable", "Unpaid balance", amount(miner.balance?.payable, coin), isPositive(miner.balance?.immature) ? "+ " + amount(miner.balance.immature, coin) + " immature"
+    : isCustomer(miner) && isPositive(miner.unsettled) ? "and " + about(miner.unsettled, coin) + " unsettled" : ""];
+  if (isCustomer(miner)) {
+    return [["uptime", "Uptime today", ...dayTiles?.uptime ?? [NONE]], hasLedger(miner) && ["per-day", "Earnings per day", ...dayTiles?.earnings ?? expectedEarnings(miner, coin)], workers, hasLedger(miner) && payable];
+  }
   const best = miner.bestShare?.ever;
   if (isSolo(miner)) {
     const networkDifficulty = coin?.merged ? null : Number(pool?.networkDifficulty);
@@ -32,14 +43,23 @@ export function headline(miner, coin, pool) {
     ];
   }
   if (miner.scheme === "") {
-    return [workers, ["best", "Best share", si(best), "today " + si(miner.bestShare?.today)], ["upstream", "Work sent upstream", percent(miner.upstreamPercent, 0), "paid to the operator's account there"]];
+    return [workers, ["upstream", "Work sent upstream", percent(miner.upstreamPercent, 0), "paid to the operator's account there"]];
   }
   return [
     workers,
     expectationTile(miner, coin),
-    ["payable", "Unpaid balance", amount(miner.balance?.payable, coin), isPositive(miner.balance?.immature) ? "+ " + amount(miner.balance.immature, coin) + " immature" : ""],
+    payable,
     ["payout", "Next payout", ...nextPayout(miner, coin)],
   ];
+}
+
+function workersNote({ waitingCount, droppedCount, lastShareAt }) {
+  return [waitingCount > 0 && integer(waitingCount) + " waiting for the pool", droppedCount > 0 && integer(droppedCount) + " underperforming"].filter(Boolean).join(", ")
+    || (lastShareAt ? "last share " + relative(lastShareAt) : "no shares yet");
+}
+
+function expectedEarnings(miner, coin) {
+  return isAllUpstream(miner) ? [NONE, "shown once the upstream pool has paid"] : [about(miner.dayEarnings, coin), "an estimate at this hashrate"];
 }
 
 /** What the miner's recent work is worth in a shared pool. */
@@ -88,14 +108,15 @@ function earningTiles(miner, coin) {
     solo && coin?.merged && ["odds-day", "Block odds per day", odds(DAY_S, miner.blockSeconds), odds(YEAR_S, miner.blockSeconds) + " per year"],
     coin?.merged && balanceTile("payable", "Unpaid balance", "", !solo),
     !coin?.merged && (solo || miner.scheme === "") && balanceTile("payable", "Unpaid balance", ""),
-    !isAllUpstream(miner) && isPositive(miner.unsettled) && unsettledTile(miner, coin),
+    (isAllUpstream(miner) ? isCustomer(miner) && !coin?.merged : isPositive(miner.unsettled)) && unsettledTile(miner, coin),
     balanceTile("immature", "Immature", miner.maturity ? "unlocks after " + integer(miner.maturity) + " confirmations" : "", !solo && !isPaidPerShare(miner, coin) && !isAllUpstream(miner)),
     balanceTile("paying", "Being sent", "awaiting confirmation"),
     balanceTile("paid", "Total paid", "", !solo),
     next && ["next-block", "If a block is found now", about(next.amount, coin), "for " + ratioAsPercent(next.percent / 100) + " of the work"],
     miner.scheme !== "" && !isAllUpstream(miner) && ["day", solo ? "Long-run average per day" : "Estimated per day", about(miner.dayEarnings, coin), solo ? "a block pays all at once" : "at this hashrate, after the fee"],
-    (solo || coin?.merged) && ["payout", "Next payout", ...nextPayout(miner, coin)],
-    !coin?.merged && ["today", "Best share today", si(miner.bestShare?.today), "all time: " + si(miner.bestShare?.ever)],
+    (solo || coin?.merged || isCustomer(miner)) && ["payout", "Next payout", ...nextPayout(miner, coin)],
+    miner.settings?.named && miner.scheme && ["fee", "Your fee", feeLabel(withEffectiveFee(miner.settings, coin)), "of what your work earns"],
+    !coin?.merged && !isAllUpstream(miner) && ["today", "Best share today", si(miner.bestShare?.today), "all time: " + si(miner.bestShare?.ever)],
   ];
 }
 

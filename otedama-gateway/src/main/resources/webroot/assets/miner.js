@@ -4,11 +4,11 @@ import { get } from "./api.js";
 import { chartPanel } from "./chart.js";
 import { connectPanel, lookupPanel, regionalServerPanel } from "./connect.js";
 import { fill, h, redraw } from "./dom.js";
-import { count, encode, integer, minerHref, safeName, sanitize, shortHash, statusLabel, time, withFullStop } from "./format.js";
+import { asTyped, count, encode, integer, minerHref, safeName, sanitize, shortHash, statusLabel, time, withFullStop } from "./format.js";
 import { coinList, coinPath, CREDITS, paymentListOptions } from "./lists.js";
-import { earningsPanel, hasLedger, headline } from "./miner-figures.js";
-import { copyButton, explorerLink, hero, loading, section, signInPrompt, workerLink } from "./parts.js";
-import { hasNoPayments } from "./payout.js";
+import { earningsPanel, hasLedger, headline, isCustomer } from "./miner-figures.js";
+import { copyButton, explorerLink, foldedRows, hero, loading, loadOnDemand, section, signInPrompt, workerLink } from "./parts.js";
+import { hasNoPayments, isAllUpstream } from "./payout.js";
 import { glossary } from "./words.js";
 import { workerTable } from "./workers.js";
 
@@ -133,7 +133,20 @@ function minerView(context, initial, coin, owner) {
   let latest = initial;
   let historySources = null;
   let mergedSettings = [];
+  let days = null;
+  let dayTiles;
+  const folds = { silent: {}, slow: {} };
 
+  const showHeadline = () => banner.show(latest.hashrate, headline(latest, coin, context.pool(), dayTiles));
+  const hasDays = coin && (isCustomer(initial) || (initial.balance && initial.upstreamPercent > 0 && hasLedger(initial)));
+  const dailyHistory = hasDays && loadOnDemand(context, import("./days.js"), ({ daysPanel }) => {
+    days = daysPanel(context, initial.account, initial.settings?.named ? context.coins() : [coin], (tiles) => {
+      dayTiles = tiles;
+      showHeadline();
+    });
+    days.show(latest);
+    return days.node;
+  });
   const showSettings = () => {
     const byCoin = latest.settings && coin ? [{ settings: latest.settings, coin }, ...mergedSettings] : null;
     const state = byCoin?.map((item) => item.settings);
@@ -171,9 +184,12 @@ function minerView(context, initial, coin, owner) {
     showMerged([]);
   }
   return {
-    node: [owner?.alerts ?? accountAlerts, blockNews, mergedBlockNews, terms, mergedTerms, notices, mergedNotices, problems, addressWarnings, banner.node, chart.node, section("Workers", workers.node), primaryEarnings.node, mergedEarnings, owner?.settings ?? settings, history, glossary()],
+    node: [owner?.alerts ?? accountAlerts, blockNews, mergedBlockNews, terms, mergedTerms, notices, mergedNotices, addressWarnings,
+      isCustomer(initial) ? [banner.node, problems, chart.node, dailyHistory, primaryEarnings.node, mergedEarnings, section("Workers", workers.node), history, owner?.settings ?? settings]
+        : [problems, banner.node, chart.node, section("Workers", workers.node), primaryEarnings.node, mergedEarnings, owner?.settings ?? settings, dailyHistory, history],
+      context.pool()?.ownAccountOnly && connectPanel(context, initial.account), glossary(context.pool())],
     show(miner) {
-      const state = JSON.stringify([miner.connected, miner.silentCount, miner.droppedCount]);
+      const state = JSON.stringify([miner.connected, miner.silentCount, miner.droppedCount, miner.waitingCount]);
       if (lastWorkerState !== null && lastWorkerState !== state) {
         workers.refresh();
       }
@@ -181,11 +197,13 @@ function minerView(context, initial, coin, owner) {
       redraw(blockNews, miner.lastBlock, () => foundBlock(miner.lastBlock, miner.account, coin));
       redraw(terms, miner.terms, () => termsAlerts(miner.terms, coin));
       showNotices(notices, miner.notices ?? []);
-      redraw(problems, [miner.silent, miner.droppedCount], () => [workerProblems(miner), droppedWorkers(miner)]);
-      banner.show(miner.hashrate, headline(miner, coin, context.pool()));
+      // A slow worker's last share changes all the time, and is not shown.
+      redraw(problems, [miner.silent, miner.silentCount, miner.slow?.map(({ name, reason }) => [name, reason]), miner.droppedCount, miner.waitingCount], () => workerProblems(miner, folds));
       chart.setLiveRate(miner.hashrate?.fiveMinutes);
       primaryEarnings.show(miner);
       latest = miner;
+      showHeadline();
+      days?.show(miner);
       showSettings();
       showHistory();
     },
@@ -196,10 +214,9 @@ function historyLists(context, sources, miner) {
   const sourcesOf = (list) => sources.map(({ account, coin }) => ({ path: "miners/" + encode(account) + "/" + list, coin }));
   const paging = { limit: HISTORY_ROWS, sizes: false };
   const omitPayments = sources.length === 1 && hasNoPayments(miner);
-  // The list has the credits of the pool's own blocks and shares; those of upstream payments are in the statement.
-  const empty = miner.upstreamPercent > 0 ? "No earnings from the pool's own blocks. Payments from upstream pools are in your statement." : CREDITS.empty;
+  // The list has the credits of the pool's own blocks and shares; those of upstream payments are in the daily history.
   return [
-    coinList(context, "Earnings history", sourcesOf("credits"), { ...CREDITS, ...paging, empty }),
+    !isAllUpstream(miner) && coinList(context, miner.upstreamPercent > 0 ? "Earnings from the pool's own work" : "Earnings history", sourcesOf("credits"), { ...CREDITS, ...paging }),
     omitPayments ? null : coinList(context, "Payments", sourcesOf("payments"), { ...paymentListOptions(true), ...paging })];
 }
 
@@ -216,21 +233,17 @@ function foundBlock(last, account, coin) {
 
 /** Shows the issues that the pool's outcome checks have found for this account. */
 function showNotices(node, notices) {
-  redraw(node, notices, () => notices.map((notice) => h("p", { class: "trouble" }, sanitize(notice.text))));
+  redraw(node, notices, () => notices.map((notice) => h("p", { class: "trouble" }, asTyped(notice.text))));
 }
 
-function workerProblems({ account, silent: problemWorkers = [], silentCount: problemCount = problemWorkers.length }) {
+function workerProblems({ account, silent = [], silentCount = silent.length, slow = [], droppedCount, waitingCount }, folds) {
   const row = (worker) => h("li", null, workerLink(worker.name, account), ": ",
     worker.reason ? sanitize(worker.reason) : [statusLabel(worker.status).toLowerCase(), ", last share ", time(worker.sinceAt)]);
-  const remaining = problemWorkers.slice(MAX_PROBLEMS_SHOWN);
-  return problemWorkers.length > 0 && h("div", { class: "trouble" },
-    h("strong", null, count(problemCount, "worker"), problemCount === 1 ? " needs" : " need", " attention"),
-    h("ul", null, problemWorkers.slice(0, MAX_PROBLEMS_SHOWN).map(row)),
-    remaining.length > 0 ? h("details", null, h("summary", null, "Show more"), h("ul", null, remaining.map(row))) : null);
-}
-
-function droppedWorkers({ droppedCount }) {
-  return droppedCount > 0 && h("p", { class: "trouble" }, h("strong", null, "The hashrate of " + count(droppedCount, "worker") + " has dropped."), " See the marks under Workers.");
+  const heading = (workers, singular, plural) => h("strong", null, count(workers, "worker"), " ", workers === 1 ? singular : plural);
+  return [
+    waitingCount > 0 && h("p", { class: "trouble waiting" }, heading(waitingCount, "is waiting for the pool.", "are waiting for the pool."), " The interruption was on the pool's side, not on yours."),
+    silentCount > 0 && h("div", { class: "trouble" }, heading(silentCount, "needs attention", "need attention"), foldedRows("ul", silent.map(row), MAX_PROBLEMS_SHOWN, folds.silent)),
+    droppedCount > 0 && h("div", { class: "trouble" }, heading(droppedCount, "is underperforming", "are underperforming"), foldedRows("ul", slow.map(row), MAX_PROBLEMS_SHOWN, folds.slow))];
 }
 
 function missingAddresses(items) {

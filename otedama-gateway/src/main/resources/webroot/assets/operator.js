@@ -2,6 +2,7 @@
 import { accountPanels } from "./account.js";
 import { accountsPanel } from "./accounts.js";
 import { activityPage } from "./activity.js";
+import { addressChangesAlert } from "./address-changes.js";
 import { adminElsewhere, hasKeyOrToken, hasScope } from "./api.js";
 import { bansPanel } from "./bans.js";
 import { chartPanel } from "./chart.js";
@@ -14,7 +15,7 @@ import { count, hashrate, integer, sanitize, withFullStop } from "./format.js";
 import { healthPanels } from "./health.js";
 import { financesPage, payoutsPage } from "./money.js";
 import { figures, section } from "./parts.js";
-import { nextRun } from "./payout.js";
+import { hasNoBlocks, nextRun } from "./payout.js";
 import { problemsPanel } from "./problems.js";
 import { reportPage } from "./report.js";
 
@@ -48,7 +49,7 @@ export function accountPage(context, name) {
 
 function withTabs(context, page, build) {
   if (!hasKeyOrToken()) {
-    return [signInPanel(context), healthPanels(context).node];
+    return [signInPanel(context), context.mayReadPool() && healthPanels(context).node];
   }
   const tab = (other) => h("a", { href: "#/operator" + (other.path && "/" + other.path), "aria-current": other === page && "page" }, other.label);
   const content = page ? whyNotOffered(context, page) ?? build() : h("p", { class: "empty" }, "There is no such page.");
@@ -76,13 +77,15 @@ function overviewPage(context) {
   context.onPool((pool) => tiles.show([
     ["hashrate", "Pool hashrate", hashrate(pool.hashrate?.fiveMinutes), "24 h: " + hashrate(pool.hashrate?.oneDay)],
     ["workers", "Workers connected", integer(pool.connectedWorkers), "of " + count(pool.workers, "known worker")],
-    ["blocks", "Blocks found", integer(pool.blocks), count(pool.orphans, "orphan")],
+    !hasNoBlocks(pool) && ["blocks", "Blocks found", integer(pool.blocks), count(pool.orphans, "orphan")],
     pool.nextPayout?.state && ["payout", "Next payout", nextRun(pool.nextPayout)],
   ]));
   const fleet = fleetPanel();
   const chart = context.pool() && chartPanel(context, "Hashrate of the pool", "hashrate");
   context.onPool((pool) => chart?.setLiveRate(pool.hashrate?.fiveMinutes));
-  return [problemsPanel(context, fleet.show), h("div", { class: "pairs" }, fleet.node, chart?.node), context.pool() && tiles.node, regionalServerPanel(context.pool())];
+  const problems = problemsPanel(context, fleet.show);
+  return [problems.verdict, addressChangesAlert(context), h("div", { class: "pairs console" },
+    h("div", { class: "column" }, fleet.node, context.pool() && tiles.node), h("div", { class: "column" }, problems.node, chart?.node)), regionalServerPanel(context.pool())];
 }
 
 function workerSearchHint() {

@@ -8,7 +8,7 @@ import { count, days, duration, hashrate, integer, NONE, percent, ratioAsPercent
 import { blockListOptions, coinList, coinSources } from "./lists.js";
 import { mergedMiningPanel } from "./merged.js";
 import { figures, hero, loadOnDemand } from "./parts.js";
-import { isAllUpstream } from "./payout.js";
+import { hasNoBlocks, isAllUpstream } from "./payout.js";
 import { rankingPanels } from "./rankings.js";
 import { upstreamsPanel } from "./upstreams.js";
 import { glossary } from "./words.js";
@@ -33,9 +33,9 @@ export function overviewPage(context) {
       context.pool()?.regions?.length > 0 ? loadOnDemand(context, import("./regions.js"), (module) => module.regionsPanel(context)) : null,
       upstreamsPanel(context),
       mergedMiningPanel(context),
-      coinList(context, "Recent blocks", coinSources(context, "blocks"), { ...blockListOptions(context.pool()), ...RECENT_BLOCKS }, h("p", { class: "more" }, h("a", { href: "#/blocks" }, "All blocks and rounds"))),
+      !hasNoBlocks(context.pool()) && coinList(context, "Recent blocks", coinSources(context, "blocks"), { ...blockListOptions(context.pool()), ...RECENT_BLOCKS }, h("p", { class: "more" }, h("a", { href: "#/blocks" }, "All blocks and rounds"))),
       h("div", { class: "pairs" }, rankingPanels(context), backupsPanel(context)),
-      glossary(),
+      glossary(context.pool()),
     ],
   };
 }
@@ -45,8 +45,8 @@ function headline(pool) {
   const blocks = [pool.blocks > 0 && amount(pool.earned, coin), pool.orphans > 0 && count(pool.orphans, "orphan")].filter(Boolean).join(", ");
   return [
     ["workers", "Workers online", integer(pool.connectedWorkers), "from " + count(pool.connectedMiners, "miner")],
-    ["blocks", "Blocks found", integer(pool.blocks), blocks || "none yet"],
-    ["best", "Best share", si(pool.bestShare?.ever), "today " + si(pool.bestShare?.today)],
+    !hasNoBlocks(pool) && ["blocks", "Blocks found", integer(pool.blocks), blocks || "none yet"],
+    !hasNoBlocks(pool) && ["best", "Best share", si(pool.bestShare?.ever), "today " + si(pool.bestShare?.today)],
     isAllUpstream(pool) ? ["upstream", "Work sent upstream", percent(pool.upstreamPercent, 0), "no blocks of its own"]
       : ["effort", "Round effort", percent(coin?.roundEffortPercent, coin?.roundEffortPercent < 10 ? 2 : 0), pool.blockSeconds ? "one block in " + wait(pool.blockSeconds) : ""],
   ];
@@ -106,11 +106,9 @@ function networkFigures(pool) {
     ["networkHashrate", "Network hashrate", ...networkHashrate(pool)],
     ["networkDifficulty", "Network difficulty", si(pool.networkDifficulty), sanitize(pool.algorithm)],
     ["height", "Mining block", integer(pool.height), pool.jobId ? "template " + duration((pool.workAgeSeconds ?? 0) * 1000) + " old" : "no work yet"],
-    ["luck", "Luck", pool.luck?.blocks > 0 ? percent(pool.luck.percent, 0) : NONE, pool.luck?.blocks > 0 ? "over " + count(pool.luck.blocks, "block") : "shown after the first block"],
+    !hasNoBlocks(pool) && ["luck", "Luck", pool.luck?.blocks > 0 ? percent(pool.luck.percent, 0) : NONE, pool.luck?.blocks > 0 ? "over " + count(pool.luck.blocks, "block") : "shown after the first block"],
     ["accepted", "Accepted shares", si(pool.acceptedShares), totalShares > 0 ? percent(pool.rejectedShares * 100 / totalShares, 2) + " rejected" : "none yet"],
     ["uptime", "Uptime", duration(Date.now() - pool.startedAt), count(pool.connections, "connection")],
-    ...priceFigures(pool),
-    ...windowFigures(pool),
-    ...trialFigures(pool),
+    ...hasNoBlocks(pool) ? [] : [...priceFigures(pool), ...windowFigures(pool), ...trialFigures(pool)],
   ];
 }

@@ -1,6 +1,6 @@
 // What the owner of an account can change through an owner's link. The pool enforces every rule; this page only explains them.
 import { accountAddressAlert, accountFacts, forCoin, nullIfEmpty } from "./account-form.js";
-import { SCHEDULES, settingsAlerts } from "./account-settings.js";
+import { SCHEDULES, settingsAlerts, withEffectiveFee } from "./account-settings.js";
 import { amount } from "./amounts.js";
 import { put } from "./api.js";
 import { actionButton } from "./ask.js";
@@ -59,7 +59,7 @@ function settingsPanel(owned, coins, save) {
   const { account } = owned;
   const paidCoins = coins.filter((coin) => forCoin(owned.thresholds, coin));
   const isSplit = (coin) => forCoin(account.payouts, coin)?.payTo.length > 1;
-  return section("Account settings", accountFacts(account, coins),
+  return section("Account settings", accountFacts(withEffectiveFee(account, coins[0]), coins),
     !account.closed && h("p", { class: "toolbar" }, payoutButton(owned, paidCoins, save),
       paidCoins.filter((coin) => !isSplit(coin) && !isOperatorsChange(account, coin)).map((coin) => addressButton(coin, save))),
     h("p", { class: "quiet" }, coins.some(isSplit) ? "Only the operator can change a split. " : null, "Keep this page's link as secret as a password: whoever has it can change where you are paid."));

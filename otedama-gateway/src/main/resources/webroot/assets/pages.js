@@ -1,4 +1,4 @@
-// The Blocks and Payments pages.
+// The Blocks and Payments pages, and those that stand in for a page that cannot be shown.
 import { fill, h } from "./dom.js";
 import { integer, percent, sanitize, si, time } from "./format.js";
 import { blockListOptions, coinList, coinPath, coinSources, paymentListOptions } from "./lists.js";
@@ -45,6 +45,16 @@ function luckPanel(context, coin) {
   context.on("blocks", refresh);
   context.every(REFRESH_MS, refresh);
   return node;
+}
+
+export function notFoundPage() {
+  return { title: "Page not found", node: [h("p", { class: "empty" }, "There is no such page. ", h("a", { href: "#/" }, "Go to the overview"))] };
+}
+
+export function privatePoolPage({ openTokenDialog }) {
+  return { title: "This pool is private", node: h("div", { class: "pairs" },
+    section("For customers", h("p", null, "Open the personal link that the pool's operator has sent you. It shows your hashrate, uptime and earnings. If you have lost it, ask for a new one.")),
+    section("For the operator", h("p", null, "Sign in with an API key or a token."), h("p", { class: "more" }, h("button", { type: "button", class: "primary", click: openTokenDialog }, "Sign in")))) };
 }
 
 export function paymentsPage(context) {

@@ -1,7 +1,7 @@
 // Building blocks that several pages use.
-import { get, loadOwnCredential, NO_STORE_MESSAGE, token } from "./api.js";
+import { get, loadOwnCredential, NO_STORE_MESSAGE, signedInLink, token } from "./api.js";
 import { fill, h, outLink, redraw, uniqueId } from "./dom.js";
-import { encode, hashrate, minerHref, NONE, safeName, sanitize, shortHash } from "./format.js";
+import { encode, hashrate, minerHref, NONE, safeName, sanitize, shortAccount, shortHash } from "./format.js";
 
 const COPIED_MS = 1_500;
 /** The pool appends a worker's addresses for merged coins to its name. */
@@ -113,18 +113,18 @@ export function copyableHash(text, label, coin, kind) {
 }
 
 export function accountLink(text) {
-  return text ? safeName(text, minerHref(text), shortHash(text)) : NONE;
+  return text ? safeName(text, minerHref(text), shortAccount(text)) : NONE;
 }
 
 /** The worker's name without the account: the part after the address. */
 export function shortWorkerName(fullName, owner) {
   const withoutAddresses = fullName.replace(MERGED_ADDRESSES, "");
-  return withoutAddresses.startsWith(owner + ".") && withoutAddresses.length > owner.length + 1 ? withoutAddresses.slice(owner.length + 1) : shortHash(withoutAddresses);
+  return withoutAddresses.startsWith(owner + ".") && withoutAddresses.length > owner.length + 1 ? withoutAddresses.slice(owner.length + 1) : shortAccount(withoutAddresses);
 }
 
 export function workerLink(fullName, owner, withAccount = false) {
   const workerName = shortWorkerName(fullName, owner);
-  const shortOwner = shortHash(owner);
+  const shortOwner = shortAccount(owner);
   return safeName(fullName, "#/worker/" + encode(fullName), withAccount && workerName !== shortOwner && fullName.startsWith(owner + ".") ? shortOwner + "." + workerName : workerName);
 }
 
@@ -164,8 +164,14 @@ export async function load(context, element, path, render) {
 /** Explains why access was denied (see `Problem.isPrivate`), and offers to sign in. */
 export function signInPrompt(context, problem) {
   const text = problem.type.endsWith(":cross-origin") ? sanitize(problem.message) + "."
-    : token() ? "Your key or token does not cover this." : "This pool does not publish this information. Ask its operator for a token.";
+    : signedInLink() ? "Your link shows only your own account." : token() ? "Your key or token does not cover this." : "This pool does not publish this information. Ask its operator for a token.";
   return [text, " ", h("button", { type: "button", class: "primary", click: context.openTokenDialog }, "Sign in")];
+}
+
+/** Shows the first rows, and the others on request. `state.isOpen` keeps that choice across redraws. */
+export function foldedRows(tag, rows, shown, state = {}) {
+  return [h(tag, null, rows.slice(0, shown)), rows.length > shown && h("details", { class: "fold", open: state.isOpen, toggle: (event) => Object.assign(state, { isOpen: event.target.open }) },
+    h("summary", null, "Show " + (rows.length - shown) + " more"), h(tag, null, rows.slice(shown)))];
 }
 
 export function loading() {

@@ -18,6 +18,11 @@ export function isAllUpstream({ upstreamPercent }) {
   return upstreamPercent === 100;
 }
 
+/** Whether the pool has no blocks to show: it is not looking for any, and has never found one. */
+export function hasNoBlocks(pool) {
+  return Boolean(pool) && isAllUpstream(pool) && !pool.blocks && !pool.orphans;
+}
+
 /** Whether shares earn only a fixed price. A plug-in shows that by its hashprice; a hybrid also has a part in the next block. */
 export function isPaidPerShare({ scheme, nextBlock }, coin) {
   return scheme === "pps" || scheme === "fpps" || (coin?.hashPrice > 0 && !nextBlock);

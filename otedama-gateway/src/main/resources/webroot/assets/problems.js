@@ -3,8 +3,8 @@ import { adminElsewhere, get } from "./api.js";
 import { banButton } from "./bans.js";
 import { h, redraw } from "./dom.js";
 import { fleetFindings, readFleet } from "./fleet.js";
-import { count, integer, sanitize, safeName, time, withFullStop } from "./format.js";
-import { accountLink, loading, section, workerLink } from "./parts.js";
+import { asTyped, count, integer, sanitize, safeName, time, withFullStop } from "./format.js";
+import { accountLink, foldedRows, loading, section, workerLink } from "./parts.js";
 import { remedyButtons } from "./remedies.js";
 import { alarmLabel, HEALTH_PATH, isRecentAlarm, operatorIssue, readAlarms, stateLabel } from "./troubles.js";
 
@@ -31,11 +31,12 @@ const KINDS = new Map(Object.entries({
   HASHRATE_JUMP: { subject: "miner", advice: "The miner may have added or rented hashrate." },
 }));
 
-/** `onFleet(fleet, refresh)` receives each reading of the fleet, so that its panel agrees with the verdict. */
+/** Returns the `verdict` and the panel's `node`. `onFleet(fleet, refresh)` receives each reading of the fleet, so that its panel agrees with the verdict. */
 export function problemsPanel(context, onFleet) {
   const verdictLine = h("div", { role: "status" }, loading());
   const issueList = h("div", { class: "alerts" });
   const alarmList = h("div", { class: "alerts" });
+  const notes = h("div", { class: "alerts" });
   let latestRequest = 0;
   const refresh = async () => {
     latestRequest += 1;
@@ -44,7 +45,8 @@ export function problemsPanel(context, onFleet) {
     if (request === latestRequest) {
       onFleet(fleet, refresh);
       const verdict = verdictOf(health, alarms, fleet, context.pool());
-      redraw(verdictLine, verdict, () => [h("p", { class: "verdict", "data-tone": verdict.tone }, verdict.text), verdict.notes.map((note) => h("p", { class: "quiet" }, note))]);
+      redraw(verdictLine, verdict, () => h("p", { class: "verdict", "data-tone": verdict.tone }, verdict.text));
+      redraw(notes, verdict.notes, () => verdict.notes.map((note) => h("p", { class: "quiet" }, note)));
       redraw(issueList, health.troubles, () => health.troubles?.map((issue) => operatorIssue(issue, remedyButtons(context, issue, refresh))));
       if (!alarms.hasFailed) {
         redraw(alarmList, [alarms.items, verdict], () => alarmCards(alarms.items));
@@ -53,7 +55,7 @@ export function problemsPanel(context, onFleet) {
   };
   refresh();
   context.every(REFRESH_MS, refresh);
-  return section("Problems", h("div", { class: "problems" }, verdictLine, issueList, alarmList));
+  return { verdict: verdictLine, node: section("Health issues and alarms", h("div", { class: "problems" }, notes, issueList, alarmList)) };
 }
 
 /** Returns `{tone, text, notes}`. All is well only if all three sources were read and report nothing. */
@@ -98,8 +100,7 @@ function alarmCards(alarms) {
     return h("div", { class: "alarm", "data-recent": String(isRecentAlarm(ofKind[0])) },
       h("h3", null, alarmLabel(kind), " ", h("span", { class: "badge", "data-tone": "warn" }, count(ofKind.length, "alarm"))),
       h("p", null, KINDS.get(kind)?.advice),
-      h("ul", null, rows.slice(0, SUBJECTS_SHOWN)),
-      rows.length > SUBJECTS_SHOWN && h("details", null, h("summary", null, "Show " + integer(rows.length - SUBJECTS_SHOWN) + " more"), h("ul", null, rows.slice(SUBJECTS_SHOWN))));
+      foldedRows("ul", rows, SUBJECTS_SHOWN));
   });
 }
 
@@ -109,7 +110,7 @@ function alarmRow(repeats) {
   return h("li", null,
     h("span", { class: "alarm-subject" }, type === "miner" ? minerLink(subject) : safeName(subject), type === "address" && banButton(() => {}, { address: subject })),
     h("span", { class: "quiet" }, time(at), repeats.length > 1 && ", " + integer(repeats.length) + " times"),
-    h("span", { class: "component-detail" }, sanitize(detail)));
+    h("span", { class: "component-detail" }, asTyped(detail)));
 }
 
 /** A worker's name is its account, a dot and more. */

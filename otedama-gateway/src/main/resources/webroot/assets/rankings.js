@@ -3,6 +3,7 @@ import { get } from "./api.js";
 import { h } from "./dom.js";
 import { hashrate, integer, NONE, safeName, si, time } from "./format.js";
 import { accountLink, section } from "./parts.js";
+import { hasNoBlocks } from "./payout.js";
 import { DataTable } from "./table.js";
 
 const REFRESH_MS = 30_000;
@@ -38,8 +39,8 @@ export function rankingPanels(context) {
   const devices = ranking(context, "Devices", "devices", [
     { label: "Device", spot: "a", wide: true, cell: (device) => safeName(device.name) },
     { label: "Workers", spot: "c", hint: true, number: true, cell: (device) => integer(device.workers) },
-    { label: "Best share", spot: "d", hint: "Best", number: true, cell: (device) => si(device.bestShare || null) },
-    { label: "Hashrate", spot: "b", number: true, cell: (device) => hashrate(device.hashrate) }]);
+    !hasNoBlocks(context.pool()) && { label: "Best share", spot: "d", hint: "Best", number: true, cell: (device) => si(device.bestShare || null) },
+    { label: "Hashrate", spot: "b", number: true, cell: (device) => hashrate(device.hashrate) }].filter(Boolean));
   const refresh = async () => {
     if (site.devices) {
       devices.refresh();
@@ -51,5 +52,5 @@ export function rankingPanels(context) {
   };
   refresh();
   context.every(REFRESH_MS, refresh);
-  return [best.node, top.node, devices.node];
+  return [!hasNoBlocks(context.pool()) && best.node, top.node, devices.node];
 }

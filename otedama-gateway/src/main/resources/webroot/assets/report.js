@@ -2,7 +2,7 @@
 import { amount, coins, isPositive, symbolOf } from "./amounts.js";
 import { download, get, hasScope, query } from "./api.js";
 import { debounce, fill, h } from "./dom.js";
-import { count, encode, NONE, percent, safeName, sanitize, shortHash, withFullStop } from "./format.js";
+import { count, encode, safeName, sanitize, shortHash, uptimeLabel, withFullStop } from "./format.js";
 import { coinPath } from "./lists.js";
 import { figures, section, sectionWithControls } from "./parts.js";
 import { formatUtc } from "./statement.js";
@@ -25,10 +25,6 @@ function amountColumns(fields) {
 function statementLink({ account, coin }) {
   const href = hasScope("read") ? "#/statement/" + encode(coin?.ticker) + "/" + encode(account) : null;
   return safeName(account, href, account.length > MAX_NAME_CHARS ? shortHash(account) : account);
-}
-
-function uptimeLabel({ uptimeBasisPoints }) {
-  return uptimeBasisPoints === null ? NONE : percent(uptimeBasisPoints / 100, 2);
 }
 
 /** Returns the form, which calls `onShow({coin, from, to})` for the current month at once. */
@@ -81,7 +77,7 @@ function reportPanels(context, { coin, from, to }) {
     sectionWithControls("Customers (" + sanitize(coin && symbolOf(coin)) + ")", h("button", { type: "button", id: "report-csv", click: save }, "Download CSV"),
       h("div", { class: "toolbar" }, h("label", { for: input.id }, "Search"), input), table.node,
       h("p", { class: "quiet" }, "Opening + net + adjustments − payments = closing. Earnings count when the upstream pool has paid or the block has matured. "
-        + "Uptime is the percentage of quarter-hours in which a worker had a share accepted, counting each worker from its first share until it is dismissed or has been offline for a week.")),
+        + "Uptime is the part of the time in which the customer's workers did their usual work. A dead worker counts as down until it is dismissed.")),
     ledger];
 }
 

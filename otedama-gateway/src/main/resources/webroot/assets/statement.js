@@ -2,8 +2,9 @@
 import { amount, coins, isPositive } from "./amounts.js";
 import { apiUrl, download, query, token } from "./api.js";
 import { fill, h } from "./dom.js";
-import { encode, integer, minerHref, safeName, sanitize, shortHash } from "./format.js";
+import { encode, integer, minerHref, safeName, sanitize, shortAccount } from "./format.js";
 import { explorerLink, figures, load, loading, section, sectionWithControls } from "./parts.js";
+import { hasNoBlocks } from "./payout.js";
 import { PagedTable } from "./table.js";
 
 const DAY_MS = 86_400_000;
@@ -35,7 +36,7 @@ export function statementPage(context, subject) {
   refresh();
   return {
     title: sanitize(ticker) + " statement",
-    subject: h("p", { class: "subject" }, safeName(account, minerHref(account), shortHash(account))),
+    subject: h("p", { class: "subject" }, safeName(account, minerHref(account), shortAccount(account))),
     node: [h("form", { class: "panel toolbar", "aria-label": "Period", submit },
       h("label", null, "From ", from), h("label", null, "To ", to), h("button", { type: "submit", class: "primary" }, "Show"),
       h("span", { class: "quiet" }, "Both days are included, in UTC.")), body],
@@ -85,7 +86,8 @@ function statementPanels(context, statement, coin, csv) {
     statement.complete ? null : h("p", { class: "trouble" }, "The pool no longer has every entry of this period. Earlier ones are included in the opening balance."),
     ...(statement.gaps ?? []).map((gap) => h("p", { class: "trouble" }, "This statement is incomplete. The pool was restored from a backup, and may lack shares and entries from "
       + formatUtc(gap.from, 16) + " to " + formatUtc(gap.to, 16) + " UTC.")),
-    section("Summary", totals.node, h("p", { class: "quiet" }, "The balance is what the pool owes you. Immature rewards are added when their block matures.",
+    section("Summary", totals.node, h("p", { class: "quiet" }, "The balance is what the pool owes you. ",
+      hasNoBlocks(context.pool()) ? "Unsettled work is added when the upstream pool pays for it." : "Immature rewards are added when their block matures.",
       statement.items.some((entry) => entry.kind === "TRANSFER" || entry.kind === "SETTLEMENT") && " Transfers to your payout addresses and settlements count as payments.")),
     sectionWithControls("Entries (" + integer(statement.items.length) + ")", csv, entries.node)];
 }

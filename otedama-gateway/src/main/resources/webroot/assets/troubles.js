@@ -35,6 +35,7 @@ export function watchHealth(node, onState) {
   let lastUpdateAt = 0;
   let details = new Map();
   let alarms = [];
+  let isConfined = false;
   const issueList = h("div", { class: "alerts" });
   const alarmLine = h("div", { class: "alerts" });
   node.append(issueList, alarmLine);
@@ -59,7 +60,10 @@ export function watchHealth(node, onState) {
     try {
       const health = await get(HEALTH_PATH);
       details = new Map((health.troubles ?? []).map((issue) => [key(issue), { detail: issue.detail, remedy: issue.remedy }]));
-      render(health);
+      // A private pool's probe has no notices, and would remove those that the site has reported.
+      if (!isConfined) {
+        render(health);
+      }
     } catch (problem) {
       if (problem.isTemporary) {
         onState(null);
@@ -72,6 +76,7 @@ export function watchHealth(node, onState) {
     refresh,
     show(pool) {
       lastUpdateAt = Date.now();
+      isConfined = Boolean(pool.ownAccountOnly);
       const newIssues = token() ? (pool.troubles ?? []).filter((issue) => !details.has(key(issue))) : [];
       newIssues.forEach((issue) => details.set(key(issue), {}));
       render(pool);

@@ -5,8 +5,15 @@ import { minerPage } from "./miner.js";
 import { loading, loadOnDemand } from "./parts.js";
 
 export const INVALID_LINK = "This link is incomplete or has been revoked. Ask the pool's operator for a new one.";
+export const LINK_ROUTE = /^#\/(watch|owner)\/(.*)/;
 /** Other characters would not fit into a request header. */
 const SECRET = /^[\w-]+$/;
+
+/** The credential of the link in the address bar; null on other pages, and if it is malformed. */
+export function credentialInUrl() {
+  const [, page, secret = ""] = LINK_ROUTE.exec(location.hash) ?? [];
+  return SECRET.test(secret) ? linkCredential(page, secret) : null;
+}
 
 export function watchPage(context, secret) {
   return linkPage(context, "watch", secret);
@@ -49,5 +56,5 @@ function linkPage(context, page, secret) {
   } else {
     showMessage(INVALID_LINK);
   }
-  return { title: "Miner", subject, node: body };
+  return { title: "Account", subject, node: body };
 }

@@ -1,9 +1,12 @@
 // A glossary of the mining terms that the pages use.
 import { h } from "./dom.js";
 import { fact } from "./parts.js";
+import { hasNoBlocks } from "./payout.js";
 
 const GLOSSARY = {
   Hashrate: "Hashes per second over the last five minutes, estimated from accepted shares. It fluctuates around what the device reports.",
+  "Earnings per day": "The average over the latest week that has been paid for, after your fee.",
+  "Network fee": "Your part of what the coin's network charges for a payment. It is not the pool's fee.",
   Share: "A hash that meets the pool's difficulty. Shares prove your work and determine your rewards.",
   "Best share": "The highest difficulty that a share has reached. A share that reaches the network difficulty is a block. Days start at midnight UTC.",
   Worker: "One mining device, named by the part of its user name after the dot.",
@@ -16,7 +19,10 @@ const GLOSSARY = {
   Orphaned: "The network chose another block at the same height, so this one pays nothing.",
 };
 
-export function glossary() {
+const ABOUT_BLOCKS = ["Best share", "Share window", "Immature", "Effort", "Luck", "Trial block", "Orphaned"];
+
+export function glossary(pool) {
+  const entries = Object.entries(GLOSSARY).filter(([term]) => !hasNoBlocks(pool) || !ABOUT_BLOCKS.includes(term));
   return h("details", { class: "panel words" }, h("summary", null, "Glossary"),
-    h("dl", { class: "facts wide-facts" }, Object.entries(GLOSSARY).map(([term, definition]) => fact(term, definition))));
+    h("dl", { class: "facts wide-facts" }, entries.map(([term, definition]) => fact(term, definition))));
 }

@@ -2,8 +2,9 @@
 import { hasKeyOrToken } from "./api.js";
 import { chartPanel } from "./chart.js";
 import { debounce, fill, h, redraw } from "./dom.js";
-import { badge, encode, hashrate, integer, NONE, percent, relative, safeName, sanitize, si, statusLabel, time } from "./format.js";
+import { asTyped, badge, encode, hashrate, integer, NONE, percent, relative, safeName, sanitize, si, statusLabel, time } from "./format.js";
 import { accountLink, fact, hero, load, loading, loadOnDemand, section, shortWorkerName, withOwnCredential, workerLink } from "./parts.js";
+import { hasNoBlocks } from "./payout.js";
 import { PagedTable } from "./table.js";
 
 const SEARCH_DEBOUNCE_MS = 250;
@@ -22,25 +23,30 @@ function dropText(drop) {
   return "Its hashrate is " + percent(drop.percent, 0) + " below its usual " + hashrate(drop.usualHashrate) + ". Check its hashboards, fans and power supply.";
 }
 
-function columns(withAccount, withRegion) {
+/** The API keeps ONLINE for a worker that the pool has found underperforming, and gives its drop. */
+function shownStatus({ status, hashrateDrop }) {
+  return hashrateDrop ? "UNDERPERFORMING" : status;
+}
+
+function columns(withAccount, pool) {
   return [
     { label: "Worker", spot: "a", wide: true, sort: "name", initialOrder: "asc", cell: (worker) => workerLink(worker.name, worker.account, withAccount) },
-    { label: "Status", spot: "c", sort: "status", initialOrder: "asc", cell: (worker) => [badge(worker.status), dropBadge(worker), h("span", { class: "phone-only quiet" }, worker.device ? safeName(worker.device) : null)] },
-    ...withRegion ? [{ label: "Region", cell: (worker) => sanitize(worker.region ?? "Main pool") }] : [],
+    { label: "Status", spot: "c", sort: "status", initialOrder: "asc", cell: (worker) => [badge(shownStatus(worker)), dropBadge(worker), h("span", { class: "phone-only quiet" }, worker.device ? safeName(worker.device) : null)] },
+    ...pool?.regions?.length > 0 ? [{ label: "Region", cell: (worker) => sanitize(worker.region ?? "Main pool") }] : [],
     { label: "Device", cell: (worker) => h("span", { class: "device" }, worker.device ? safeName(worker.device) : NONE) },
     { label: "Hashrate", spot: "b", number: true, sort: "hashrate", initialOrder: "desc", cell: (worker) => hashrate(worker.hashrate?.fiveMinutes) },
-    { label: "Best share", spot: "d", hint: "Best", number: true, sort: "bestShare", initialOrder: "desc", cell: (worker) => si(worker.bestEver) },
+    !hasNoBlocks(pool) && { label: "Best share", spot: "d", hint: "Best", number: true, sort: "bestShare", initialOrder: "desc", cell: (worker) => si(worker.bestEver) },
     { label: "Difficulty", number: true, sort: "difficulty", initialOrder: "desc", cell: (worker) => si(worker.difficulty) },
     { label: "Accepted", number: true, sort: "accepted", initialOrder: "desc", cell: (worker) => integer(worker.acceptedShares) },
     { label: "Rejected", number: true, sort: "rejected", initialOrder: "desc", cell: (worker) => h("span", { title: rejectedPercent(worker) }, integer(worker.rejectedShares)) },
-    { label: "Last share", number: true, sort: "lastShare", initialOrder: "desc", cell: (worker) => time(worker.lastShareAt) },
-  ];
+    { label: "Last share", spot: hasNoBlocks(pool) && "d", number: true, sort: "lastShare", initialOrder: "desc", cell: (worker) => time(worker.lastShareAt) },
+  ].filter(Boolean);
 }
 
 /** A table of workers that refreshes periodically. */
 export function workerTable(context, path, withAccount) {
   const order = withAccount ? { sort: "hashrate", order: "desc" } : { sort: "status", order: "asc" };
-  const table = new PagedTable(context, { path, caption: "Workers", columns: columns(withAccount, context.pool()?.regions?.length > 0), empty: "No workers yet.", ...order });
+  const table = new PagedTable(context, { path, caption: "Workers", columns: columns(withAccount, context.pool()), empty: "No workers yet.", ...order });
   table.load();
   context.every(REFRESH_MS, () => table.refresh());
   return table;
@@ -78,15 +84,15 @@ export function workerPage(context, fullName) {
     const problem = worker.reason ?? (worker.hashrateDrop && dropText(worker.hashrateDrop));
     redraw(alert, problem, () => problem && h("p", { class: "trouble" }, sanitize(problem)));
     banner.show(worker.hashrate, [
-      ["status", "Status", statusLabel(worker.status), worker.lastShareAt ? "last share " + relative(worker.lastShareAt) : "no accepted share yet"],
-      ["best", "Best share", si(worker.bestEver), "network: " + si(context.pool()?.networkDifficulty)],
+      ["status", "Status", statusLabel(shownStatus(worker)), worker.lastShareAt ? "last share " + relative(worker.lastShareAt) : "no accepted share yet"],
+      !hasNoBlocks(context.pool()) && ["best", "Best share", si(worker.bestEver), "network: " + si(context.pool()?.networkDifficulty)],
       ["accepted", "Accepted shares", integer(worker.acceptedShares), integer(worker.rejectedShares) + " rejected (" + rejectedPercent(worker) + ")"],
       ["difficulty", "Difficulty", si(worker.fixedDifficulty ?? worker.difficulty), worker.fixedDifficulty ? "set by the operator" : "of the last share"],
     ]);
     chart.setLiveRate(worker.hashrate?.fiveMinutes);
     redraw(details, [worker.device, worker.region, worker.difficultyExplanation], () => [
       worker.region ? fact("Region", sanitize(worker.region)) : null,
-      fact("Device", worker.device ? sanitize(worker.device) : context.pool()?.site?.devices === false ? "Not published" : "Not reported"), fact("Full name", h("code", null, sanitize(fullName))),
+      fact("Device", worker.device ? sanitize(worker.device) : context.pool()?.site?.devices === false ? "Not published" : "Not reported"), fact("Full name", h("code", null, asTyped(fullName))),
       fact("Why this difficulty?", sanitize(worker.difficultyExplanation))]);
   };
   const refresh = () => load(context, body, path, show);

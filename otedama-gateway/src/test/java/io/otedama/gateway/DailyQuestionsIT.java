@@ -102,7 +102,7 @@ class DailyQuestionsIT extends BrowserSession {
                         "Free some space", "Block withholding", "5 times", "<img src=x", "Login enumeration", FARM);
         checkBothWidths("problems");
         page.phone(false);
-        page.assertVisibleWithoutScrolling(".verdict", ".alarm h3");
+        page.assertVisibleWithoutScrolling(".verdict", ".fleet");
         DashboardDialog.open(page, "ban").finish();
         assertThat(rig.source.control.bans())
                 .extracting(PoolControl.Ban::network)

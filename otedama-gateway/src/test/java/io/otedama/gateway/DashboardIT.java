@@ -421,9 +421,8 @@ class DashboardIT extends BrowserSession {
 
             gateway.requireToken("otk_secret");
             page.open(gateway.url() + "#/operator");
-            awaitPoolName();
-            page.awaitText("main", "Ask its operator for a token.");
-            page.find("main .empty .primary").click();
+            page.awaitText("main", "need the admin key");
+            page.find("main .primary").click();
             page.type("#token-input", "otk_secret");
             page.press(Keys.ENTER);
             page.openTab("workers");
@@ -437,7 +436,7 @@ class DashboardIT extends BrowserSession {
             assertThat(gateway.requestedUris).noneMatch(uri -> uri.contains("otk_secret"));
             page.find("#token-open").click();
             page.find("#token-clear").click();
-            page.awaitText("main", "Ask its operator for a token.");
+            page.awaitText("main", "need the admin key");
         }
     }
 

@@ -105,7 +105,7 @@ class DashboardResponsesIT extends BrowserSession {
             gateway.respondWith("miners/" + MINER, pool.miner(MINER).put("droppedCount", 1));
             page.phone(false);
             page.script("location.hash = '#/miner/' + arguments[0]", MINER);
-            page.awaitText(".silent", "The hashrate of 1 worker has dropped.");
+            page.awaitText(".silent", "1 worker is underperforming");
             page.awaitText(".dropped", "42%");
             page.assertFitsThePhone();
             page.screenshot("miner-dropped-phone");

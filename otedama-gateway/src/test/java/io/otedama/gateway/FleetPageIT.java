@@ -9,13 +9,19 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** The overview leads with the workers that need attention, on a desktop and on a phone. */
 class FleetPageIT extends BrowserSession {
     private static final String HOSTILE = "<img src=x onerror=alert(1)>";
 
-    private final FleetRig rig = new FleetRig();
+    private FleetRig rig;
+
+    @BeforeEach
+    void start() {
+        rig = new FleetRig();
+    }
 
     @AfterEach
     void stop() {
@@ -30,6 +36,19 @@ class FleetPageIT extends BrowserSession {
         }
         rig.clock.advance(time);
         await().until(() -> rig.pool.pool.fleet().orElseThrow().latest().epochMillis() == end);
+    }
+
+    @Test
+    void rejectedNamesAreShownAsTextUntilTheyAreDismissed() {
+        RejectedLoginRoutesTest.logIn(rig, "acmee.Hall-Å", HOSTILE);
+        page.signIn(rig.http.uri("/").toString(), rig.http.adminKey);
+
+        page.awaitText(".verdict", "2 rejected user names");
+        assertThat(page.text(".rejected")).contains("acmee.Hall-Å", "<img");
+        assertThat(page.count(".rejected :is(a, img)")).isZero();
+        page.checkBothWidths("fleet-rejected");
+        DashboardDialog.open(page, "dismiss-rejected").finish();
+        rig.awaitCount("rejected", 1);
     }
 
     @Test
@@ -58,6 +77,10 @@ class FleetPageIT extends BrowserSession {
         assertThat(page.text(".fleet > div:last-child button")).isEqualTo("Dismiss for all accounts");
         DashboardDialog.open(page, "dismiss-all").finish();
         page.awaitText(".verdict", text -> text.startsWith("1 worker underperforming"));
+        page.open(rig.http.uri("/#/miner/berg").toString());
+        page.awaitText(".silent", text -> text.contains("1 worker is underperforming") && text.contains("rack2-01"));
+        page.awaitText("td[data-label=Status]", "Underperforming");
+        page.screenshots("fleet-slow-worker");
         page.open(rig.http.uri("/#/worker/berg.rack2-01").toString());
         page.awaitText("main", "below its usual");
         DashboardDialog.open(page, "dismiss").finish();

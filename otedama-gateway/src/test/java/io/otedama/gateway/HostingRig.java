@@ -23,20 +23,28 @@ import io.otedama.payout.PayoutTerms;
 import io.otedama.spi.EarningsRecord;
 import io.otedama.spi.JobRecord;
 import io.otedama.spi.MinerAuthenticator;
+import io.otedama.spi.PoolClock;
 import io.otedama.spi.ReceiptRecord;
 import io.otedama.spi.ShareRecord;
+import io.otedama.spi.UpstreamPool;
 import io.otedama.spi.WalletReceipt;
+import io.otedama.spi.WorkerMark;
+import io.otedama.spi.WorkerMarkRecord;
 import io.otedama.spi.WorkerRecord;
 import io.otedama.testkit.FakeNode;
 import io.otedama.testkit.FaultyJournal;
 import io.otedama.testkit.PlainJob;
 import io.otedama.testkit.VirtualClock;
+import io.otedama.upstream.ScriptedUpstream;
+import io.otedama.upstream.WorkSource;
 import io.otedama.upstream.WorkSources;
+import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.UnaryOperator;
 
 /**
@@ -62,6 +70,7 @@ final class HostingRig implements AutoCloseable {
     final LocalDate firstDay = LocalDate.now(ZoneOffset.UTC).minusDays(4);
     final long start = firstDay.toEpochDay() * DAY;
     final FaultyJournal journal = new FaultyJournal();
+    private final CompletableFuture<UpstreamPool.Listener> upstreamListener = new CompletableFuture<>();
     final RigPool pool;
     final GatewayRig http;
     final Accounts accounts;
@@ -75,7 +84,8 @@ final class HostingRig implements AutoCloseable {
                     .join();
         }
         appendHistory();
-        pool = start(builder -> builder.upstreams(WorkSources.of(UpstreamRig.paying(UPSTREAM))));
+        pool = start(builder -> builder.upstreams(
+                WorkSources.of(WorkSource.of(UPSTREAM, upstream()).withEarningsAccount(EarningsJournal.PAYS_TO))));
         accounts = pool.pool.accounts();
         PoolSite site = new PoolSite("Nordic Hosting", "noc@example.org", true, true, false, Map.of(), true);
         http = new GatewayRig(
@@ -122,6 +132,9 @@ final class HostingRig implements AutoCloseable {
             }
             if (elapsed == DAY) {
                 appendReceipt(at, RECEIPTS.get(0), 4 * ASIC_DAY_SATS);
+            } else if (elapsed == 2 * DAY + SHARE_GAP) {
+                journal.append(
+                        WorkerMarkRecord.of(at, new WorkerMark(WORKERS.get(0), true, false, at - 2 * SHARE_GAP, 0, 0)));
             } else if (elapsed == 3 * DAY) {
                 appendReceipt(at, RECEIPTS.get(1), 7 * ASIC_DAY_SATS);
             }
@@ -132,6 +145,21 @@ final class HostingRig implements AutoCloseable {
     private void appendReceipt(long at, Hash256 txid, long amount) {
         journal.append(
                 ReceiptRecord.of(at, new WalletReceipt(txid, EarningsJournal.PAYS_TO, amount, txid, 3, at, false, 6)));
+    }
+
+    private UpstreamPool upstream() {
+        UpstreamPool scripted = new ScriptedUpstream(PoolClock.system(), 1);
+        return (UpstreamPool) Proxy.newProxyInstance(
+                UpstreamPool.class.getClassLoader(), new Class<?>[] {UpstreamPool.class}, (self, method, arguments) -> {
+                    if (method.getName().equals("start")) {
+                        upstreamListener.complete((UpstreamPool.Listener) arguments[1]);
+                    }
+                    return method.invoke(scripted, arguments);
+                });
+    }
+
+    void loseUpstream() {
+        upstreamListener.join().onDisconnected("connection refused");
     }
 
     String ownerSecret(String account) {

@@ -30,7 +30,7 @@ class RejectedLoginRoutesTest {
         }
     }
 
-    private static void logIn(FleetRig rig, String... users) {
+    static void logIn(FleetRig rig, String... users) {
         for (int attempt = 0; attempt < 3; attempt++) {
             rig.clock.advance(Duration.ofSeconds(15));
             for (String user : users) {

@@ -344,6 +344,12 @@ final class ScriptedPool {
         return new JsonObject()
                 .put("account", account)
                 .put("workers", accountWorkers.size())
+                .put("watchedCount", accountWorkers.size())
+                .put(
+                        "onlineCount",
+                        accountWorkers.stream()
+                                .filter(w -> w.getString("status").equals("ONLINE"))
+                                .count())
                 .put("connected", (int) accountWorkers.stream()
                         .filter(w -> w.getBoolean("connected"))
                         .count())

@@ -240,6 +240,7 @@ class VisitorsIT extends BrowserSession {
         open("");
         page.awaitText("main", "Upstream pools");
         assertThat(page.text(".hero")).doesNotContain("one block in", "Round effort");
+        assertThat(page.text("body")).doesNotContain("Blocks", "Luck", "Best share", "prop");
         assertThat(page.count("td[data-label='Unsettled value']")).isOne();
         page.screenshot("visitor-overview-upstream");
         open("miner/" + RigPool.ALICE);

@@ -1,0 +1,137 @@
+package io.otedama.gateway;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.otedama.gateway.auth.Watchers;
+import io.otedama.session.Worker;
+import io.otedama.spi.PoolControl;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.openqa.selenium.Keys;
+
+/** The customer's page and the console of a private hosting pool, on a desktop and on a phone. */
+class HostingPagesIT extends BrowserSession {
+    private HostingRig rig;
+
+    @BeforeEach
+    void start() {
+        rig = new HostingRig();
+    }
+
+    @AfterEach
+    void stop() {
+        browser.get("about:blank");
+        rig.close();
+    }
+
+    private void open(String route) {
+        page.open(rig.http.uri("/#/" + route).toString());
+    }
+
+    private void assertOnTheFirstScreen(String... selectors) {
+        page.assertVisibleWithoutScrolling(selectors);
+        page.phone(false);
+        page.assertFitsThePhone();
+        page.assertVisibleWithoutScrolling(selectors);
+        page.desktop(false);
+    }
+
+    /** Connects a worker that has been hashing for ten minutes. */
+    private void hash(String name) {
+        Worker worker = rig.pool.connect(name).worker;
+        long now = System.currentTimeMillis();
+        for (int second = 600; second >= 0; second--) {
+            worker.statistics().accepted(now - second * 1_000L, 0, (long) 200e12);
+        }
+    }
+
+    @Test
+    void aCustomerSeesUptimeEarningsAndTheirOwnFeeButNothingAboutBlocks() {
+        List.of("acme.s21-01", "acme.s21-02").forEach(this::hash);
+        rig.pool.pool.payouts().orElseThrow().runNow().join();
+        open("owner/" + rig.ownerSecret("acme"));
+
+        page.awaitText("[data-tile=per-day]", "0.00034");
+        page.awaitText(
+                "main",
+                text -> text.contains("s21-02")
+                        && text.contains("Hall-Å")
+                        && text.contains("Network fee")
+                        && text.contains("Request a new"));
+        page.awaitText("[data-tile=workers]", "2 of 3");
+        assertThat(page.text("[data-note=uptime]")).containsPattern("yesterday.6\\d\\.\\d\\d%");
+        assertThat(page.text("[data-tile=fee]")).isEqualTo("3.5%");
+        assertThat(page.column("Hashrate")).as("of the dead worker").contains("0\u202fH/s");
+        assertThat(page.column("For work on"))
+                .filteredOn(days -> !days.isEmpty())
+                .hasSize(2);
+        assertThat(page.text("body"))
+                .contains("Unsettled", "Nordic Hosting", "noc@example.org")
+                .doesNotContainIgnoringCase("block", "luck", "best share", "PROP", "No earnings", "%C3", "Overview");
+        assertOnTheFirstScreen("[data-tile=miner-hashrate]", "[data-tile=uptime]", "[data-tile=per-day]");
+        page.checkBothWidths("hosting-customer");
+
+        String earned = page.text("[data-tile=period-net]");
+        page.find("[aria-label=Period] button:last-child").sendKeys(Keys.ENTER);
+        page.awaitText(".days", "No mining in this period");
+        open("statement/BTC/acme");
+        page.awaitText("[data-tile=credits]", earned);
+        open("worker/" + GatewayRig.encode("acme.Hall-%C3%85"));
+        page.awaitText("main", "acme.Hall-Å");
+        assertThat(page.formatted("f.asTyped('%E7%9F%BF %3C %E2%80%AE %C3%85%85 %EF%BB%BF')"))
+                .isEqualTo("矿 %3C %E2%80%AE %C3%85%85 %EF%BB%BF");
+        open("payments");
+        page.awaitText("main", "Daily history");
+        assertThat(page.count(".notice")).isZero();
+        assertThat(page.consoleErrors()).isEmpty();
+    }
+
+    @Test
+    void aVisitorNeedsALinkWhichThenShowsThePoolsFeeAndItsOutage() {
+        open("");
+        page.awaitText("h1", "This pool is private");
+        assertThat(page.count(".notice, #nav a:not([hidden])")).isZero();
+        page.checkBothWidths("hosting-visitor");
+
+        page.script(
+                "location.hash = '#/watch/' + arguments[0]",
+                rig.accounts.newWatcherSecret("berg").join());
+        page.awaitText("[data-tile=fee]", "2%");
+        rig.loseUpstream();
+        page.awaitText("#troubles", "pool");
+        assertThat(page.text("body")).doesNotContain(HostingRig.UPSTREAM);
+        page.screenshots("hosting-outage");
+
+        rig.accounts.revokeWatcher("berg").join();
+        page.awaitText("main", "has been revoked");
+    }
+
+    @Test
+    void theConsoleBeginsWithAddressRequestsAndTheFleetHoweverManyAlarmsThereAre() {
+        List.of("acme.s21-01", "acme.s21-02", "berg.s19").forEach(this::hash);
+        CustomersRig.ok(rig.http.send(
+                "PUT",
+                "/api/v1/owner",
+                Watchers.OWNER_PREFIX + rig.ownerSecret("acme"),
+                "{\"version\":2,\"payouts\":{\"BTC\":{\"payTo\":[{\"address\":\"" + RigPool.BOB
+                        + "\",\"basisPoints\":10000}]}}}"));
+        for (String kind : List.of("STALE_STORM", "SHARE_FLOOD", "HASHRATE_JUMP", "DUPLICATE_STORM")) {
+            rig.http.source.control.alarms.add(
+                    new PoolControl.Alarm(System.currentTimeMillis(), kind, "acme.Hall-%C3%85", "in the last minute"));
+        }
+        page.signIn(rig.http.uri("/").toString(), rig.http.adminKey);
+
+        page.awaitText(".address-changes", "acme has requested a new BTC address");
+        page.awaitText(".fleet", "1 offline");
+        page.awaitText(".problems", "Hall-Å");
+        assertThat(page.text("body")).doesNotContain("Blocks", "%C3");
+        assertOnTheFirstScreen(".address-changes", ".fleet summary");
+        page.checkBothWidths("hosting-console");
+
+        page.find(".address-changes a").click();
+        DashboardDialog.open(page, "approve-address").finish();
+        assertThat(rig.read("admin/address-changes").get("total").asInt()).isZero();
+    }
+}
