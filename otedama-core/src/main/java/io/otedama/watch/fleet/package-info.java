@@ -1,6 +1,6 @@
 /**
  * The state of each worker. {@code FleetWatch} finds offline and underperforming workers, by the rule in {@code
- * WorkerTrack}. Not exported.
+ * WorkerTrack}. {@code WorkerUptime} turns its journaled marks and the shares into lost time. Not exported.
  */
 @NullMarked
 package io.otedama.watch.fleet;
