@@ -75,9 +75,17 @@ final class RejectedLoginNotifications {
         String reason = Stream.of(cut(CLAUSE_END.split(login.reason(), 2)[0]).split(" ", -1))
                 .map(TypedNames::asWord)
                 .collect(Collectors.joining(" "));
-        return "'" + TypedNames.asWord(cut(login.name())) + "' from " + login.address()
+        return "'" + withoutLink(cut(login.name())) + "' from " + login.address()
                 + (login.region().isEmpty() ? "" : " at " + login.region()) + ", " + login.attempts() + " times: "
                 + reason;
+    }
+
+    /** Brackets a dot that could form a link, because an underscore in its place would pass for the typing error. */
+    private static String withoutLink(String name) {
+        List<String> parts =
+                Stream.of(name.split("\\.", -1)).map(TypedNames::asWord).toList();
+        String dotted = String.join(".", parts);
+        return dotted.equals(TypedNames.asWord(name)) ? dotted : String.join("[.]", parts);
     }
 
     private static String cut(String text) {

@@ -42,6 +42,7 @@ class RejectedLoginNotificationsTest {
         assertThat(sent).hasSize(1);
         assertThat(sent.get(0).text())
                 .contains("'acmee.s21-21' from 192.0.2.1, 3 times: unknown account")
+                .contains("evil[.]example")
                 .endsWith("and 1 more")
                 .doesNotContain("://", "evil.example");
     }
