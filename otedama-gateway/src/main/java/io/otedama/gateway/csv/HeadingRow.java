@@ -4,13 +4,14 @@ import io.otedama.gateway.csv.CsvFile.Column;
 import io.otedama.gateway.csv.CsvFile.Row;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * The place of a table's heading row. A title has no separator or another one, so each line is tried with each.
  *
  * @param line counted from 1
  * @param known how many of its headings the table reads
- * @param width how many headings it has
+ * @param width how many cells it has
  */
 record HeadingRow(long line, char separator, boolean hasKey, long known, int width) {
     /** How many lines with text can precede the heading. */
@@ -26,17 +27,20 @@ record HeadingRow(long line, char separator, boolean hasKey, long known, int wid
      * @param candidates the first rows as each separator splits them, beginning with the tab
      */
     static HeadingRow choose(List<HeadingRow> candidates) {
-        long firstKey = candidates.stream()
-                .filter(HeadingRow::hasKey)
-                .mapToLong(HeadingRow::line)
-                .min()
-                .orElse(0);
+        Comparator<HeadingRow> firstAndWidest =
+                Comparator.comparingLong(HeadingRow::line).thenComparingInt(row -> -row.width);
+        Optional<HeadingRow> first =
+                candidates.stream().filter(HeadingRow::hasKey).min(firstAndWidest);
         return candidates.stream()
-                .filter(row -> firstKey == 0 || (row.hasKey && row.line <= firstKey + MAX_DISTANCE))
+                .filter(row -> first.isEmpty() || row.equals(first.get()) || row.mayFollowTitle(first.get()))
                 .min(Comparator.comparingLong((HeadingRow row) -> -Math.min(2, row.known))
-                        .thenComparingLong(HeadingRow::line)
-                        .thenComparingInt(row -> -row.width))
+                        .thenComparing(firstAndWidest))
                 .orElse(new HeadingRow(1, '\t', false, 0, 0));
+    }
+
+    /** A row that fits under the earlier one is its data, such as that of a customer called account. */
+    private boolean mayFollowTitle(HeadingRow earlier) {
+        return hasKey && width > earlier.width && line <= earlier.line + MAX_DISTANCE;
     }
 
     static HeadingRow of(Row row, char separator, TableLayout layout) {
@@ -46,6 +50,6 @@ record HeadingRow(long line, char separator, boolean hasKey, long known, int wid
                 separator,
                 names.stream().anyMatch(layout.isKey()),
                 names.stream().filter(layout.isRead()).count(),
-                names.size());
+                row.cells().size());
     }
 }

@@ -17,6 +17,7 @@ final class RowKinds {
     private static final Pattern CAPTION = Pattern.compile("(?is).*(:.*| (by|on|at|of))|(\\S++\\s++){3}.*");
 
     private static final Pattern ONE_WORD = Pattern.compile("(?=.*[\\p{L}\\d])\\S*[^\\s:]");
+    private static final Pattern FOOTER_WORD = Pattern.compile("(?i)notes?|remarks|confidential|draft|end|eof");
     private static final Pattern YEAR = Pattern.compile("20\\d\\d");
 
     enum Kind {
@@ -84,11 +85,14 @@ final class RowKinds {
         if (labels(row).anyMatch(CellText::isTotalLabel) || (rowsAbove > 1 && hasOnlyAmounts(row))) {
             return Kind.TOTAL;
         }
-        return hasValue(row) ? Kind.DATA : kindOfText(row, isApart);
+        return hasValue(row) && !row.cell(key).endsWith(":") ? Kind.DATA : kindOfText(row, isApart);
     }
 
     private Kind kindOfText(Row row, boolean isApart) {
         boolean isAlone = filled(row).count() == 1;
+        if (isAlone && FOOTER_WORD.matcher(row.cell(key)).matches()) {
+            return Kind.TEXT;
+        }
         if (hasNames && ONE_WORD.matcher(row.cell(key)).matches() && !CellText.isDate(row.cell(key))) {
             if (isAlone) {
                 return isApart && read.size() > 1 ? Kind.NAME_OR_TEXT : Kind.DATA;

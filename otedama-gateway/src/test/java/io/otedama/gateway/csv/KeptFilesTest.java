@@ -44,8 +44,8 @@ class KeptFilesTest {
             HEAD/ACME/BERG/COLE/,,,1.79 | line 5
             HEAD/Total,,,1.79/ACME/BERG/COLE/Average,2.75%,,0.6 | line 6 'Average
             HEAD/Hall A/ACME/BERG/Hall A total,,,0.29//Hall B,,,/HEAD/COLE/Subtotal,,,1.5/Grand total,,,1.79 | line 10 'Subtotal
-            HEAD/ACME/BERG/COLE/Sum,,,1.79/Confidential/Exported,2027-01-02/Page 1 of 1 | line 6 'Confidential'
-            HEAD/ACME/BERG/COLE/Prepared by,Jane/# end of file | comments are skipped: line 6
+            HEAD/ACME/BERG/COLE/Sum,,,1.79/Northwind/Exported,2027-01-02/Page 1 of 1 | line 6 'Northwind'
+            HEAD/ACME/BERG/COLE/Confidential/# end of file/Prepared by,Jane/BTC price:,95000 | comments are skipped: line 6
             HEAD,Payment notes,Hashrate (TH)/ACME,3%,200.5/BERG,0.5/COLE | ignored: Payment notes, Hashrate
             HEAD/ACME,moved in May/BERG/COLE | column 5 (no heading)
             HEAD/Acme,2%,ADDRESS,0.25/BERG/COLE | lower case: Acme
@@ -86,6 +86,7 @@ class KeptFilesTest {
             HEAD/ACME/Total-Energy,,,0.25 | total-energy
             name,version,opening balance/acme,,0.5/sum,1,0.5 | sum
             name/acme/name | name
+            name,notes/acme/account,fee | account
             HEAD,notes/ACME/NOVA,,,,total agreed | nova
             HEAD/ACME/Nova | nova
             HEAD/ACME/Nova Ltd,,,0.25 | Nova Ltd
