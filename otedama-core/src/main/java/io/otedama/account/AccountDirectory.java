@@ -55,6 +55,11 @@ public interface AccountDirectory {
                 .toList();
     }
 
+    /** Returns at least the accounts that have a change of addresses, in no particular order. */
+    default Collection<RegisteredAccount> withAddressChanges() {
+        return all();
+    }
+
     /** Returns a number that increases after each change has become visible to {@link #find}. */
     long revision();
 

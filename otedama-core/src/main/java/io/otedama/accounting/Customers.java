@@ -159,6 +159,11 @@ public final class Customers implements AccountDirectory {
                 .count();
     }
 
+    @Override
+    public Collection<RegisteredAccount> withAddressChanges() {
+        return Collections.unmodifiableCollection(withAddressChanges.values());
+    }
+
     public FormerAddresses formerAddresses() {
         return formerAddresses;
     }

@@ -43,7 +43,8 @@ public final class CustomerRoutes {
                                 "/api/v1/admin/address-changes",
                                 Permission.ACCOUNTS_READ,
                                 request -> AddressChangesView.of(
-                                        AccountRoutes.accounts(pool).customers().all(), clock.epochMillis()))
+                                        AccountRoutes.accounts(pool).customers().withAddressChanges(),
+                                        clock.epochMillis()))
                         .withSummary(
                                 "The changes of payout addresses that are still delayed. Needs admin:read or accounts:write.")
                         .returning("PendingAddressChanges")

@@ -167,13 +167,17 @@ public final class PoolPicture {
     synchronized Counts counts() {
         if (counts == null) {
             Map<String, Boolean> isConnected = new HashMap<>(2 * workers.size());
+            int connectedAccounts = 0;
             int connectedWorkers = 0;
             for (WorkerSnapshot worker : workers) {
-                isConnected.merge(worker.account(), worker.connected(), Boolean::logicalOr);
-                connectedWorkers += worker.connected() ? 1 : 0;
+                if (worker.connected()) {
+                    connectedWorkers++;
+                    connectedAccounts += Boolean.TRUE.equals(isConnected.put(worker.account(), true)) ? 0 : 1;
+                } else {
+                    isConnected.putIfAbsent(worker.account(), false);
+                }
             }
-            counts =
-                    new Counts(isConnected.size(), Collections.frequency(isConnected.values(), true), connectedWorkers);
+            counts = new Counts(isConnected.size(), connectedAccounts, connectedWorkers);
         }
         return counts;
     }
