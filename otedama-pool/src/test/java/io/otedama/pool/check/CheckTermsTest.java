@@ -3,6 +3,7 @@ package io.otedama.pool.check;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.otedama.account.Account;
 import io.otedama.chain.Difficulty;
 import io.otedama.chain.Hash256;
 import io.otedama.chain.Network;
@@ -26,6 +27,7 @@ import io.otedama.spi.ShareRecord;
 import io.otedama.spi.WorkerRecord;
 import io.otedama.storage.journal.FileJournal;
 import io.otedama.storage.journal.JournalConfig;
+import io.otedama.testkit.FakeAddresses;
 import io.otedama.testkit.SmppsScheme;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
@@ -128,6 +130,39 @@ class CheckTermsTest {
             assertThat(LoggedLines.of(
                             "otedama-pool", () -> start(node, "pplns:fee=2%").close()))
                     .contains(work);
+        }
+    }
+
+    @Test
+    void aNewFeeIsReportedForEveryCoin(@TempDir Path directory) throws Exception {
+        try (RegtestServer node = RegtestServer.start(RegtestChain.builder().build());
+                RegtestServer merged = RegtestServer.start(RegtestChain.builder()
+                        .network(Network.named("namecoin-regtest").orElseThrow())
+                        .mergedChainId(1)
+                        .build())) {
+            Path file = Files.writeString(directory.resolve("pool.yaml"), """
+                    {nodes: ['%s'], address: %s, data: '%s', listen: '127.0.0.1:0', http: 'off', payout: pplns,
+                     accounts: {logins: names}, merged: [{chain: namecoin-regtest, nodes: '%s', address: %s}]}
+                    """.formatted(
+                            node.url(), ADDRESS, data, merged.url(), FakeAddresses.of(1)));
+            String[] blocks = {"of a BTC block", "of a NMC block"};
+            String[] setFee = {"account", "set", "acme", "--fee=5%", "--config=" + file};
+            try (Otedama pool = Otedama.builder(file).start()) {
+                pool.accounts().put(Account.named("acme")).join();
+                String stratum = "127.0.0.1:" + pool.stratumAddress().getPort();
+                await().untilAsserted(() -> {
+                    CommandRun.of("mine", "--pool", stratum, "--user", "acme.rig", "--shares", "1");
+                    assertThat(CommandRun.of("account", "set", "acme", "--fee=5%", "--dry-run", "--data=" + data)
+                                    .err())
+                            .contains(blocks);
+                });
+            }
+
+            assertThat(CommandRun.of("check", "--config=" + file, "--payout=pplns:fee=1%")
+                            .err())
+                    .contains(blocks);
+            assertThat(CommandRun.of(setFee).err()).contains(blocks);
+            assertThat(CommandRun.of(setFee).err()).doesNotContain("unsettled");
         }
     }
 
