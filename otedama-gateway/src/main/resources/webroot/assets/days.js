@@ -46,7 +46,8 @@ export function daysPanel(context, account, accountCoins, onTiles) {
   const coinChoice = accountCoins.length > 1 && switcher("Coin", accountCoins.map((coin, index) => [index, sanitize(coin.ticker)]), 0, (index) => choose({ coin: accountCoins[index] }));
   return {
     node: sectionWithControls("Daily history", h("div", { class: "account-actions" }, coinChoice, periods), unsettled, body,
-      h("p", { class: "quiet" }, "Days are in UTC. Earnings are after your fee, and count on the day on which they were credited, as in your statement.")),
+      h("p", { class: "quiet" }, "Days are in UTC. Earnings are after your fee, and count on the day on which they were credited, as in your statement. "
+        + "Uptime is the part of the time in which your workers did their usual work.")),
     show(miner) {
       const value = isPositive(miner.unsettled) && about(miner.unsettled, mainCoin);
       redraw(unsettled, value, () => value && h("p", { class: "unsettled" }, h("span", { class: "badge" }, "Unsettled"), " Work worth ", h("strong", null, value), " before your fee is not listed yet. It is credited when the upstream pool pays."));

@@ -67,7 +67,7 @@ function summary(fleet) {
   return [
     h("p", null, total === 0 ? "No workers are mining." : h("strong", null, integer(fleet.mining) + " of " + count(total, "worker") + " mining normally."),
       fleet.lostHashrate > 0 && " About " + hashrate(fleet.lostHashrate) + " is missing."),
-    fleet.excused > 0 && h("p", { class: "quiet" }, "Waiting for " + count(fleet.excused, "worker") + " after a restart or an outage of the pool or a regional server. That time does not count against them.")];
+    fleet.excused > 0 && h("p", { class: "quiet" }, "Waiting for " + count(fleet.excused, "worker") + " after a restart or an outage of the pool or a regional server. They are given time to return.")];
 }
 
 /** Anybody can send a name, so it is never a link. */

@@ -20,7 +20,7 @@ function dropBadge({ hashrateDrop: drop }) {
 }
 
 function dropText(drop) {
-  return "Its hashrate is " + percent(drop.percent, 0) + " below its usual " + hashrate(drop.usualHashrate) + ". Check its hashboards, fans and power supply.";
+  return "Its hashrate is " + percent(drop.percent, 0) + " below its usual " + hashrate(drop.usualHashrate) + ".";
 }
 
 /** The API keeps ONLINE for a worker that the pool has found underperforming, and gives its drop. */
@@ -81,7 +81,7 @@ export function workerPage(context, fullName) {
       fill(history, chart.node, section("Details", details));
     }
     redraw(owner, worker.account, () => [h("strong", null, safeName(shortWorkerName(fullName, worker.account))), " of ", accountLink(worker.account)]);
-    const problem = worker.reason ?? (worker.hashrateDrop && dropText(worker.hashrateDrop));
+    const problem = [worker.reason, worker.hashrateDrop && dropText(worker.hashrateDrop)].filter(Boolean).join(" ") || null;
     redraw(alert, problem, () => problem && h("p", { class: "trouble" }, sanitize(problem)));
     banner.show(worker.hashrate, [
       ["status", "Status", statusLabel(shownStatus(worker)), worker.lastShareAt ? "last share " + relative(worker.lastShareAt) : "no accepted share yet"],

@@ -103,6 +103,14 @@ class CustomerRoutesTest {
     }
 
     @Test
+    void noShareRateIsPredictedForADeadWorker() {
+        assertThat(rig.read("workers/" + GatewayRig.encode("acme.Hall-Å"))
+                        .get("difficultyExplanation")
+                        .asText())
+                .contains("not enough recent shares");
+    }
+
+    @Test
     void allPendingAddressChangesAreCountedAndTwentyAreListed() {
         List<Account> customers = IntStream.range(0, 21)
                 .mapToObj(i -> Account.named("c" + i).withPayout("BTC", Payout.to(RigPool.ALICE)))

@@ -8,6 +8,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Explains to a miner why a worker has its current difficulty. */
 final class DifficultyExplanation {
+    /** A dead worker's average decays without reaching zero, and would predict ever longer gaps. */
+    private static final double MAX_SHARE_GAP_SECONDS = 30 * 86_400;
+
     private DifficultyExplanation() {}
 
     /**
@@ -34,8 +37,9 @@ final class DifficultyExplanation {
                 : worker.hashrate().oneHour();
         double work = Work.of(difficulty.toTarget(multiplier)).toBigInteger().doubleValue();
         String cost = "A share of difficulty " + difficulty + " takes " + formatHashes(work) + " on average";
-        return rate <= 0
-                ? cost + ". There are not enough shares yet to estimate its hashrate, so the difficulty stays as it is."
+        return rate * MAX_SHARE_GAP_SECONDS < work
+                ? cost
+                        + ". There are not enough recent shares to estimate its hashrate, so the difficulty stays as it is."
                 : cost + ". At " + formatHashes(rate) + " per second that is one share every "
                         + formatDuration(work / rate)
                         + ". Under vardiff, the pool adjusts the difficulty when shares arrive clearly faster or slower than its target.";
