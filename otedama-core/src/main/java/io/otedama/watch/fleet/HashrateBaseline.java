@@ -38,6 +38,10 @@ final class HashrateBaseline {
     private static final double DEVIATIONS = 3;
 
     private static final double MIN_SHARES = 30;
+
+    /** Shares can arrive in bursts, so a shorter time measures no hashrate. */
+    static final long MIN_SPAN_MS = TimeUnit.MINUTES.toMillis(2);
+
     private static final double MIN_SLIGHT_SHARES = 250;
     private static final double PRECISE_SHARES = 1_000;
     private static final double BASELINE_SHARES = 10_000;
@@ -123,7 +127,7 @@ final class HashrateBaseline {
         loop.add(millis, pausedMs);
         warmUpMs = pausedMs >= REBOOT_MS ? WARM_UP_MS : warmUpMs - millis;
         double rate = usual.hashesPerMilli();
-        if (usual.shares() < MIN_SHARES || rate == 0) {
+        if (isTooYoung()) {
             usual.add(millis, hashes, squaredHashes);
             return;
         }
@@ -131,6 +135,9 @@ final class HashrateBaseline {
         double expected = millis * rate * (1 - DEVIATIONS / Math.sqrt(usual.shares()));
         if (hasDropped) {
             dropped.add(millis, hashes, squaredHashes);
+            if (probationMs > 0 && pausedMs >= REBOOT_MS) {
+                probationMs = RestartLoop.MAX_PAUSE_MS;
+            }
             probationMs = loop.isLooping() ? 0 : probationMs - millis;
             testRecovery((hashes - RECOVERED * expected) / share);
         } else if (warmUpMs <= 0 || loop.isLooping()) {
@@ -144,7 +151,8 @@ final class HashrateBaseline {
             testDrop();
         }
         if (!hasDropped && !loop.isLooping()) {
-            slowSinceMillis = 0;
+            // Pauses at the limit of what shares can show count now as a loop, now as a lag.
+            slowSinceMillis = slightLag.shares > 0 ? slowSinceMillis : 0;
         } else if (!isSlow()) {
             slowSinceMillis = nowMillis - (long) (hasDropped ? dropped.millis() : loop.lengthMs());
         }
@@ -154,6 +162,7 @@ final class HashrateBaseline {
     private void weighRecalled(double shareHashes) {
         double dailyShares = recalledHashrate / 1_000 * BASELINE_MS / shareHashes;
         double weight = Math.max(PRECISE_SHARES, Math.min(dailyShares, BASELINE_SHARES)) * shareHashes;
+        weight = Math.max(weight, recalledHashrate / 1_000 * SETTLED_MS);
         usual.add(1_000 * weight / recalledHashrate, weight, weight * shareHashes);
         recalledHashrate = 0;
     }
@@ -213,6 +222,11 @@ final class HashrateBaseline {
         hasDropped = false;
         lead = 0;
         probationMs = 0;
+    }
+
+    /** Returns whether shares only form the baseline, and are not judged yet. */
+    boolean isTooYoung() {
+        return recalledHashrate == 0 && (usual.shares() < MIN_SHARES || usual.millis() < MIN_SPAN_MS);
     }
 
     boolean isSlow() {

@@ -30,11 +30,16 @@ final class RestartLoop {
     private double cyclesMs;
 
     void add(double runningMs, double pausedMs) {
+        if (pausedMs > MAX_PAUSE_MS) {
+            return;
+        }
         steadyMs += runningMs;
-        if (steadyMs > Math.min(MAX_STEADY_MS, Math.max(MIN_STEADY_MS, RUNNING_PER_PAUSE * longestMs))) {
+        // Between two rare shares there can be many cycles.
+        if (runningMs > RUNNING_PER_PAUSE * pausedMs
+                && steadyMs > Math.min(MAX_STEADY_MS, Math.max(MIN_STEADY_MS, RUNNING_PER_PAUSE * longestMs))) {
             clear();
         }
-        if (pausedMs > 0 && pausedMs <= MAX_PAUSE_MS) {
+        if (pausedMs > 0) {
             addPause(pausedMs);
         }
     }
@@ -79,8 +84,8 @@ final class RestartLoop {
         return isLooping ? cyclesRunningMs / cyclesMs : 1;
     }
 
-    /** Returns whether a silence may be just another pause of the loop. */
+    /** Returns whether a silence may be part of the loop, in which a short run can pass without a share. */
     boolean explains(long silentMs) {
-        return isLooping && silentMs < 2 * longestMs;
+        return isLooping && silentMs < 3 * longestMs;
     }
 }

@@ -164,7 +164,10 @@ final class WorkerTrack {
         if (before.shares() == 0) {
             double millis = firstSpanMs(worker.firstLoginMillis(), worker.acceptedShares() > tally.shares());
             var unused = addGap(millis, 0, hashes, squares);
-            if (baseline.usualHashrate() == 0 || baseline.isSlow()) {
+            // A regional server's backlog is stamped with the time of its arrival.
+            boolean isSpread = worker.region().isEmpty()
+                    && tally.lastMillis() - tally.firstMillis() >= HashrateBaseline.MIN_SPAN_MS;
+            if ((isSpread && baseline.usualHashrate() == 0) || baseline.isSlow()) {
                 baseline.add(millis, 0, hashes, squares, gaps.shareHashes(), now);
             }
             return;
@@ -174,7 +177,8 @@ final class WorkerTrack {
         double silentMs = Math.min(connectedMs, scannedMillis - before.lastMillis() - knownPauseMs);
         double runningMs = Math.max(0, connectedMs - addGap(connectedMs, silentMs, hashes, squares));
         // The ASICs that share one name return one by one after an outage of the pool.
-        if (before.lastMillis() - servedSinceMillis >= Math.min(offlineAfterMs, RETURN_MS)) {
+        if (before.lastMillis() - servedSinceMillis
+                >= (baseline.isTooYoung() ? 0 : Math.min(offlineAfterMs, RETURN_MS))) {
             baseline.add(runningMs, millis - runningMs, hashes, squares, gaps.shareHashes(), now);
         }
     }

@@ -58,7 +58,7 @@ class FleetMonthTest {
     private final SimulatedFleet fleet = new SimulatedFleet(Seeds.of(FleetMonthTest.class));
     private final List<String> falseAlerts = new ArrayList<>();
     private final List<Case> cases = new ArrayList<>();
-    private int repeatedAlerts;
+    private final Map<String, Integer> repeatedAlerts = new TreeMap<>();
 
     @AfterEach
     void stop() {
@@ -146,7 +146,9 @@ class FleetMonthTest {
                 long since = asics.get(0).condition().sinceMillis();
                 isNew = since != slowSinceMillis;
                 slowSinceMillis = since;
-                repeatedAlerts += isNew && isFaulty(scan) && ++slowAlerts > 1 ? 1 : 0;
+                if (isNew && isFaulty(scan) && ++slowAlerts > 1) {
+                    repeatedAlerts.merge(size.label + " " + fault, 1, Integer::sum);
+                }
             }
             if (isNew && !isFaulty(scan) && hasMined()) {
                 falseAlerts.add(asics.get(0).name + " " + state + " in minute " + scan / MINUTE + " (" + fault
@@ -194,7 +196,7 @@ class FleetMonthTest {
         }
 
         System.out.printf(
-                "%d shares; %d repeated alerts of a lasting fault; %d false alerts: %s%n",
+                "%d shares; repeated alerts of a lasting fault: %s; %d false alerts: %s%n",
                 fleet.shares, repeatedAlerts, falseAlerts.size(), falseAlerts);
         List<Case> faulty = cases.stream().filter(each -> each.fault != null).toList();
         group(faulty, each -> each.size.label + " " + each.fault)

@@ -195,6 +195,16 @@ class WorkerTrackTest {
     }
 
     @Test
+    void aBacklogOfFirstSharesIsNoBaseline() {
+        Miner miner = fleet.add(0x1p32 / 5, 1);
+        miner.speed = 360;
+        fleet.run(SimulatedFleet.SCAN);
+        miner.speed = 1;
+
+        assertStays(miner, Duration.ofHours(8), State.MINING);
+    }
+
+    @Test
     void aSuspendedHostBlamesNoWorker() {
         Miner miner = established(ASIC, 0);
         fleet.clock.advance(Duration.ofHours(1));
