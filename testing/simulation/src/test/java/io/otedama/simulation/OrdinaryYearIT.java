@@ -58,6 +58,12 @@ class OrdinaryYearIT {
                 .contains("the operator runs signer move");
     }
 
+    @Test
+    void hostingWithAFaultyFarm() {
+        assertThat(simulate("year=hosting,feePercent=2", "2:farm-faults,30:restart"))
+                .contains("on day 1: 0, truly 0");
+    }
+
     /** Returns the notes of a run in which every event has taken effect. */
     private static String simulate(String pool, String history) {
         List<Event> events = Event.parse(history);

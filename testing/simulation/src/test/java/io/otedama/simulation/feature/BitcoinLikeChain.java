@@ -67,7 +67,7 @@ public final class BitcoinLikeChain implements Feature {
                         pool,
                         coin,
                         userAgent(world, miner),
-                        world.accountOf(coin, miner.name()) + ".rig",
+                        world.accountOf(coin, miner.name()) + "." + miner.worker(),
                         password(world, miner),
                         isMainnet && usesEmptyJobs(world, miner)));
         if (isMainnet && world.choices().chance("findsBoundaryBlocks", 50)) {
@@ -115,7 +115,7 @@ public final class BitcoinLikeChain implements Feature {
     private static String password(World world, Miner miner) {
         List<String> options = new ArrayList<>();
         if (miner.declaredMinimum() > 0) {
-            options.add("md=" + world.scale().difficultyOf(miner.declaredMinimum()));
+            options.add((miner.isFixed() ? "d=" : "md=") + world.scale().difficultyOf(miner.declaredMinimum()));
         }
         if (MergedMining.hasAddress(miner.name())) {
             world.coins().stream().skip(1).forEach(merged -> options.add(merged.addressOf(miner.name())));

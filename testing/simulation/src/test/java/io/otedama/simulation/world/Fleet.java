@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.function.LongConsumer;
 import java.util.stream.Stream;
 
 /** The miners. They connect, wait for work on the best tip, and submit shares at the times that the seed draws. */
@@ -42,6 +43,7 @@ public final class Fleet {
     private final List<Submission> submissions = new ArrayList<>();
     private final Set<String> switchedOff = new HashSet<>();
     private MinerConnection.Connector connector;
+    private LongConsumer beforeSkip = millis -> {};
     private boolean isStopped;
     private int hashratePercent = 100;
 
@@ -216,7 +218,9 @@ public final class Fleet {
             if (time >= 1) {
                 return;
             }
-            world.time().skipTo(stepStart + (long) (time * World.MINING_TIME.toMillis()));
+            long millis = stepStart + (long) (time * World.MINING_TIME.toMillis());
+            beforeSkip.accept(millis);
+            world.time().skipTo(millis);
             String tip = world.coin().tip();
             submit(miner, 1 / (1 - randoms.get(miner).nextDouble()));
             if (!tip.equals(world.coin().tip())) {
@@ -224,6 +228,25 @@ public final class Fleet {
             }
             nextShare.put(miner, time + gap(miner, randoms.get(miner)));
         }
+    }
+
+    /** Lets a feature act in the time that {@link #mine} is about to skip, up to the given moment. */
+    public void beforeSkip(LongConsumer action) {
+        beforeSkip = action;
+    }
+
+    /** Has a miner that was never added submit one share. Returns whether the pool accepted it. */
+    public boolean submitFrom(Miner miner, double relativeLuck) {
+        int before = submissions.size();
+        if (SimulatedTime.waitFor(
+                () -> {
+                    connect(miner);
+                    return hasCurrentWork(miner);
+                },
+                LONGEST_WAIT)) {
+            submit(miner, relativeLuck);
+        }
+        return submissions.size() > before && submissions.get(before).rejection() == null;
     }
 
     /** Has one miner submit a share that is a block, or one that is not. Returns whether the pool accepted such a share. */
@@ -337,7 +360,7 @@ public final class Fleet {
         }
     }
 
-    private void drop(Miner miner) {
+    public void drop(Miner miner) {
         connectedSites.remove(miner);
         Optional.ofNullable(connections.remove(miner)).ifPresent(MinerConnection::close);
     }

@@ -8,6 +8,8 @@ package io.otedama.simulation.world;
  * @param declaredMinimum the minimum share work that it asks for in its password; 0 for none
  * @param hasSmallCoinbaseLimit whether its firmware accepts only the smallest coinbase
  * @param idlePercent the part of its hours in which it is switched off
+ * @param worker the part of its login after the account
+ * @param isFixed whether it asks for its declared minimum as a fixed difficulty
  */
 public record Miner(
         String name,
@@ -15,4 +17,16 @@ public record Miner(
         long hardwareFloor,
         long declaredMinimum,
         boolean hasSmallCoinbaseLimit,
-        int idlePercent) {}
+        int idlePercent,
+        String worker,
+        boolean isFixed) {
+    public Miner(
+            String name,
+            long workPerStep,
+            long hardwareFloor,
+            long declaredMinimum,
+            boolean hasSmallCoinbaseLimit,
+            int idlePercent) {
+        this(name, workPerStep, hardwareFloor, declaredMinimum, hasSmallCoinbaseLimit, idlePercent, "rig", false);
+    }
+}

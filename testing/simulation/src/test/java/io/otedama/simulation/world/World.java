@@ -450,7 +450,7 @@ public final class World implements AutoCloseable {
         return step;
     }
 
-    long stepStartMillis() {
+    public long stepStartMillis() {
         return startMillisOf(step);
     }
 

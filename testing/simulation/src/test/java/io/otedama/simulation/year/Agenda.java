@@ -32,6 +32,7 @@ public final class Agenda {
     private final List<Sequel> sequels = new ArrayList<>();
     private int busyUntilStep = 3 * World.STEPS_PER_HOUR;
     private int lastEventStep;
+    private int reservedUntilStep = -1;
 
     private record Task(String kind, SplittableRandom random) {}
 
@@ -85,6 +86,16 @@ public final class Agenda {
         sequels.add(new Sequel(world.step() + steps, isPossible, action));
     }
 
+    boolean hasSequels() {
+        return !sequels.isEmpty();
+    }
+
+    /** Simulates every step up to this one, and begins no other event meanwhile. */
+    void reserveUntil(int step) {
+        reservedUntilStep = step;
+        busyUntilStep = Math.max(busyUntilStep, step);
+    }
+
     /** Replaces the world's faults with the events that have been offered here. */
     void install() {
         world.faults().clear();
@@ -127,6 +138,7 @@ public final class Agenda {
     private boolean beginOne(Predicate<String> isWanted) {
         for (Task task : List.copyOf(waiting)) {
             if (!world.fleet().isStopped()
+                    && world.step() > reservedUntilStep
                     && isWanted.test(task.kind)
                     && kinds.get(task.kind).test(task.random)) {
                 waiting.remove(task);

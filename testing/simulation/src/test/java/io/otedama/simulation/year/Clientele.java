@@ -28,6 +28,7 @@ final class Clientele {
     private final World world;
     private final Agenda agenda;
     private final Optional<HostedCustomers> customers;
+    private final List<FaultyFarm> farms = new ArrayList<>();
     private final List<String> mining = new ArrayList<>();
 
     Clientele(World world, Agenda agenda, Optional<SignerRoutine> signer) {
@@ -45,16 +46,26 @@ final class Clientele {
             world.fleet().setSwitchedOff(mining.remove(random.nextInt(mining.size())), true);
             world.fleet().disconnect();
         });
+        world.fleet().beforeSkip(millis -> farms.forEach(farm -> farm.mineUntil(millis)));
+        agenda.offer(
+                "farm-faults",
+                () -> FaultyFarm.isPossible(world, agenda),
+                random -> farms.add(FaultyFarm.open(world, agenda, signUp(), random)));
         if (customers.isPresent()) {
             ACCOUNT_EVENTS.forEach(kind -> agenda.adopt(kind, "the application stores"));
         }
     }
 
-    private void join(SplittableRandom random) {
+    private String signUp() {
         String name = "miner-" + (world.payees().size() + 1);
-        long work = world.scale().scale(random.nextInt(MEAN_WORK_PER_STEP / 2, 3 * MEAN_WORK_PER_STEP / 2));
         world.payees().add(name);
         customers.ifPresent(hosted -> hosted.signUp(name));
+        return name;
+    }
+
+    private void join(SplittableRandom random) {
+        String name = signUp();
+        long work = world.scale().scale(random.nextInt(MEAN_WORK_PER_STEP / 2, 3 * MEAN_WORK_PER_STEP / 2));
         world.fleet().add(new Miner(name, work, 0, 0, random.nextBoolean(), 0));
         mining.add(name);
     }
