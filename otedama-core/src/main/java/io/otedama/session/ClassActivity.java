@@ -2,15 +2,20 @@ package io.otedama.session;
 
 import io.otedama.annotation.Internal;
 import io.otedama.chain.Work;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.DoubleAdder;
 
 /** What the miners of one coinbase size class have done since the last reading. Thread-safe, for a single reader. */
 @Internal
 public final class ClassActivity {
+    /** After this long without a share, as in a partial curtailment, a miner's hashrate is all but forgotten. */
+    static final long NEWCOMER_MS = TimeUnit.HOURS.toMillis(1);
+
     private final DoubleAdder hashes = new DoubleAdder();
     private final DoubleAdder formerHashrate = new DoubleAdder();
     private final AtomicBoolean turnedAway = new AtomicBoolean();
+    private final AtomicBoolean newcomer = new AtomicBoolean();
 
     ClassActivity() {}
 
@@ -27,6 +32,15 @@ public final class ClassActivity {
     public void onTurnedAway(double hashesPerSecond) {
         formerHashrate.add(hashesPerSecond);
         turnedAway.set(true);
+    }
+
+    /** Notes that the miner which is being turned away has a registered account, but no recent share. */
+    public void onNewcomer() {
+        newcomer.set(true);
+    }
+
+    public boolean takeNewcomer() {
+        return newcomer.getAndSet(false);
     }
 
     public double takeHashes() {

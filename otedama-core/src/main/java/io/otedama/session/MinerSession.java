@@ -182,17 +182,17 @@ public final class MinerSession {
         if (bytes <= maxBytes) {
             return null;
         }
-        String reason = "block " + job.height() + " needs a coinbase of " + bytes
+        String reason = (job.height() > 0 ? "block " + job.height() : "the job") + " needs a coinbase of " + bytes
                 + " bytes, but this firmware is only known to accept " + maxBytes + "; use a backup pool for now";
         reportTurnedAway(reason);
         if (census != null) {
-            census.activityOf(largestClass).onTurnedAway(claimFormerHashrate());
+            countTurnedAway(census.activityOf(largestClass));
         }
         return reason;
     }
 
-    /** Returns the hashrate that the journal shows for those workers whose firmware this run has not counted yet. */
-    private double claimFormerHashrate() {
+    /** Reports the hashrate that the journal shows for those workers whose firmware this run has not counted yet. */
+    private void countTurnedAway(ClassActivity activity) {
         double hashrate = 0;
         for (Worker worker : workers.values()) {
             WorkerStatistics statistics = worker.statistics();
@@ -200,8 +200,12 @@ public final class MinerSession {
                 hashrate +=
                         statistics.hashrate().hashesPerSecond(HashrateWindow.ONE_HOUR, statistics.lastShareMillis());
             }
+            if (worker.isRegistered()
+                    && terms.clock().epochMillis() - statistics.lastShareMillis() >= ClassActivity.NEWCOMER_MS) {
+                activity.onNewcomer();
+            }
         }
-        return hashrate;
+        activity.onTurnedAway(hashrate);
     }
 
     /** Counts this session's logins as rejected, because it cannot be given work. */

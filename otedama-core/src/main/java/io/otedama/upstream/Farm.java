@@ -23,6 +23,9 @@ final class Farm {
     /** A miner that was turned away tries again within this time. */
     private static final long RETRY_NS = TimeUnit.MINUTES.toNanos(10);
 
+    /** Bounds how often somebody who knows a customer's name can move the farm without a share. */
+    private static final long PROBATION_GAP_NS = TimeUnit.HOURS.toNanos(6);
+
     private final boolean isObserved;
     private final ClientCensus census;
     private final List<Group> groups;
@@ -41,9 +44,18 @@ final class Farm {
         /** Whether they are the only miners that want work, and so count fully without a share. */
         boolean isAlone;
 
+        /** When a customer's new miners last got {@link #RETRY_NS} to show their hashrate at another source. */
+        long probationNs;
+
         Group(ClientClass sizeClass, long nowNs) {
             this.sizeClass = sizeClass;
             this.turnedAwayNs = nowNs - RETRY_NS;
+            this.probationNs = nowNs - PROBATION_GAP_NS;
+        }
+
+        /** Returns whether even ordinary coinbases exceed this class. */
+        boolean isSmall() {
+            return sizeClass.compareTo(ClientClass.ANTMINER) < 0;
         }
 
         int limit() {
@@ -78,6 +90,9 @@ final class Farm {
                 group.turnedAwayNs = nowNs;
                 group.formerHashrate += activity.takeFormerHashrate();
                 group.isAlone |= hasNoRival(group);
+                if (!group.isSmall() && nowNs - group.probationNs >= PROBATION_GAP_NS && activity.takeNewcomer()) {
+                    group.probationNs = nowNs;
+                }
             }
             group.isAlone &= largestAtWork <= group.limit() && (isWaiting(group) || census.open(group.sizeClass) > 0);
         }
@@ -100,13 +115,13 @@ final class Farm {
         return nowNs - group.turnedAwayNs < RETRY_NS;
     }
 
-    /** Ordinary coinbases exceed the smallest classes, so against those even a farm that has disconnected is a rival. */
+    /** Against the smallest classes, even a farm that has disconnected is a rival. */
     private boolean hasNoRival(Group group) {
-        boolean isSmall = group.sizeClass.compareTo(ClientClass.ANTMINER) < 0;
         return isIdle()
                 && groups.stream()
                         .filter(other -> other.limit() > group.limit())
-                        .noneMatch(other -> census.open(other.sizeClass) > 0 || (isSmall && hashrateOf(other) > 0));
+                        .noneMatch(other ->
+                                census.open(other.sizeClass) > 0 || (group.isSmall() && hashrateOf(other) > 0));
     }
 
     private double hashrateOf(Group group) {
@@ -128,13 +143,23 @@ final class Farm {
         return all > 0 ? turnedAway / all : 0;
     }
 
+    /** Returns whether a coinbase of this size would keep a customer's new miners from showing their hashrate. */
+    boolean locksOutNewcomers(int coinbaseBytes) {
+        return groups.stream().anyMatch(group -> coinbaseBytes > group.limit() && nowNs - group.probationNs < RETRY_NS);
+    }
+
     /** Returns whether shares have paused, which on a small farm may be chance. */
-    boolean isIdle() {
+    private boolean isIdle() {
         return nowNs - lastShareNs >= IDLE_NS;
     }
 
     boolean isAsleep() {
         return nowNs - lastShareNs >= ASLEEP_NS;
+    }
+
+    /** Returns whether a farm that has mined here is asleep. */
+    boolean isCurtailed() {
+        return observedSeconds > 0 && isAsleep();
     }
 
     /** Returns whether nobody has mined since this time, or the farm has fallen asleep meanwhile. */

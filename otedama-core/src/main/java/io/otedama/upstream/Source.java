@@ -65,7 +65,7 @@ abstract class Source implements SourceRotation.Candidate {
     /** Returns the size of the smallest coinbase that miners would get from this source; 0 if it is no concern. */
     abstract int coinbaseBytes();
 
-    /** Returns whether it has just closed a connection that carried no shares, and no attempt to reconnect has failed. */
+    /** Returns whether it has just closed a connection that carried no shares, and is expected back in a moment. */
     boolean isRoutineReconnection() {
         return false;
     }
@@ -132,7 +132,8 @@ abstract class Source implements SourceRotation.Candidate {
     /** Processes what has arrived since the last call. Called for every source before any {@link #compareHeight}. */
     final void refresh(long nowNs) {
         polledFault = poll(nowNs);
-        double fraction = farm.turnedAwayBy(coinbaseBytes());
+        double fraction = Math.max(
+                farm.turnedAwayBy(coinbaseBytes()), farm.locksOutNewcomers(coinbaseBytes()) ? FAILING_LOSS : 0);
         turnedAway = fraction >= (turnedAway > 0 ? RECOVERED_LOSS : FAILING_LOSS) ? fraction : 0;
     }
 
@@ -183,8 +184,11 @@ abstract class Source implements SourceRotation.Candidate {
 
     private String describe(Fault problem) {
         if (problem.isCoinbaseSize()) {
+            String miners = farm.turnedAwayBy(coinbaseBytes()) < turnedAway
+                    ? "new or returning miners"
+                    : Math.round(100 * turnedAway) + "% of the hashrate";
             return problem.cause() + (config.isOwn() ? " (up to " : " (") + coinbaseBytes() + " bytes, too many for "
-                    + Math.round(100 * turnedAway) + "% of the hashrate)";
+                    + miners + ")";
         }
         String detail = lagDescription != null && polledFault == null ? lagDescription : detail(problem);
         return detail.isEmpty() ? problem.cause() : problem.cause() + " (" + detail + ")";

@@ -21,6 +21,9 @@ final class SourceHealth {
     /** From this many outages before a failback, a source is reported although it reconnects each time. */
     private static final int REPORTED_OUTAGES = 3;
 
+    /** An outage this long is notified by itself, so its end must not be reported as flapping. */
+    private static final long LONG_OUTAGE_NS = TimeUnit.SECONDS.toNanos(30);
+
     private @Nullable Fault fault;
     private long faultSinceNs;
 
@@ -56,6 +59,7 @@ final class SourceHealth {
             failureCleared = false;
         } else if (current == null && failing) {
             failureCleared = true;
+            outages = nowNs - faultSinceNs >= LONG_OUTAGE_NS ? 0 : outages;
             failbackAtNs = nowNs + failbackDelayNs;
         } else if (failureCleared && nowNs - failbackAtNs >= 0) {
             failure = null;

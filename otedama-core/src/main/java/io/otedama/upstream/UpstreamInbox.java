@@ -37,7 +37,7 @@ final class UpstreamInbox implements UpstreamPool.Listener {
      *
      * @param unusedNs for how long it had carried no share
      */
-    record Drop(long atNs, long unusedNs) {}
+    record Drop(long atNs, long unusedNs, boolean hasRetryFailed) {}
 
     private final UpstreamPool.Request requirements;
     private final PoolClock clock;
@@ -177,9 +177,7 @@ final class UpstreamInbox implements UpstreamPool.Listener {
         ReceivedWork previous = latest.work();
         ReceivedWork work = next.work();
         if (work == null) {
-            boolean isDrop =
-                    previous != null && (next.fault() == Fault.DISCONNECTED || next.fault() == Fault.REDIRECTED);
-            lastDrop = isDrop ? new Drop(clock.nanoTime(), clock.nanoTime() - usedNs) : null;
+            lastDrop = dropAfter(next.fault(), previous != null);
         } else if (previous == null) {
             markUsed();
         }
@@ -195,6 +193,17 @@ final class UpstreamInbox implements UpstreamPool.Listener {
             superseded.removeFirst().work().expire();
         }
         latest = next;
+    }
+
+    private @Nullable Drop dropAfter(@Nullable Fault fault, boolean hadWork) {
+        boolean isClosed = fault == Fault.DISCONNECTED || fault == Fault.REDIRECTED;
+        if (hadWork) {
+            return isClosed ? new Drop(clock.nanoTime(), clock.nanoTime() - usedNs, false) : null;
+        }
+        // A busy server may accept a connection and close it at once, which fails the handshake.
+        boolean mayPass = isClosed || fault == Fault.HANDSHAKE_FAILED || fault == Fault.TLS_FAILED;
+        Drop drop = lastDrop;
+        return drop != null && mayPass ? new Drop(drop.atNs(), drop.unusedNs(), true) : null;
     }
 
     /** Records that the upstream has rejected a share which met the target of its job. */
@@ -242,7 +251,7 @@ final class UpstreamInbox implements UpstreamPool.Listener {
         usedNs = clock.nanoTime();
     }
 
-    /** Returns the latest drop, or null if anything else has gone wrong since. */
+    /** Returns the latest drop, or null if more than an attempt to reconnect has failed since. */
     @Nullable
     Drop lastDrop() {
         return lastDrop;

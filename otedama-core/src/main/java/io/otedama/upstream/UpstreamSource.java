@@ -50,11 +50,11 @@ final class UpstreamSource extends Source {
     /** How long a routine reconnection may take, including the wait for the first difficulty. */
     private static final long RECONNECTION_NS = TimeUnit.SECONDS.toNanos(10);
 
+    /** The same while the farm is curtailed, when failed attempts cost nothing. */
+    private static final long CURTAILED_RECONNECTION_NS = TimeUnit.SECONDS.toNanos(30);
+
     /** An upstream that drops connections sooner may itself be the reason why the farm has no shares. */
     private static final long MIN_UNUSED_NS = TimeUnit.SECONDS.toNanos(10);
-
-    /** The same while some miners work, whose shares may be too small for the upstream. */
-    private static final long MIN_UNUSED_WHILE_MINING_NS = TimeUnit.SECONDS.toNanos(60);
 
     private final UpstreamPool pool;
     private final int earningsSlot;
@@ -160,10 +160,13 @@ final class UpstreamSource extends Source {
     }
 
     private boolean isRoutine(UpstreamInbox.@Nullable Drop drop, long nowNs) {
-        return drop != null
-                && farm.isObserved()
-                && nowNs - drop.atNs() < RECONNECTION_NS
-                && drop.unusedNs() >= (farm.isIdle() ? MIN_UNUSED_NS : MIN_UNUSED_WHILE_MINING_NS);
+        if (drop == null || !farm.isObserved() || drop.unusedNs() < MIN_UNUSED_NS) {
+            return false;
+        }
+        long downNs = nowNs - drop.atNs();
+        return farm.isCurtailed()
+                ? downNs < CURTAILED_RECONNECTION_NS
+                : downNs < RECONNECTION_NS && !drop.hasRetryFailed();
     }
 
     @Override

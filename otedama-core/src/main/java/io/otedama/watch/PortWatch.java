@@ -70,7 +70,7 @@ public final class PortWatch implements AutoCloseable {
                             workAvailable
                                     ? "The main pool has booked nothing within region.maxLag, or has changed its settings; closing the mining ports so that miners fail over"
                                     : "No valid work within workTimeout; closing the mining ports so that miners fail over. "
-                                            + "They reopen when the node supplies work");
+                                            + "They reopen when there is work again");
                 }
                 // Repeated on every check, since a connection may have been accepted in the meantime.
                 frontEnds.forEach(FrontEnd::suspend);

@@ -10,6 +10,7 @@ import io.otedama.chain.Work;
 import io.otedama.session.ClientCensus;
 import io.otedama.spi.ClientClass;
 import io.otedama.spi.ComponentHealth.Status;
+import io.otedama.spi.UpstreamPool;
 import io.otedama.spi.UpstreamVerdict;
 import java.math.BigInteger;
 import java.util.Map;
@@ -96,6 +97,25 @@ class FarmFailoverTest extends SourceFixture {
         assertThat(failovers).containsExactly("a", "b", "a");
     }
 
+    @ParameterizedTest
+    @CsvSource({"50, b", "1, a", "0, a"})
+    void aCustomersNewMinersGetOneChanceToShowTheirHashrate(int hashrate, String source) {
+        a.coinbasePadding = 900;
+        farm = Map.of(WHATSMINER, 100);
+        start(primaryAndBackup());
+        mine(3_600);
+        miners.activityOf(ANTMINER).onNewcomer();
+        turnAway(ANTMINER, 0);
+        assertThat(sources.health().detail()).contains("mining for b", "new or returning miners");
+        mine(300);
+
+        farm = Map.of(WHATSMINER, 100, ANTMINER, hashrate);
+        mine(400);
+        miners.activityOf(ANTMINER).onNewcomer();
+        turnAway(ANTMINER, 0);
+        assertThat(activeSource()).isEqualTo(source);
+    }
+
     @Test
     void minersThatWereTurnedAwaySinceARestartCountUntilABackupAppears() {
         a.coinbasePadding = 900;
@@ -160,10 +180,11 @@ class FarmFailoverTest extends SourceFixture {
         assertThat(failovers).containsExactly("a");
     }
 
-    @Test
-    void aSmallMinerThatStaysOnDoesNotMakeIdleDisconnectsAFailure() {
+    @ParameterizedTest
+    @ValueSource(ints = {20, 150})
+    void aSmallMinerThatStaysOnDoesNotMakeIdleDisconnectsAFailure(int seconds) {
         start(primaryAndBackup());
-        advanceSeconds(150);
+        advanceSeconds(seconds);
         miners.activityOf(NERDMINER).onShare(new Work(0, 1));
         dropAndReconnectFirst();
         assertThat(activeSource()).isEqualTo("a");
@@ -187,6 +208,62 @@ class FarmFailoverTest extends SourceFixture {
         advanceSeconds(12);
         assertThat(failovers).containsExactly("a", "b", "a");
         assertThat(sources.health().status()).isEqualTo(Status.UP);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"CONNECTION, 30", "HANDSHAKE, 30", "TLS, 30", "LOGIN, 1"})
+    void aCurtailedFarmsUpstreamMayNeedSeveralAttemptsToReconnect(UpstreamPool.Failure failure, int graceSeconds) {
+        start(primaryAndBackup());
+        mine(10);
+        advanceSeconds(150);
+        a.listener.onDisconnected("idle");
+        for (int second = 0; second < graceSeconds; second++) {
+            assertThat(sources.health().status()).isEqualTo(Status.UP);
+            assertThat(failovers).containsExactly("a");
+            a.listener.onDisconnected(failure, "busy");
+            advanceSeconds(1);
+        }
+        assertThat(sources.health().code()).isEqualTo("UPSTREAM_DOWN");
+    }
+
+    @Test
+    void theEndOfALongOutageIsNoNewIssue() {
+        start(WorkSources.of(WorkSource.of("a", a)));
+        for (int outage = 0; outage < 5; outage++) {
+            mine(40);
+            a.listener.onDisconnected("closed");
+            advanceSeconds(60);
+            a.sendNewWork(true);
+            mine(1);
+            assertThat(sources.health().status()).isEqualTo(Status.UP);
+        }
+    }
+
+    /** The fixture's own jobs have only the largest coinbase class. */
+    @Test
+    void aLargeCoinbaseOfTheOwnNodesMovesTheMinersUntilTheNextBlock() {
+        nodeAt(b.height);
+        start(WorkSources.of(WorkSource.own(), WorkSource.of("b", b).withPriority(2)));
+        turnAway(ANTMINER, 100);
+        mine(300);
+        assertThat(failovers).containsExactly("own", "b");
+        assertThat(sources.health().parts().get(0).code()).isEqualTo("COINBASE_TOO_LARGE");
+
+        nodeAt(++b.height);
+        b.sendNewWork(true);
+        advanceSeconds(61);
+        assertThat(failovers).containsExactly("own", "b", "own");
+    }
+
+    @Test
+    void aCoinbaseThatIsTooLargeInSomeJobsMovesTheMinersOnce() {
+        start(weighted(70, 30));
+        mine(10);
+        for (int job = 0; job < 40; job++) {
+            pad(a, job % 2 == 0 ? 900 : 0);
+            mine(30);
+            assertThat(activeSource()).isEqualTo("b");
+        }
     }
 
     @Test

@@ -7,6 +7,9 @@ import static org.awaitility.Awaitility.await;
 import io.otedama.Pool;
 import io.otedama.PoolBuilder;
 import io.otedama.WriteOff;
+import io.otedama.account.Account;
+import io.otedama.account.AccountPolicy;
+import io.otedama.account.Logins;
 import io.otedama.chain.Difficulty;
 import io.otedama.chain.Network;
 import io.otedama.chain.ShareTarget;
@@ -180,6 +183,27 @@ class PoolBehindUpstreamsTest {
 
         assertThat(sourceOf(newestJob())).isEqualTo("b");
         assertThat(miner.session.refusalOf(newestJob())).isNull();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void onlyACustomersNewMinerMovesAWorkingFarmWithoutAShare(boolean isCustomer) throws InterruptedException {
+        builder.accounts(AccountPolicy.defaults().withLogins(Logins.BOTH));
+        a.coinbasePadding = 900;
+        start(WorkSource.of("a", a), WorkSource.of("b", b).withPriority(2));
+        pool.accounts().put(Account.named("acme")).join();
+        assertThat(miner.submit(solveShare(newestJob()))).isEqualTo(ShareVerdict.ACCEPTED);
+
+        FakeMiner newcomer = new FakeMiner(frontEnd, isCustomer ? "acme.rig1" : FakeAddresses.of(2), "x");
+        newcomer.session.identify("Antminer S21 Pro/1");
+        assertThat(newcomer.session.refusalOf(newestJob())).isNotNull();
+
+        if (isCustomer) {
+            awaitThat(() -> sourceOf(newestJob()).equals("b"));
+        } else {
+            moveTo(a, a.height);
+        }
+        assertThat(newcomer.session.refusalOf(newestJob()) == null).isEqualTo(isCustomer);
     }
 
     @Test
