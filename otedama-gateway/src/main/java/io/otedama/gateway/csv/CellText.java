@@ -5,13 +5,16 @@ import java.util.regex.Pattern;
 /** Tells what a cell of any table holds, before it is known whether its row or column is data. */
 public final class CellText {
     private static final Pattern TOTAL = Pattern.compile(
-            "(?iu)(.{0,80}[\\h*])?((grand|sub|sous)[-_]?)?(totals?|totale|totaal|totalt|sum|suma|summa|(zwischen|gesamt)?summe"
-                    + "|gesamt|\u03a3|\u0438\u0442\u043e\u0433\u043e|[\u5408\u5c0f\u603b][\u8a08\u8ba1])([\\h:(*].{0,80})?");
-    private static final Pattern STATISTIC = Pattern.compile(
-            "(?i)(average|avg|mean|median|count|(total|number of) (customers|accounts|miners|rows))([\\h:(].{0,80})?");
+            "(?iu)(.{0,80}[\\h*])?((grand|sub|sous)[-_]?)?(totals?|totale|totaal|totalt|sum|suma|summa|(zwischen|gesamt|end)?summen?"
+                    + "|(ins)?gesamt|gesamt(betrag|ergebnis)|\u03a3|\u0438\u0442\u043e\u0433\u043e|"
+                    + "\\p{IsHan}{0,20}[\u5408\u5c0f\u603b\u7e3d\u5171]\\h*[\u8a08\u8ba1])([\\h:(*\uff1a\uff08].{0,80})?");
+    private static final Pattern STATISTIC =
+            Pattern.compile("(?i)(average|avg|mean|median|count|(total|number of) (customers|accounts|miners|rows)"
+                    + "|durchschnitt|mittelwert|anzahl|\u5e73\u5747\u503c?)([\\h:(\uff1a].{0,80})?");
     private static final Pattern NUMBER = Pattern.compile("['(]?[-+\u2212]?(\\p{Sc}\\h?)?[.,]?\\d[\\d.,'\\h]*+\\S*+");
     private static final Pattern DATE =
-            Pattern.compile("\\d{1,4}([-/.])\\d{1,2}\\1\\d{1,4}([ T].{1,20})?|20\\d\\d-\\d\\d|\\d\\d?:\\d\\d.{0,10}");
+            Pattern.compile("\\d{1,4}([-/.])\\d{1,2}\\1\\d{1,4}([ T].{1,20})?|20\\d\\d-\\d\\d|\\d\\d?:\\d\\d.{0,10}"
+                    + "|\\d\\d?-\\p{L}{3}-\\d{2,4}|20\\d\\d\u5e74.{0,20}");
 
     /** Also matches a transaction ID, and an address with a typing error. */
     private static final Pattern ADDRESS =

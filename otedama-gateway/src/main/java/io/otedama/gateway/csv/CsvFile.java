@@ -33,7 +33,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * A CSV file with a heading row, as a spreadsheet saves it: in UTF-8, UTF-16 or Windows-1252, separated by commas, semicolons or
+ * A CSV file with a heading row, as a spreadsheet saves it: in UTF-8, UTF-16, Windows-1252 or GBK, separated by commas, semicolons or
  * tabs, with any line ending. Empty rows, comments, titles, totals and footers are {@linkplain #skipped skipped}. Every error is a {@link
  * ConfigurationException} that names the file and the line.
  */
@@ -43,6 +43,7 @@ public final class CsvFile {
 
     private static final Pattern HEADING = Pattern.compile("([^(\\[]*)(?:[(\\[](.*)[)\\]])?", Pattern.DOTALL);
 
+    private static final Pattern PRINTABLE = Pattern.compile("[\\p{L}\\p{P}\\p{Sc}]");
     private static final Pattern SPLIT_QUANTITY = Pattern.compile("[-+]?\\d++,\\d++\\h?\\S{0,5}");
 
     /** Titles, totals and footers do not count towards a table's limit, up to this number. */
@@ -54,10 +55,13 @@ public final class CsvFile {
     private final CsvRows comments;
     private final List<Row> titles;
     private final List<Row> body;
+    private final Optional<UnitRow> units;
+    private final List<Column> columns;
     private final List<Column> read;
     private final Optional<Column> key;
     private final List<Kind> kinds = new ArrayList<>();
     private final Map<Integer, String> ignoredColumns = new TreeMap<>();
+    private Predicate<Row> isCertain = row -> true;
 
     /** @param line counted from 1 */
     public record Row(long line, List<String> cells) {
@@ -70,7 +74,7 @@ public final class CsvFile {
             return IntStream.range(0, cells.size())
                     .filter(index -> !cells.get(index).isEmpty())
                     .mapToObj(index -> {
-                        String heading = cells.get(index);
+                        String heading = cells.get(index).replace('\uff08', '(').replace('\uff09', ')');
                         Matcher parts = HEADING.matcher(heading);
                         boolean hasUnit = parts.matches() && parts.group(2) != null;
                         return new Column(
@@ -95,8 +99,13 @@ public final class CsvFile {
             throw problem(file, "has no rows below its heading", "Check that this is the right file");
         }
         this.headings = allRows.get(titles.size());
-        this.body = allRows.subList(titles.size() + 1, allRows.size());
-        this.read = headings.asColumns().stream()
+        List<Row> below = allRows.subList(titles.size() + 1, allRows.size());
+        this.units = UnitRow.of(below.get(0), headings.asColumns(), layout).filter(row -> below.size() > 1);
+        this.body = units.isPresent() ? below.subList(1, below.size()) : below;
+        this.columns = headings.asColumns().stream()
+                .map(column -> withUnit(column, layout))
+                .toList();
+        this.read = columns.stream()
                 .filter(column -> layout.isRead().test(column.name()))
                 .toList();
         this.key = read.stream()
@@ -104,21 +113,33 @@ public final class CsvFile {
                 .findFirst();
     }
 
+    private Column withUnit(Column column, TableLayout layout) {
+        String unit = units.map(row -> row.under(column)).orElse("");
+        if (column.unit().isEmpty()) {
+            return new Column(column.index(), column.name(), unit);
+        }
+        if (!unit.isEmpty()
+                && !unit.equalsIgnoreCase(column.unit())
+                && layout.isRead().test(column.name())) {
+            reject(
+                    units.stream().map(row -> row.row().line()),
+                    "has the unit " + quoted(unit) + " below the heading " + heading(column),
+                    "Delete the wrong one of the two units");
+        }
+        return column;
+    }
+
     private void findData(TableLayout layout) {
         if (key.isEmpty()) { // The table's reader reports that, with its own remedy.
             kinds.addAll(Collections.nCopies(body.size(), Kind.DATA));
             return;
         }
-        RowKinds rule = new RowKinds(
-                headings,
-                key.get(),
-                read,
-                layout.hasNames(),
-                layout.certainRows().apply(this));
+        isCertain = layout.certainRows().apply(this);
+        RowKinds rule = new RowKinds(headings, key.get(), read, layout.hasNames(), isCertain);
         reject(
                 titles.stream().filter(rule::isMisplaced).map(Row::line),
                 "looks like data, but is above the heading in line " + headings.line(),
-                "Move it below the heading, or delete it");
+                "Move it below the heading, or delete it. In a title, end the label with a colon");
         kinds.addAll(rule.of(body));
         reject(
                 rows(Kind.NAME_OR_TEXT::equals).map(Row::line),
@@ -171,7 +192,7 @@ public final class CsvFile {
                 throw problem(file, "is not a text file", "Save the sheet as CSV");
             }
             heading = findHeading(text, layout, maxHeapBytes);
-            collector = new CsvRows(maxHeapBytes, heading.line());
+            collector = new CsvRows(maxHeapBytes, heading.line(), heading.separator());
             Iterator<Row> records =
                     parser(heading.separator()).build(collector, text.reader()).iterator();
             while (records.hasNext() && rows.size() <= maxRows + SPARE_ROWS) {
@@ -225,19 +246,30 @@ public final class CsvFile {
 
     private static HeadingRow findHeading(CsvText text, TableLayout layout, long maxHeapBytes) {
         List<HeadingRow> candidates = new ArrayList<>();
+        List<HeadingRow> comments = new ArrayList<>();
         for (char separator : List.of('\t', ';', ',')) {
             // The wrong separator leaves characters after closing quotes, and may make one cell of the whole text.
             parser(separator)
                     .trimWhitespacesAroundQuotes(false)
                     .allowExtraCharsAfterClosingQuote(true)
                     .maxBufferSize(4 * CsvText.BUFFER_CHARS)
-                    .build(new CsvRows(maxHeapBytes, 0), text.beginning().replaceAll(" {1,64}\"", "\""))
+                    .build(
+                            new CsvRows(maxHeapBytes, 0, separator),
+                            text.beginning().replaceAll(" {1,64}\"", "\""))
                     .stream()
                     .filter(row -> !row.cells().isEmpty())
+                    .filter(row -> !isComment(row)
+                            || HeadingRow.of(row, separator, layout).hasKey())
                     .limit(HeadingRow.MAX_TITLE_LINES + 1L)
-                    .forEach(row -> candidates.add(HeadingRow.of(row, separator, layout)));
+                    .forEach(
+                            row -> (isComment(row) ? comments : candidates).add(HeadingRow.of(row, separator, layout)));
         }
-        return HeadingRow.choose(candidates);
+        HeadingRow heading = HeadingRow.choose(candidates);
+        return heading.hasKey() || comments.isEmpty() ? heading : HeadingRow.choose(comments);
+    }
+
+    private static boolean isComment(Row row) {
+        return row.cells().get(0).equals(CsvRows.NUMBER_SIGN);
     }
 
     /** Returns the bytes of a file of at most {@link #MAX_BYTES}. */
@@ -257,7 +289,7 @@ public final class CsvFile {
 
     /** Returns the columns that have a heading. Their names are in lower case. */
     public List<Column> columns() {
-        return headings.asColumns();
+        return columns;
     }
 
     /** Returns the column that has one of these names. */
@@ -310,6 +342,7 @@ public final class CsvFile {
     /** Describes the columns and lines that {@link #map} has left out, in sentences without a full stop. */
     public List<String> skipped() {
         List<String> notes = new ArrayList<>();
+        units.ifPresent(row -> notes.add("Line " + row.row().line() + " is read as the units of the columns"));
         if (!ignoredColumns.isEmpty()) {
             notes.add("These columns are ignored: " + Details.list(ignoredColumns.values(), name -> name));
         }
@@ -345,10 +378,30 @@ public final class CsvFile {
         if (kinds.contains(Kind.TOTAL)) {
             new TotalRows(this, key.orElseThrow(), body, kinds).verify(amounts, parser, read);
         }
+        int last = kinds.lastIndexOf(Kind.DATA);
+        if (last > kinds.lastIndexOf(Kind.TOTAL)
+                && !isCertain.test(body.get(last))
+                && new TotalRows(this, key.orElseThrow(), body, kinds).isBareSum(last, amounts, parser, read)) {
+            reject(
+                    Stream.of(body.get(last).line()),
+                    "has only the sum of the rows above, and could be a name or a total",
+                    "Call a total Total, or write a name in lower case");
+        }
     }
 
     static String quoted(String text) {
-        return "'" + RepeatLog.clean(text) + "'";
+        return "'" + printable(text) + "'";
+    }
+
+    /** Like {@link RepeatLog#clean}, but keeps the letters and punctuation of other languages, so that people recognise their lines. */
+    private static String printable(String text) {
+        char[] shown = RepeatLog.clean(text).toCharArray();
+        for (int i = 0; i < shown.length; i++) {
+            if (shown[i] == '?' && PRINTABLE.matcher(text).region(i, i + 1).matches()) {
+                shown[i] = text.charAt(i);
+            }
+        }
+        return new String(shown);
     }
 
     /** Converts every row, or reports those that the parser rejects. */
@@ -392,7 +445,7 @@ public final class CsvFile {
 
     /** Returns a column's heading as the file spells it, safe to print. */
     String heading(Column column) {
-        return RepeatLog.clean(headings.cell(column));
+        return printable(headings.cell(column));
     }
 
     /**

@@ -14,6 +14,9 @@ import java.util.List;
 final class CsvRows extends AbstractBaseCsvCallbackHandler<Row> {
     static final int MAX_COLUMNS = 1_024;
 
+    /** The heading of a column of row numbers, which makes its line look like a comment. */
+    static final String NUMBER_SIGN = "#";
+
     /** The approximate size of a string or a row without its content. */
     private static final int OBJECT_BYTES = 48;
 
@@ -22,11 +25,14 @@ final class CsvRows extends AbstractBaseCsvCallbackHandler<Row> {
     private final List<Long> remarkLines = new ArrayList<>();
     private final long maxBytes;
     private final long headingLine;
+    private final char separator;
     private int remarks;
     private long bytes;
     private boolean isTooWide;
 
-    CsvRows(long maxBytes, long headingLine) {
+    /** @param headingLine 0 while the heading is being searched for */
+    CsvRows(long maxBytes, long headingLine, char separator) {
+        this.separator = separator;
         this.headingLine = headingLine;
         this.maxBytes = maxBytes;
     }
@@ -58,7 +64,15 @@ final class CsvRows extends AbstractBaseCsvCallbackHandler<Row> {
 
     @Override
     protected void handleComment(char[] buffer, int offset, int length) {
-        if (getStartingLineNumber() > headingLine) {
+        if (length > 0 && buffer[offset] == separator && (headingLine == 0 || getStartingLineNumber() == headingLine)) {
+            String line = NUMBER_SIGN + new String(buffer, offset, length);
+            // A quoted heading may contain the separator, which would shift the columns.
+            String[] headings =
+                    line.contains("\"") ? new String[0] : line.split(String.valueOf(separator), MAX_COLUMNS + 1);
+            for (int i = 0; i < headings.length; i++) {
+                handleField(i, headings[i].toCharArray(), 0, headings[i].length(), false);
+            }
+        } else if (getStartingLineNumber() > headingLine) {
             boolean isRemark = length > 0 && buffer[offset] == ' ';
             remarks += isRemark ? 1 : 0;
             List<Long> lines = isRemark ? remarkLines : commentLines;

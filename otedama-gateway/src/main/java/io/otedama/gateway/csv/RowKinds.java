@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -14,11 +15,12 @@ import java.util.stream.Stream;
  */
 final class RowKinds {
     /** The beginning of a row such as {@code Prepared by,Jane}, or of a sentence with a comma. */
-    private static final Pattern CAPTION = Pattern.compile("(?is).*(:.*| (by|on|at|of))|(\\S++\\s++){3}.*");
+    private static final Pattern CAPTION = Pattern.compile("(?is).*([:\uff1a].*| (by|on|at|of))|(\\S++\\s++){3}.*");
 
-    private static final Pattern ONE_WORD = Pattern.compile("(?=.*[\\p{L}\\d])\\S*[^\\s:]");
+    private static final Pattern ONE_WORD = Pattern.compile("(?=.*[\\p{L}\\d])(?!.*\uff1a)\\S*[^\\s:]");
     private static final Pattern FOOTER_WORD = Pattern.compile("(?i)notes?|remarks|confidential|draft|end|eof");
     private static final Pattern YEAR = Pattern.compile("20\\d\\d");
+    private static final Pattern RULE = Pattern.compile("[-=_]{2,}");
 
     enum Kind {
         DATA,
@@ -64,12 +66,31 @@ final class RowKinds {
             kinds.add(kind == Kind.NAME_OR_TEXT && followsTotal && i > lastValue ? Kind.TEXT : kind);
             followsTotal = kind == Kind.TOTAL || (followsTotal && kind != Kind.DATA);
         }
+        List<Integer> words = IntStream.range(0, rows.size())
+                .filter(i ->
+                        kinds.get(i) == Kind.DATA && filled(rows.get(i)).count() == 1 && !isCertain.test(rows.get(i)))
+                .boxed()
+                .toList();
+        if (mayHeadSections(words, rows)) {
+            words.forEach(i -> kinds.set(i, Kind.NAME_OR_TEXT));
+        }
         return kinds;
+    }
+
+    /** The captions of sections begin in the first row, and each has data below it. In a narrow table, many names stand alone. */
+    private boolean mayHeadSections(List<Integer> words, List<Row> rows) {
+        return read.size() > 2
+                && words.size() > 1
+                && words.get(0) == 0
+                && words.stream().allMatch(i -> i + 1 < rows.size() && hasValue(rows.get(i + 1)));
     }
 
     private Kind kindOf(Row row, int rowsAbove, boolean isApart) {
         boolean repeatsHeadings =
                 read.stream().allMatch(column -> row.cell(column).equalsIgnoreCase(headings.cell(column)));
+        if (filled(row).allMatch(RULE.asMatchPredicate()) && others(row).anyMatch(RULE.asMatchPredicate())) {
+            return Kind.TEXT;
+        }
         if (isCertain.test(row) && !(repeatsHeadings && read.size() > 1)) {
             return Kind.DATA;
         }

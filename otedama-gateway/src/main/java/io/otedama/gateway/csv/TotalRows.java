@@ -66,6 +66,31 @@ record TotalRows(CsvFile csv, Column key, List<Row> rows, List<Kind> kinds) {
         }
     }
 
+    /** Returns whether a row of data may be a total under an unknown label. Two round amounts often add up to a third by chance. */
+    boolean isBareSum(int index, List<Column> amounts, Function<String, BigDecimal> parser, List<Column> read) {
+        Predicate<Row> isBare = row -> read.stream()
+                .allMatch(column -> column.equals(key)
+                        || amounts.contains(column)
+                        || row.cell(column).isEmpty());
+        List<Row> above = IntStream.range(0, index)
+                .filter(i -> kinds.get(i) == Kind.DATA)
+                .mapToObj(rows::get)
+                .toList();
+        int minTerms = above.stream().anyMatch(isBare) ? 3 : 2;
+        return isBare.test(rows.get(index))
+                && amounts.stream().anyMatch(column -> {
+                    List<BigDecimal> terms = above.stream()
+                            .flatMap(row -> number(row.cell(column), parser).stream())
+                            .filter(term -> term.signum() != 0)
+                            .toList();
+                    BigDecimal sum = terms.stream().reduce(BigDecimal.ZERO, BigDecimal::add);
+                    return terms.size() >= minTerms
+                            && number(rows.get(index).cell(column), parser)
+                                    .filter(value -> value.compareTo(sum) == 0)
+                                    .isPresent();
+                });
+    }
+
     /** Consecutive rows with one key are a group, such as a sheet's account lines. */
     private boolean repeatsKey(int index) {
         return index > 0

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.nio.charset.Charset;
 import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -16,13 +17,17 @@ class KeptFilesTest {
     private static final String ADDRESS = "mipcBbFg9gMiCh81Kj8tqqdgoZub1ZJRfn";
 
     private static AccountImport read(String text) {
+        return read(text, UTF_8);
+    }
+
+    private static AccountImport read(String text, Charset charset) {
         String file = text.replace("HEAD", "name,fee,pay to,opening balance (BTC)")
                 .replace("ACME", "acme,2%,ADDRESS,0.25")
                 .replace("BERG", "berg,3.5%,,0.04")
                 .replace("COLE", "cole,,,1.5")
                 .replace("ADDRESS", ADDRESS)
                 .replace('/', '\n');
-        return new AccountImport("file", file.getBytes(UTF_8), "BTC");
+        return new AccountImport("file", file.getBytes(charset), "BTC");
     }
 
     private static List<?> content(AccountImport file) {
@@ -47,6 +52,12 @@ class KeptFilesTest {
             HEAD/ACME/BERG/COLE/Sum,,,1.79/Northwind/Exported,2027-01-02/Page 1 of 1 | line 6 'Northwind'
             HEAD/ACME/BERG/COLE/Confidential/# end of file/Prepared by,Jane/BTC price:,95000 | comments are skipped: line 6
             HEAD,Payment notes,Hashrate (TH)/ACME,3%,200.5/BERG,0.5/COLE | ignored: Payment notes, Hashrate
+            name,fee,pay to,opening balance/,%,,(sats)/acme,2,ADDRESS,25000000/berg,3.5,,4000000/cole,,,150000000 | Line 2 is read as the units
+            HEAD/Unit,in %,address,BTC/ACME/BERG/COLE | Line 2 is read as the units
+            Customers/#,HEAD/1,ACME/2,BERG/3,COLE/Total,,,,1.79 | ignored: #
+            Customers/#,name,fee/HEAD/ACME/BERG/COLE | line 1 'Customers'
+            Printed,02-Jan-2027/HEAD/ACME/BERG/COLE/----,----,,====/Total,,,1.79 | line 1 'Printed
+            Übersicht/HEAD/ACME/BERG/COLE/Insgesamt,,,1.79/Durchschnitt,,,0.6/Anzahl,,,3 | line 1 'Übersicht'
             HEAD/ACME,moved in May/BERG/COLE | column 5 (no heading)
             HEAD/Acme,2%,ADDRESS,0.25/BERG/COLE | lower case: Acme
             x/name,fee,pay to,opening balance (sats)/acme,2%,ADDRESS,"25,000,000"/berg,3.5%,,4000000 sat/cole,,,1.5 BTC/Total,,,179000000 | line 6
@@ -66,6 +77,10 @@ class KeptFilesTest {
             HEAD/ACME/BERG/,,,0.04 | looks like a total
             HEAD/ACME/BERG/Total,1% | column fee: looks like a total
             HEAD/ACME/BERG/Total,pool,,0.29 | looks like the sum
+            HEAD/ACME/BERG/Owed,,,0.29 | line 4: has only the sum of the rows above
+            HEAD/,,,mBTC/ACME/BERG | line 2: has the unit 'mBTC'
+            name,opening balance/,USD/acme,0.25 | Write them in BTC
+            HEAD/Norway/ACME/BERG/Sweden/COLE | a name or a caption
             ACME/HEAD/BERG | line 1: looks like data
             HEAD/ACME//Norway/BERG | a name or a caption
             Customers/customer,fee/acme,2% | line 2 has no column name
@@ -110,5 +125,28 @@ class KeptFilesTest {
     @ValueSource(strings = {"juno", "marathon", "may", "marathon2", "nova-1", "decker01"})
     void aNameThatIsNoDateIsExportedAsItIs(String name) {
         assertThat(SpreadsheetText.escape(name)).isEqualTo(name);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"UTF-8", "GBK"})
+    void aChineseSheetGivesTheCleanResult(String charset) {
+        AccountImport file = read(
+                "客户名单/日期,2027年1月2日/name,fee,pay to,opening balance（BTC）,备注/一号厂房：/ACME,0.5/BERG/COLE/合 计：,,,1.79/制表人：张三,审核：李四",
+                Charset.forName(charset));
+
+        assertThat(content(file)).isEqualTo(content(read("HEAD/ACME/BERG/COLE")));
+        assertThat(file.warnings().toString()).contains("客户名单", "备注");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "Acme,,,0.1/Berg,,,0.2/Cole,,,0.3",
+                "ACME/BERG/cole,,,0.29",
+                "ACME/BERG/Cole,1%,,0.29",
+                "Acme/BERG/Cole"
+            })
+    void aCustomerThatLooksLikeTheOthersIsNoTotalOrCaption(String rows) {
+        assertThat(content(read("HEAD/" + rows))).hasSize(3);
     }
 }
