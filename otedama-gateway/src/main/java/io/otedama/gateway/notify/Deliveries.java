@@ -48,17 +48,17 @@ final class Deliveries implements AutoCloseable {
         return new MailDelivery(target, account, letterhead);
     }
 
-    Map<String, DailyQuota.Usage> mailUsage() {
-        Map<String, DailyQuota.Usage> usage = new HashMap<>();
+    Map<String, MailQuota.Usage> mailUsage() {
+        Map<String, MailQuota.Usage> usage = new HashMap<>();
         accounts.forEach(
-                (key, account) -> usage.put(key.storedName(), account.quota().usage()));
+                (key, account) -> account.quotas().forEach(quota -> usage.put(key.storedName(quota), quota.usage())));
         return usage;
     }
 
     /** Continues from an earlier run's {@link #mailUsage}. Call once the deliveries are created. */
-    void recall(Map<String, DailyQuota.Usage> usage) {
-        accounts.forEach(
-                (key, account) -> account.quota().recall(usage.getOrDefault(key.storedName(), DailyQuota.Usage.NONE)));
+    void recall(Map<String, MailQuota.Usage> usage) {
+        accounts.forEach((key, account) -> account.quotas()
+                .forEach(quota -> quota.recall(usage.getOrDefault(key.storedName(quota), MailQuota.Usage.NONE))));
     }
 
     @Override

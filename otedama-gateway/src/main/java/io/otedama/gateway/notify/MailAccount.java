@@ -1,16 +1,20 @@
 package io.otedama.gateway.notify;
 
+import io.otedama.internal.Log;
+import io.otedama.security.RepeatLog;
 import io.otedama.spi.PoolClock;
 import java.net.URI;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A login at a mail server. Its provider limits it as a whole, so everybody who sends through it shares one connection, one pace, one
- * pause and one daily quota, and the operator has precedence in each. Thread-safe.
+ * pause and its quotas, and the operator has precedence in each. Thread-safe.
  */
 final class MailAccount implements AutoCloseable {
     /** With the operator's burst, this makes the 30 messages a minute that Microsoft 365 allows. */
@@ -21,6 +25,12 @@ final class MailAccount implements AutoCloseable {
     /** The refusal may have been caused by one customer's message. */
     private static final Duration MAX_OPERATOR_PAUSE = Duration.ofMinutes(1);
 
+    /** Fewer recipients that keep being deferred may each have a problem of their own. */
+    private static final int MIN_DEFERRED = 5;
+
+    private static final int MAX_DEFERRED = 10_000;
+    private static final Duration LOGIN_RETRY = Duration.ofHours(1);
+    private static final Log LOG = Log.of(MailAccount.class);
     private static final int OPERATOR_BURST = 10;
     private static final int URGENT_BURST = 5;
     private static final int URGENT_QUOTA_PERCENT = 90;
@@ -30,26 +40,36 @@ final class MailAccount implements AutoCloseable {
     private final int timeoutMs;
     private final PoolClock clock;
     private final ServerPause pause;
-    private final DailyQuota quota;
+    private final MailQuota daily;
+    private final MailQuota hourly;
+    private final RepeatLog log = new RepeatLog(LOG);
+
+    /** When each recipient was first deferred, since the server last accepted a message. */
+    private final Map<String, Long> deferredNs = new HashMap<>();
+
+    /** Why the login in the URL is not being used. */
+    private @Nullable MailFailure loginFailure;
+
     private final List<TargetQueue> operators = new CopyOnWriteArrayList<>();
     private volatile @Nullable MailConnection connection;
     private volatile boolean isSending;
     private volatile boolean isClosed;
     private boolean wasRefused;
+    private long loginFailedNs;
     private long usedNs;
 
     /** When the attempts so far would have ended, if each had taken {@link #SPACING}. */
     private long pacedNs;
 
-    record Key(URI server, UrlLogin login) {
+    /** @param fallback the login without the part in the URL */
+    record Key(URI server, UrlLogin login, UrlLogin fallback) {
         static Key of(NotifyTarget target) {
-            UrlLogin login = UrlLogin.forMail(target);
             return new Key(
-                    UrlLogin.removedFrom(target.server()), login.password().isEmpty() ? new UrlLogin("", "") : login);
+                    UrlLogin.removedFrom(target.server()), UrlLogin.forMail(target), UrlLogin.ofMailKeys(target));
         }
 
-        String storedName() {
-            return Integer.toHexString((server + login.user()).hashCode());
+        String storedName(MailQuota quota) {
+            return Integer.toHexString((server + login.user()).hashCode()) + "-" + quota.period();
         }
     }
 
@@ -58,7 +78,8 @@ final class MailAccount implements AutoCloseable {
         this.timeoutMs = timeoutMs;
         this.clock = clock;
         this.pause = new ServerPause(clock);
-        this.quota = new DailyQuota(key.server().getHost(), key.login().user(), clock);
+        this.hourly = MailQuota.hourly(clock);
+        this.daily = MailQuota.daily(key.server().getHost(), key.login().user(), clock);
         this.pacedNs = clock.nanoTime();
     }
 
@@ -75,7 +96,8 @@ final class MailAccount implements AutoCloseable {
     synchronized boolean admitsCustomer(boolean isUrgent) {
         if (!pause.isOver(ServerPause.LONGEST)
                 || !hasRoom(isUrgent ? URGENT_BURST : 1)
-                || !quota.isBelow(isUrgent ? URGENT_QUOTA_PERCENT : BULK_QUOTA_PERCENT)) {
+                || quotaUsedTo(isUrgent ? URGENT_QUOTA_PERCENT : BULK_QUOTA_PERCENT)
+                        .isPresent()) {
             return false;
         }
         boolean isAfterPause = wasRefused;
@@ -91,14 +113,17 @@ final class MailAccount implements AutoCloseable {
 
     /** Does not wait for a delivery. */
     Optional<String> quotaProblem() {
-        return quota.isBelow(BULK_QUOTA_PERCENT)
-                ? Optional.empty()
-                : Optional.of("the mail account has sent " + quota.count() + " of its " + quota.limit()
-                        + " messages a day, and the rest is reserved for urgent ones");
+        return quotaUsedTo(BULK_QUOTA_PERCENT)
+                .map(quota ->
+                        "the mail account has sent " + quota.describe() + ", and the rest is reserved for urgent ones");
     }
 
-    DailyQuota quota() {
-        return quota;
+    private Optional<MailQuota> quotaUsedTo(int percent) {
+        return quotas().stream().filter(quota -> !quota.isBelow(percent)).findFirst();
+    }
+
+    List<MailQuota> quotas() {
+        return List.of(daily, hourly);
     }
 
     synchronized void send(MailConnection.Mail mail) throws MailFailure {
@@ -107,19 +132,23 @@ final class MailAccount implements AutoCloseable {
         wasRefused = false;
         isSending = true;
         try {
-            usableConnection().send(mail);
+            sendWithEitherLogin(mail);
             pause.accepted();
-            quota.sent();
+            deferredNs.clear();
+            quotas().forEach(MailQuota::sent);
         } catch (MailFailure e) {
             if (e.extent == MailFailure.Extent.DAILY_QUOTA) {
-                quota.exceeded();
+                daily.exceeded();
+            } else if (e.extent == MailFailure.Extent.HOURLY_QUOTA) {
+                hourly.exceeded();
             }
-            wasRefused = e.affectsAllMail();
+            MailFailure failure = e.isDeferral() && defersEverybody(mail.to()) ? e.ofWholeServer() : e;
+            wasRefused = failure.affectsAllMail();
             if (wasRefused) {
                 pause.refused();
                 disconnect();
             }
-            throw e;
+            throw failure;
         } finally {
             usedNs = clock.nanoTime();
             isSending = false;
@@ -127,11 +156,65 @@ final class MailAccount implements AutoCloseable {
         }
     }
 
-    private MailConnection usableConnection() {
+    /** Notes a deferral, and returns whether it is more than greylisting or a few bad recipients explain. */
+    private boolean defersEverybody(String recipient) {
+        long now = clock.nanoTime();
+        if (deferredNs.size() < MAX_DEFERRED) {
+            deferredNs.putIfAbsent(recipient, now);
+        }
+        return deferredNs.size() >= MIN_DEFERRED
+                && now - deferredNs.getOrDefault(recipient, now) >= TargetQueue.MAX_DEFERRAL.toNanos();
+    }
+
+    /**
+     * Released settings deliver even if the login in their URL is unusable. It is retried only rarely while that works, because servers ban
+     * a client for failed logins.
+     */
+    private void sendWithEitherLogin(MailConnection.Mail mail) throws MailFailure {
+        MailFailure unusable = loginFailure;
+        if (unusable == null || clock.nanoTime() - loginFailedNs >= LOGIN_RETRY.toNanos()) {
+            if (unusable != null) {
+                returnToUrlLogin();
+            }
+            try {
+                usableConnection(key.login()).send(mail);
+                return;
+            } catch (MailFailure e) {
+                if (!e.isOfLogin() || key.fallback().equals(key.login()) || isClosed) {
+                    throw e;
+                }
+                unusable = e;
+                loginFailure = e;
+                loginFailedNs = clock.nanoTime();
+                disconnect();
+            }
+        }
+        try {
+            usableConnection(key.fallback()).send(mail);
+        } catch (MailFailure e) {
+            if (!e.mayNeedLogin()) {
+                throw e;
+            }
+            returnToUrlLogin();
+            throw e.after(unusable);
+        }
+        log.warn(
+                "login",
+                "Mail through " + key.server()
+                        + " is sent without the login in its URL. Correct or remove that in notify.server. It cannot be used: "
+                        + unusable.reason());
+    }
+
+    private void returnToUrlLogin() {
+        loginFailure = null;
+        disconnect();
+    }
+
+    private MailConnection usableConnection(UrlLogin login) {
         MailConnection current = connection;
         if (current == null || !current.isReusable()) {
             disconnect();
-            current = new MailConnection(key.server(), key.login(), timeoutMs);
+            current = new MailConnection(key.server(), login, timeoutMs);
             connection = current;
         }
         return current;

@@ -81,7 +81,7 @@ final class MailConnection {
     }
 
     void send(Mail mail) throws MailFailure {
-        dialog.begin(Step.SESSION);
+        dialog.begin(Step.GREETING);
         try {
             MimeMessage message = compose(mail);
             if (mails++ == 0) {
@@ -97,7 +97,7 @@ final class MailConnection {
             dialog.sendMessage(message, message.getAllRecipients());
         } catch (MessagingException | IOException e) {
             throw dialog.rejection.isEmpty()
-                    ? MailFailure.ofConnection(e, isSmtps(), dialog.isGreeted)
+                    ? MailFailure.ofConnection(e, isSmtps(), dialog.step)
                     : MailFailure.ofReply(dialog.step, dialog.rejection);
         }
     }
@@ -142,9 +142,8 @@ final class MailConnection {
     private static final class Dialog extends SMTPTransport {
         private static final int FIRST_ERROR = 400;
 
-        Step step = Step.SESSION;
+        Step step = Step.GREETING;
         String rejection = "";
-        boolean isGreeted;
 
         Dialog(Session session, String protocol, boolean isSmtps) {
             super(session, null, protocol, isSmtps);
@@ -158,6 +157,12 @@ final class MailConnection {
         void begin(Step next) {
             step = next;
             rejection = "";
+        }
+
+        @Override
+        protected boolean ehlo(String domain) throws MessagingException {
+            begin(Step.LOGIN);
+            return super.ehlo(domain);
         }
 
         @Override
@@ -176,7 +181,6 @@ final class MailConnection {
         @Override
         protected int readServerResponse() throws MessagingException {
             int code = super.readServerResponse();
-            isGreeted |= code > 0;
             if (code >= FIRST_ERROR && rejection.isEmpty()) {
                 rejection = getLastServerResponse();
             }
@@ -186,7 +190,7 @@ final class MailConnection {
         @Override
         protected void helo(String domain) throws MessagingException {
             super.helo(domain);
-            begin(Step.SESSION); // The server has only rejected EHLO.
+            begin(Step.LOGIN); // The server has only rejected EHLO.
         }
     }
 

@@ -45,7 +45,7 @@ final class MailDelivery implements Delivery, Channel.Server {
                     DATA_TIMEOUT_MS));
         } catch (MailFailure e) {
             Scope scope = switch (e.extent) {
-                case SERVER, DAILY_QUOTA -> throw e;
+                case SERVER, HOURLY_QUOTA, DAILY_QUOTA -> throw e;
                 case MAILBOX -> Scope.EVERYTHING;
                 case RECIPIENT -> e.isPermanent ? Scope.EVERYTHING : Scope.DEFERRED;
                 case MESSAGE -> e.isPermanent ? Scope.THIS_MESSAGE_FOR_GOOD : Scope.THIS_MESSAGE_DEFERRED;

@@ -20,16 +20,27 @@ final class MailFailure extends IOException {
     /** The codes of RFC 3463 that blame the recipient. Others, such as a denied relay, are for the operator to fix. */
     private static final Pattern OF_MAILBOX = Pattern.compile("\\d{3}[ -][45]\\.(1\\.(?:[1236]|10)|2\\.[12])\\b");
 
+    /** Some servers send no such code. */
+    private static final Pattern UNKNOWN_USER = Pattern.compile("(?i)no such (user|mailbox)|user unknown|unknown user");
+
+    /** Servers also use a recipient's codes and words for the sender's problems. */
+    private static final Pattern OF_SENDER = Pattern.compile("(?i)sender (address|verif)|relay limit");
+
     /** Servers use the same codes for their limits as for greylisting and spam, so only the words tell them apart. */
     private static final Pattern OF_LIMIT = Pattern.compile(
-            "(?i)^432|\\brate(limit|\\b)|too (many|much|fast|quickly)|throttl|slow down|sending limit|quota|hourly|per (minute|hour)");
+            "(?i)^432|\\brate(limit|\\b)|too (many|much|fast|quickly)|throttl|slow down|sending limit|quota|hourly|per (minute|hour)"
+                    + "|(send|relay|its|hour|message|mail) limit");
 
-    private static final Pattern OF_DAILY_LIMIT =
-            Pattern.compile("(?i)^\\d{3}[ -]5\\.4\\.5\\b|SubmissionQuotaExceeded|\\bdaily\\b|per day");
+    private static final Pattern OF_RELAYING = Pattern.compile("(?i)relay|authenticat");
+    private static final Pattern HOUR = Pattern.compile("(?i)hourly|(per |/)hour|hour (\\w+ )?(limit|quota)");
 
-    /** The steps of a delivery. The session includes the greeting, TLS and the login. */
+    private static final Pattern OF_DAILY_LIMIT = Pattern.compile(
+            "(?i)^\\d{3}[ -]5\\.4\\.5\\b|SubmissionQuotaExceeded|\\bdaily\\b|per day|24.hour (\\w+ )?(limit|quota)|(per|last) 24");
+
+    /** The steps of a delivery. The login includes STARTTLS. */
     enum Step {
-        SESSION,
+        GREETING,
+        LOGIN,
         SENDER,
         RECIPIENT,
         CONTENT
@@ -38,6 +49,7 @@ final class MailFailure extends IOException {
     /** What the failure applies to. A mailbox is a recipient that is itself at fault. */
     enum Extent {
         SERVER,
+        HOURLY_QUOTA,
         DAILY_QUOTA,
         RECIPIENT,
         MAILBOX,
@@ -46,38 +58,46 @@ final class MailFailure extends IOException {
 
     final Extent extent;
     final boolean isPermanent;
+    private final Step step;
 
-    private MailFailure(String reason, Extent extent, boolean isPermanent, @Nullable Throwable cause) {
+    private MailFailure(String reason, Step step, Extent extent, boolean isPermanent, @Nullable Throwable cause) {
         super(reason, cause);
+        this.step = step;
         this.extent = extent;
         this.isPermanent = isPermanent;
     }
 
     static MailFailure ofReply(Step step, String reply) {
         return new MailFailure(
-                "the server responded with " + oneLine(reply), extentOf(step, reply), reply.startsWith("5"), null);
+                "the server responded with " + oneLine(reply),
+                step,
+                extentOf(step, reply),
+                reply.startsWith("5"),
+                null);
     }
 
     private static Extent extentOf(Step step, String reply) {
-        String words = reply.replaceAll("\\S+@\\S+", ""); // A customer chooses the address that it may quote.
-        if (step == Step.RECIPIENT && OF_MAILBOX.matcher(reply).lookingAt()) {
+        String words = reply.replaceAll("\\S+(@|://)\\S+", ""); // A customer chooses the address that it may quote.
+        if (step == Step.RECIPIENT
+                && (OF_MAILBOX.matcher(reply).lookingAt()
+                        || UNKNOWN_USER.matcher(words).find())
+                && !OF_SENDER.matcher(words).find()) {
             return Extent.MAILBOX;
         }
         if (OF_DAILY_LIMIT.matcher(words).find()) {
             return Extent.DAILY_QUOTA;
         }
         if (reply.startsWith(CLOSING) || OF_LIMIT.matcher(words).find()) {
-            return Extent.SERVER;
+            return HOUR.matcher(words).find() ? Extent.HOURLY_QUOTA : Extent.SERVER;
         }
         return switch (step) {
-            case SESSION, SENDER -> Extent.SERVER;
+            case GREETING, LOGIN, SENDER -> Extent.SERVER;
             case RECIPIENT -> Extent.RECIPIENT;
             case CONTENT -> Extent.MESSAGE;
         };
     }
 
-    /** @param isGreeted whether the server has sent anything that looks like SMTP */
-    static MailFailure ofConnection(Exception failure, boolean isSmtps, boolean isGreeted) {
+    static MailFailure ofConnection(Exception failure, boolean isSmtps, Step step) {
         Throwable cause = failure;
         while (cause.getCause() != null && !(cause instanceof SSLException)) {
             cause = cause.getCause();
@@ -86,11 +106,14 @@ final class MailFailure extends IOException {
                 .map(each -> oneLine(Objects.requireNonNullElse(each.getMessage(), each.toString())))
                 .distinct()
                 .collect(Collectors.joining(": "));
-        return new MailFailure(reason + remedy(cause, isSmtps, isGreeted), Extent.SERVER, false, failure);
+        return new MailFailure(
+                reason + remedy(cause, isSmtps, step != Step.GREETING), step, Extent.SERVER, false, failure);
     }
 
     private static String remedy(Throwable cause, boolean isSmtps, boolean isGreeted) {
-        if (cause instanceof SSLException && cause.getCause() instanceof CertificateException) {
+        // Older versions of Jakarta Mail check the name themselves, and throw a plain IOException.
+        if ((cause instanceof SSLException && cause.getCause() instanceof CertificateException)
+                || String.valueOf(cause.getMessage()).contains("verify identity")) {
             return ". Use the host name on the server's TLS certificate, whose issuer must be in Java's trust store";
         }
         if (isGreeted || cause instanceof ConnectException || cause instanceof UnknownHostException) {
@@ -107,7 +130,37 @@ final class MailFailure extends IOException {
     }
 
     boolean affectsAllMail() {
-        return extent == Extent.SERVER || extent == Extent.DAILY_QUOTA;
+        return extent == Extent.SERVER || extent == Extent.HOURLY_QUOTA || extent == Extent.DAILY_QUOTA;
+    }
+
+    /** Returns whether the server wants this mail later, without saying who is at fault. */
+    boolean isDeferral() {
+        return !isPermanent && (extent == Extent.RECIPIENT || extent == Extent.MESSAGE);
+    }
+
+    boolean isOfLogin() {
+        return step == Step.LOGIN;
+    }
+
+    /** A server may deny relaying with a temporary code. Other deferrals are greylisting. */
+    boolean mayNeedLogin() {
+        return extent != Extent.MAILBOX
+                && step != Step.CONTENT
+                && (!isDeferral() || OF_RELAYING.matcher(reason()).find());
+    }
+
+    MailFailure ofWholeServer() {
+        return new MailFailure(reason(), step, Extent.SERVER, isPermanent, this);
+    }
+
+    /** Returns the failure of a mail that was tried without the login in the URL, with the reason for that. */
+    MailFailure after(MailFailure login) {
+        return new MailFailure(
+                login.reason() + ". Without the login in the URL: " + reason(),
+                step,
+                extent == Extent.RECIPIENT && isPermanent ? Extent.SERVER : extent,
+                isPermanent,
+                this);
     }
 
     String reason() {

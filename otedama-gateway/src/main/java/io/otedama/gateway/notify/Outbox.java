@@ -38,7 +38,7 @@ final class Outbox implements AutoCloseable {
     /** The maximum number of records that must be reread after a crash. */
     private static final long MAX_UNSAVED = 1_000_000;
 
-    /** A crash forgets this much of the mail that counts against a daily quota. */
+    /** A crash forgets this much of the mail that counts against a quota. */
     private static final long USAGE_SAVE_NS = TimeUnit.SECONDS.toNanos(30);
 
     private final Path file;
@@ -48,7 +48,7 @@ final class Outbox implements AutoCloseable {
     private Set<String> sentPayments;
     private List<ReportedIssue> reportedIssues;
     private Map<String, Map<String, WorkerReports.Told>> toldWorkers;
-    private Map<String, DailyQuota.Usage> savedMailUsage;
+    private Map<String, MailQuota.Usage> savedMailUsage;
     private volatile @Nullable Deliveries deliveries;
     private long savedNs = System.nanoTime();
     private long sequence;
@@ -65,7 +65,7 @@ final class Outbox implements AutoCloseable {
             Set<String> sentPayments,
             List<ReportedIssue> toldTroubles,
             Map<String, Map<String, WorkerReports.Told>> toldWorkers,
-            Map<String, DailyQuota.Usage> mailUsage) {
+            Map<String, MailQuota.Usage> mailUsage) {
         private Content {
             toldWorkers = Objects.requireNonNullElse(toldWorkers, Map.of());
             mailUsage = Objects.requireNonNullElse(mailUsage, Map.of());
@@ -267,7 +267,7 @@ final class Outbox implements AutoCloseable {
                 || (System.nanoTime() - savedNs >= USAGE_SAVE_NS && !mailUsage().equals(savedMailUsage));
     }
 
-    private synchronized Map<String, DailyQuota.Usage> mailUsage() {
+    private synchronized Map<String, MailQuota.Usage> mailUsage() {
         Deliveries connected = deliveries;
         return connected == null ? savedMailUsage : connected.mailUsage();
     }

@@ -9,6 +9,8 @@ import java.util.Optional;
 
 /** The USER:PASSWORD of a URL, decoded. A missing part is empty. */
 record UrlLogin(String user, String password) {
+    private static final UrlLogin NONE = new UrlLogin("", "");
+
     static UrlLogin of(String url) {
         String[] parts =
                 Objects.requireNonNullElse(URI.create(url).getRawUserInfo(), "").split(":", 2);
@@ -17,10 +19,18 @@ record UrlLogin(String user, String password) {
 
     /** Returns a target's SMTP login. Its keys take precedence over its server's URL. */
     static UrlLogin forMail(NotifyTarget target) {
-        UrlLogin inUrl = of(target.server());
+        return forMail(target, of(target.server()));
+    }
+
+    private static UrlLogin forMail(NotifyTarget target, UrlLogin inUrl) {
         String user = target.user().isEmpty() ? inUrl.user : target.user();
-        return new UrlLogin(
-                user.isEmpty() ? target.from() : user, target.secret().isEmpty() ? inUrl.password : target.secret());
+        String password = target.secret().isEmpty() ? inUrl.password : target.secret();
+        return password.isEmpty() ? NONE : new UrlLogin(user.isEmpty() ? target.from() : user, password);
+    }
+
+    /** Returns the SMTP login that a target has without the one in its server's URL. */
+    static UrlLogin ofMailKeys(NotifyTarget target) {
+        return forMail(target, NONE);
     }
 
     /** Returns the URL without its login, because an exception may quote it. */

@@ -2,6 +2,7 @@ package io.otedama.gateway.notify;
 
 import io.otedama.spi.PoolClock;
 import jakarta.mail.MessagingException;
+import jakarta.mail.Session;
 import jakarta.mail.internet.InternetAddress;
 import jakarta.mail.internet.MimeMessage;
 import java.io.IOException;
@@ -10,6 +11,7 @@ import java.net.InetAddress;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Properties;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -115,7 +117,7 @@ final class LoopbackMailServer implements AutoCloseable {
         @Override
         public String data(InputStream data) throws RejectException, IOException {
             try {
-                MimeMessage mail = new MimeMessage(null, data);
+                MimeMessage mail = new MimeMessage(Session.getInstance(new Properties()), data);
                 onContent.check(to);
                 mails.add(new Mail(
                         to,

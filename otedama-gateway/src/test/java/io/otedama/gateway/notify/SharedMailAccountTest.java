@@ -166,8 +166,8 @@ class SharedMailAccountTest {
     @Test
     void aDailyQuotaThatTheServerHasReportedKeepsRoomForAlarmsAcrossARestart() throws IOException {
         rig = new FarmMailRig(data, 120);
-        rig.server.onContent = rig.server.limiting(
-                DailyQuota.MIN_LEARNED, Duration.ofDays(1), "550 5.4.5 Daily user sending limit exceeded");
+        rig.server.onContent =
+                rig.server.limiting(50, Duration.ofDays(1), "550 5.4.5 Daily user sending limit exceeded");
         rig.stopSite(120);
         rig.minutes(20);
         rig.clock.advance(Duration.ofHours(25));
@@ -183,5 +183,39 @@ class SharedMailAccountTest {
         rig.clock.advance(Duration.ofHours(25));
         rig.minutes(10);
         assertThat(rig.server.mails).hasSize(122);
+    }
+
+    @Test
+    void anHourlyQuotaThatTheServerHasReportedKeepsRoomForAlarmsAcrossARestart() throws IOException {
+        rig = new FarmMailRig(data, 70);
+        rig.server.onRecipient = rig.server.limiting(30, Duration.ofHours(1), "451 4.7.1 Hourly limit exceeded");
+        rig.stopSite(70);
+        rig.minutes(30);
+        rig.restart();
+        rig.minutes(60);
+
+        rig.alarm();
+        rig.run(Duration.ofSeconds(1));
+
+        assertThat(rig.subjects(OPERATOR)).endsWith("alarm");
+        assertThat(rig.alerts.health().detail()).contains("of its 30 messages an hour");
+        rig.minutes(60);
+        assertThat(rig.server.mails).hasSize(72);
+    }
+
+    @Test
+    void aServerThatDefersEverybodyForLongerThanGreylistingGetsAPauseAndThenTheOperatorsMessage() throws IOException {
+        rig = new FarmMailRig(data, 30);
+        rig.server.onRecipient = rejecting("451 4.3.0 local error", any -> true);
+        rig.stopSite(30);
+        rig.minutes(30);
+        rig.server.attempts.set(0);
+        rig.minutes(30);
+
+        assertThat(rig.server.attempts).hasValueLessThan(20);
+
+        rig.server.onRecipient = any -> {};
+        rig.minutes(35);
+        assertThat(rig.server.mails).extracting(Mail::to).hasSize(31).startsWith(OPERATOR);
     }
 }
