@@ -19,6 +19,11 @@ public final class TypedNames {
     private static final Pattern DOT_OF_A_HOST =
             Pattern.compile("(?i)(?<=www)\\.|\\.(?=[\\p{L}\\p{M}]{2,}+(?!\\d))|(?<=\\d)\\.(?=\\d+\\.\\d+\\.\\d)");
 
+    /** The spaces and signs of a label such as {@code Hall A/3:7 S21+}, in places where they begin no link or command. */
+    private static final Pattern OF_A_LABEL = Pattern.compile("[_ ]|(?<=[\\p{L}\\d])[/+']|(?<=\\d):");
+
+    private static final int MAX_LABEL_CHARS = 24;
+
     private TypedNames() {}
 
     /** Decodes the printable non-ASCII characters. The result is for display, and is no key for a lookup. */
@@ -37,10 +42,23 @@ public final class TypedNames {
                 .replaceAll("_");
     }
 
-    /** Like {@link #asWord}, for ACCOUNT.WORKER of a login that was accepted. It keeps that dot, and an address's prefix. */
+    /** Like {@link #asWord}, but keeps the spaces and signs of a short label. For a worker whose login was accepted. */
+    public static String ofWorker(String stored) {
+        String typed = of(stored);
+        boolean isLabel = typed.length() <= MAX_LABEL_CHARS
+                && !DOT_OF_A_HOST.matcher(typed).find()
+                && !NOT_OF_A_WORD
+                        .matcher(OF_A_LABEL.matcher(typed).replaceAll(""))
+                        .find();
+        return isLabel ? typed : asWord(stored);
+    }
+
+    /** Like {@link #ofWorker}, for ACCOUNT.WORKER of a login that was accepted. It keeps that dot, and an address's prefix. */
     public static String ofLogin(String stored) {
         int plain = WorkerNames.accountEnd(stored);
         String[] parts = stored.substring(plain).split("\\.", 2);
-        return stored.substring(0, plain).strip() + asWord(parts[0]) + (parts.length > 1 ? "." + asWord(parts[1]) : "");
+        return stored.substring(0, plain).strip()
+                + asWord(parts[0])
+                + (parts.length > 1 ? "." + ofWorker(parts[1]) : "");
     }
 }

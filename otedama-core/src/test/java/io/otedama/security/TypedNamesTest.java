@@ -8,7 +8,20 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class TypedNamesTest {
     @ParameterizedTest
-    @ValueSource(strings = {"küche", "Hall-Å", "矿机1", "खनिक", "🔥1", "hall2.rack3.07", "s21_(#4)"})
+    @ValueSource(
+            strings = {
+                "küche",
+                "Hall-Å",
+                "矿机1",
+                "खनिक",
+                "🔥1",
+                "hall2.rack3.07",
+                "s21_(#4)",
+                "Hall A rack 3",
+                "A/3:7",
+                "S21+ Hyd",
+                "Jo's"
+            })
     void anOrdinaryNameIsShownAsItWasTyped(String worker) {
         String stored = WorkerNames.withAsciiWorker("acme-2." + worker);
 
@@ -33,5 +46,18 @@ class TypedNamesTest {
     })
     void aWordFormsNoLink(String stored, String shown) {
         assertThat(TypedNames.asWord(stored)).isEqualTo(shown);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "tel:5550100",
+                "call +15550100",
+                "a /start",
+                "see evil.example/x",
+                "your pool has moved, please call 5550100"
+            })
+    void aWorkerThatIsMoreThanALabelBecomesOneWord(String worker) {
+        assertThat(TypedNames.ofLogin("acme." + worker)).matches("acme\\.\\w+");
     }
 }

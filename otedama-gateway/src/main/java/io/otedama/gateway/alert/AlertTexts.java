@@ -75,7 +75,7 @@ final class AlertTexts {
     static String worker(WorkerChange change) {
         String prefix = change.account() + ".";
         String name = change.worker().startsWith(prefix) ? change.worker().substring(prefix.length()) : change.worker();
-        return TypedNames.asWord(name) + ": "
+        return TypedNames.ofWorker(name) + ": "
                 + (change.type() == WorkerChange.Transition.OFFLINE
                         ? "last share at " + time(change.sinceMillis())
                         : change.type().words() + " since " + time(change.sinceMillis()) + change.hashrateRemark());
