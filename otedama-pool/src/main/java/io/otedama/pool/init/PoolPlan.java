@@ -55,6 +55,11 @@ record PoolPlan(
     private static final List<String> NTFY_EXAMPLE =
             List.of("#   - form: ntfy", "#     to: https://ntfy.example/my-pool", "#     workerSilence: 600");
 
+    private static final List<String> COMPANY_EXAMPLE = List.of(
+            "",
+            "# Your company, as its pages and every mail name it.",
+            "# dashboard: {name: My Hosting, contact: support@mail.example}");
+
     private static final List<String> MAIL_EXAMPLE = List.of(
             "#   - form: email",
             "#     to: operator@mail.example",
@@ -122,6 +127,9 @@ record PoolPlan(
                             ? "# If you turn the dashboard on, also enable this line, or your revenue and payments are public."
                             : "# A private pool: you sign in with the admin key, and a customer's link shows only their account.");
             lines.add((http == null ? "# " : "") + entry("httpAccess", "none"));
+            if (http != null) {
+                lines.addAll(COMPANY_EXAMPLE);
+            }
         }
         lines.add("");
         lines.add("# small saves memory and CPU time with up to about 100 miners; standard suits any number.");
