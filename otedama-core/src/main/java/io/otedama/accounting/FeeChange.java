@@ -22,7 +22,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class FeeChange {
     /** What the operator can do about it. */
-    public static final String REMEDY = "If that is not agreed, keep the previous fee until that work is settled";
+    public static final String REMEDY =
+            "If that is not agreed, keep or restore the previous fee until that work is settled";
 
     private static final MathContext DIGITS = new MathContext(3);
 
