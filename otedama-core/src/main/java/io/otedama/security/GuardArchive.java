@@ -152,7 +152,10 @@ final class GuardArchive {
     private List<GuardRecord> subjectRecords(int limit) {
         Map<String, GuardRecord> all = new LinkedHashMap<>();
         long now = judge.clock.epochMillis();
-        long activeSinceMillis = now - judge.config.banMemory().toMillis();
+        long activeSinceMillis = now
+                - Math.max(
+                        judge.config.banMemory().toMillis(),
+                        judge.config.workQuiet().toMillis());
         judge.addresses.forEach(
                 entry -> putIfRelevant(all, entry.toRecord(now), entry.hasAcceptedSince(activeSinceMillis)));
         judge.workers.forEach(entry -> putIfRelevant(all, entry.toRecord(now), false));

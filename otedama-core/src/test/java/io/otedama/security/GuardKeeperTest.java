@@ -212,6 +212,23 @@ class GuardKeeperTest {
     }
 
     @Test
+    void aSiteThatIsCurtailedForDaysStaysProtectedAcrossARestart() {
+        GuardedNetwork running = new GuardedNetwork(config -> config.workQuiet(Duration.ofDays(7)));
+        submitAcceptedShare(running, running.guard.open(ADDRESS).worker("rig"));
+        running.advance(Duration.ofDays(2));
+        CountingStore saved = new CountingStore();
+        saved.stored = running.guard.records(10);
+
+        GuardedNetwork after = new GuardedNetwork(config -> config.workQuiet(Duration.ofDays(7)));
+        after.advance(Duration.ofDays(2));
+        try (GuardKeeper keeper = new GuardKeeper(after.guard, saved)) {
+            keeper.start();
+            after.advance(Duration.ofDays(1));
+            assertAddressCannotBeBanned(after);
+        }
+    }
+
+    @Test
     void workerPointsAreNotPersistedAsAddressPoints() {
         GuardedConnection connection = before.guard.open(ADDRESS);
         GuardedWorker alice = connection.worker("alice");

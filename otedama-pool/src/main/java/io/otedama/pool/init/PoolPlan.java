@@ -52,6 +52,9 @@ record PoolPlan(
     /** Long enough for an upstream's reconnection with two failed attempts. */
     private static final String HOSTING_WORK_TIMEOUT_SECONDS = "30";
 
+    /** A week, which outlasts a curtailed holiday. Only registered customers can earn this protection. */
+    private static final String HOSTING_WORK_QUIET_SECONDS = "604800";
+
     private static final List<String> NTFY_EXAMPLE =
             List.of("#   - form: ntfy", "#     to: https://ntfy.example/my-pool", "#     workerSilence: 600");
 
@@ -108,6 +111,10 @@ record PoolPlan(
             lines.add(
                     "# After this many seconds without work, the pool closes its ports so that ASICs use their backup pool.");
             lines.add(entry("workTimeout", HOSTING_WORK_TIMEOUT_SECONDS));
+            lines.add("");
+            lines.add("# A curtailed site's IP address is not banned for this many seconds after its last share.");
+            lines.add("guard:");
+            lines.add("  " + entry("workQuiet", HOSTING_WORK_QUIET_SECONDS));
             lines.add("");
             lines.add(
                     "# Miners log in as CUSTOMER.WORKER. With an owner's link, customers manage their payouts and alerts.");

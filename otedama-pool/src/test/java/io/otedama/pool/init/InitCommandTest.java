@@ -403,6 +403,7 @@ class InitCommandTest {
             assertThat(settings().payout()).isEqualTo(PayoutTerms.parse("pplns:fee=2.5%,underfull=scale"));
             assertThat(file()).content().contains("logins: names", "pays: 'daily:", "pays: blocks", "to: " + backup);
             assertThat(file()).content().contains("httpAccess: none", "\nworkTimeout: 30\n");
+            assertThat(settings().engine().guard().workQuiet()).hasDays(7);
             assertThat(settings().wallet().policy().threshold()).isEqualTo(50_000);
             assertThat(output())
                     .contains(
