@@ -233,7 +233,7 @@ function accountPage(context, name) {
 // token
 
 function openTokenDialog() {
-  byId("token-input").value = token() ?? "";
+  byId("token-input").value = hasKeyOrToken() ? token() : "";
   byId("token-dialog").showModal();
 }
 

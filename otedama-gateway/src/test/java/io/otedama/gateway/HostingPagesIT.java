@@ -109,6 +109,18 @@ class HostingPagesIT extends BrowserSession {
     }
 
     @Test
+    void theOperatorSignsInAfterTryingACustomersLink() {
+        open("owner/" + rig.ownerSecret("berg"));
+        page.awaitText("main", "Daily history");
+
+        page.find("#token-open").click();
+        page.find("#token-input").sendKeys(rig.http.adminKey, Keys.ENTER);
+
+        open("operator");
+        page.awaitText(".fleet", "1 offline");
+    }
+
+    @Test
     void theConsoleBeginsWithAddressRequestsAndTheFleetHoweverManyAlarmsThereAre() {
         List.of("acme.s21-01", "acme.s21-02", "berg.s19").forEach(this::hash);
         CustomersRig.ok(rig.http.send(
