@@ -1,5 +1,6 @@
 package io.otedama.metrics;
 
+import io.otedama.annotation.Internal;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -63,5 +64,11 @@ public record WorkerActivity(
             @Nullable RejectReason lastRejection,
             double creditedHashes) {
         this(userAgent, firstLoginMillis, rejectedInARow, lastRejection, creditedHashes, "");
+    }
+
+    /** Returns whether the pool could not take its latest share. Every rejection that a logged-in miner can cause has another reason. */
+    @Internal
+    public boolean rejectedByPool() {
+        return rejectedInARow > 0 && lastRejection == RejectReason.OTHER;
     }
 }

@@ -84,6 +84,10 @@ record WorkerLogins(
         return latest.region();
     }
 
+    boolean isRejectedByPool() {
+        return latest.statistics().activity().rejectedByPool();
+    }
+
     long firstLoginMillis() {
         return latest.statistics().firstLoginMillis();
     }

@@ -118,7 +118,7 @@ final class WorkerTrack {
             state = State.UNDERPERFORMING;
         } else if (!mayBeConnected || (isOverdue && quietMs >= MIN_STOPPED_MS)) {
             state = isInGrace && activeMillis <= servedSinceMillis ? State.EXCUSED : State.STOPPED;
-        } else if (isInGrace && activeMillis < servedSinceMillis && !worker.isConnected()) {
+        } else if (isInGrace && (worker.isConnected() ? worker.isRejectedByPool() : activeMillis < servedSinceMillis)) {
             state = State.EXCUSED;
         }
         isAccepted &= state != State.OFFLINE && state != State.UNDERPERFORMING;

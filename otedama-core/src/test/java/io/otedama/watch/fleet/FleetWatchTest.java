@@ -8,8 +8,10 @@ import io.otedama.event.PoolEvent;
 import io.otedama.event.PoolEvent.WorkerResumed;
 import io.otedama.event.PoolEvent.WorkerSilent;
 import io.otedama.metrics.Fleet.Finding;
+import io.otedama.metrics.WorkerCondition.State;
 import io.otedama.session.Worker;
 import io.otedama.session.WorkerTable;
+import io.otedama.share.ShareVerdict;
 import io.otedama.spi.MinerAuthenticator;
 import io.otedama.spi.Owner;
 import io.otedama.testkit.FakeAddresses;
@@ -88,6 +90,22 @@ class FleetWatchTest {
                 .containsExactly(
                         new WorkerSilent(silent, "alice.gone", "alice", beforeTheStop),
                         new WorkerResumed(resumed, "alice.reported", "alice", longAgo));
+    }
+
+    @Test
+    void aConnectedWorkerIsNotMiningWhileThePoolRejectsItsShares() {
+        Worker worker = workers.acquire("alice.rig", Owner.of("alice"));
+        worker.statistics().accepted(clock.epochMillis(), 0, 1);
+        isAccepting = false;
+        worker.statistics().rejected(ShareVerdict.NO_WORK.reason());
+        scanAfter(MOMENT);
+        assertThat(worker.statistics().condition().state()).isEqualTo(State.EXCUSED);
+        assertThat(watch.latest().mining()).isZero();
+
+        isAccepting = true;
+        worker.statistics().accepted(clock.epochMillis(), 0, 1);
+        scanAfter(MOMENT);
+        assertThat(watch.latest().mining()).isOne();
     }
 
     @Test
