@@ -54,6 +54,10 @@ class MinerPageRoutesTest {
 
     /** Builds a connected worker from its events: {@code a} is an accepted share, {@code r} a bad one, {@code p} one that the pool could not take. */
     private static WorkerSnapshot worker(String name, String agent, Duration ago, String shares) {
+        return worker(name, agent, ago, shares, true);
+    }
+
+    private static WorkerSnapshot worker(String name, String agent, Duration ago, String shares, boolean isConnected) {
         WorkerStatistics statistics = new WorkerStatistics();
         statistics.loggedIn(agent, NOW - ago.toMillis());
         for (char share : shares.toCharArray()) {
@@ -68,7 +72,7 @@ class MinerPageRoutesTest {
                 name.hashCode(),
                 name,
                 MinerAuthenticator.accountOf(name),
-                true,
+                isConnected,
                 null,
                 null,
                 statistics.acceptedShares(),
@@ -77,6 +81,27 @@ class MinerPageRoutesTest {
                 new HashrateSnapshot(1, 1, 1, 1),
                 BestShares.NONE.with(1e9 * shares.length(), NOW),
                 activity);
+    }
+
+    @Test
+    void onlyARegisteredAccountIsWarnedOfAnOfflineWorkerForOverAWeek() {
+        try (HostingRig rig = new HostingRig()) {
+            addWorkers(
+                    rig.http,
+                    List.of(
+                            worker("visitor.sold", "", Duration.ofDays(8), "a", false),
+                            worker("visitor.broken", "", Duration.ofDays(6), "a", false),
+                            worker("visitor.hung", "", Duration.ofDays(8), "a", true),
+                            worker("berg.in-repair", "", Duration.ofDays(40), "a", false)));
+
+            JsonNode page = rig.read("miners/visitor");
+
+            assertThat(page.get("silent").findValuesAsText("name")).containsExactly("visitor.broken", "visitor.hung");
+            assertThat(page.get("watchedCount").asInt()).isEqualTo(3);
+            assertThat(rig.read("workers/visitor.sold").get("status").asText()).isEqualTo("OFFLINE");
+            assertThat(rig.read("miners/berg").get("silent").findValuesAsText("name"))
+                    .contains("berg.in-repair");
+        }
     }
 
     @Test
@@ -118,6 +143,7 @@ class MinerPageRoutesTest {
             JsonNode silent = get(rig, "/api/v1/miners/c").get("silent");
             assertThat(silent.findValuesAsText("name")).containsExactly("c.broke", "c.never", "c.mute");
             assertThat(silent.at("/0/reason").asText()).contains("difficulty");
+            assertThat(silent.at("/2/reason").asText()).contains("backup pool");
         }
     }
 

@@ -2,6 +2,7 @@ package io.otedama.gateway.view;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.otedama.WorkerSnapshot;
+import java.time.Duration;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
@@ -35,6 +36,9 @@ public record MinerDetailView(
 
     private static final int MAX_INACTIVE_WORKERS = 100;
 
+    /** Nobody dismisses the workers that a public pool's miner has sold or renamed, so their warning must end by itself. */
+    private static final Duration UNREGISTERED_WARNING = Duration.ofDays(7);
+
     static MinerDetailView of(
             MinerView miner,
             Prospects prospects,
@@ -46,9 +50,11 @@ public record MinerDetailView(
             TrialView.@Nullable OfMiner trialBlock,
             @Nullable LastBlock lastBlock,
             long nowMillis) {
+        long warnedSinceMillis = settings == null ? nowMillis - UNREGISTERED_WARNING.toMillis() : 0;
         List<InactiveWorker> silent = workers.stream()
                 .map(worker -> InactiveWorker.of(worker, nowMillis))
                 .filter(worker -> worker.status().needsAttention())
+                .filter(worker -> worker.connected() || worker.sinceAt() >= warnedSinceMillis)
                 .sorted(Comparator.comparing((InactiveWorker worker) -> worker.status() != WorkerStatus.REJECTED)
                         .thenComparing(InactiveWorker::sinceAt, Comparator.reverseOrder()))
                 .toList();
@@ -144,7 +150,7 @@ public record MinerDetailView(
                             ? worker.activity().condition().sinceMillis()
                             : WorkerStatus.lastActiveMillis(worker),
                     status,
-                    status.reason(worker.activity()));
+                    status.reason(worker));
         }
     }
 }

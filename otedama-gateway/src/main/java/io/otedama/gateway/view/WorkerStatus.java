@@ -41,7 +41,7 @@ public enum WorkerStatus {
             return RETIRED;
         }
         boolean isMissing = state == State.STOPPED || state == State.OFFLINE;
-        if (state == State.EXCUSED || (isRejectedByPool(worker.activity()) && !isMissing)) {
+        if (state == State.EXCUSED || (worker.activity().rejectedByPool() && !isMissing)) {
             return WAITING;
         }
         if (!worker.connected()) {
@@ -54,7 +54,7 @@ public enum WorkerStatus {
                 : isMissing;
         long rejected =
                 neverAccepted ? worker.rejectedShares() : worker.activity().rejectedInARow();
-        if (!isRejectedByPool(worker.activity())
+        if (!worker.activity().rejectedByPool()
                 && (rejected >= CONSECUTIVE_REJECTIONS || (rejected > 0 && (neverAccepted || idle)))) {
             return REJECTED;
         }
@@ -62,11 +62,6 @@ public enum WorkerStatus {
             return IDLE;
         }
         return neverAccepted ? STARTING : ONLINE;
-    }
-
-    /** Every rejection that a logged-in miner can cause has another reason. */
-    private static boolean isRejectedByPool(WorkerActivity activity) {
-        return activity.rejectedInARow() > 0 && activity.lastRejection() == RejectReason.OTHER;
     }
 
     /** Returns the time of the last accepted share or, if there was none, of the first login. */
@@ -92,13 +87,17 @@ public enum WorkerStatus {
 
     /** Returns the likely cause and what the miner can do, or null if the status needs no explanation. */
     @Nullable
-    String reason(WorkerActivity activity) {
+    String reason(WorkerSnapshot worker) {
+        WorkerActivity activity = worker.activity();
         return switch (this) {
             case REJECTED ->
                 describeRejection(Objects.requireNonNullElse(activity.lastRejection(), RejectReason.OTHER));
             case IDLE ->
-                "Connected, but not submitting shares. Check that it is hashing and that its difficulty is not too high.";
-            case WAITING -> "Mining was interrupted at the pool or its upstream. The miner needs no attention.";
+                "Connected, but not submitting shares. Check that it is hashing and that its difficulty is not too high."
+                        + (worker.acceptedShares() == 0
+                                ? " This is normal if it has this pool only as a backup pool."
+                                : "");
+            case WAITING -> "Mining was interrupted at the pool or its upstream. The miner should resume by itself.";
             case ONLINE ->
                 activity.condition().state() == State.UNDERPERFORMING
                         ? "Doing less work than usual. Check for restarts, overheating, a failed hashboard, or stopped ASICs that share this name."

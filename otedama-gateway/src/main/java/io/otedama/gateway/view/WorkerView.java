@@ -46,7 +46,7 @@ public record WorkerView(
                 worker.hashrate(),
                 Prospects.Best.orNull(worker.bestShares().ever()),
                 status,
-                status.reason(worker.activity()),
+                status.reason(worker),
                 device.isBlank() ? null : device,
                 HashrateDrop.of(worker, nowMillis),
                 worker.region().isEmpty() ? null : worker.region());
