@@ -41,6 +41,9 @@ final class WorkerReports {
     /** A new leader repeats what became due this close to the end of the previous one, which may not have sent it. */
     private static final long REPEAT_MS = TimeUnit.MINUTES.toMillis(15);
 
+    /** A slowdown is dated from its start, and usually becomes due within this time. */
+    private static final long SLOW_DUE_MS = TimeUnit.HOURS.toMillis(2);
+
     private final long thresholdMs;
     private final long gatherMs;
     private final boolean mayRepeat;
@@ -150,7 +153,7 @@ final class WorkerReports {
         for (Finding finding : scan.findings()) {
             WorkerCondition condition = finding.condition();
             long lastShare = finding.lastShareMillis();
-            if (condition.state() == State.UNDERPERFORMING) {
+            if (condition.state() == State.UNDERPERFORMING && condition.sinceMillis() + SLOW_DUE_MS < sentBefore) {
                 told.put(
                         finding.worker(),
                         new Told(finding.account(), Level.SLOW, lastShare, condition.sinceMillis(), 0, 0));
