@@ -252,7 +252,8 @@ public final class StartCheck {
         for (int i = 0; i < settings.notifyTargets().size(); i++) {
             NotifyTarget target = settings.notifyTargets().get(i);
             long seconds = target.workerSilence().toSeconds();
-            if (seconds > 0 && !ExplicitValues.isSet(target, "workerSilence")) {
+            boolean getsWorkers = target.only().isEmpty() || target.only().contains("workers");
+            if (seconds > 0 && getsWorkers && !ExplicitValues.isSet(target, "workerSilence")) {
                 hints.add(
                         "notify[" + i + "].workerSilence",
                         "is not set, so " + target.name() + " inherits " + seconds

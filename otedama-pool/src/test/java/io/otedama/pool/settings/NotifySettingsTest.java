@@ -53,6 +53,7 @@ class NotifySettingsTest {
                       - {to: 'URL/off', workerSilence: 0}
                       - {to: 'URL/events', form: events}
                       - {to: 'URL/topic', form: ntfy}
+                      - {to: 'URL/payments', only: [payments]}
                     """.replace("URL", server.url()).formatted(node.url(), directory.resolve("data"));
             Path file = Files.writeString(directory.resolve("pool.yaml"), settings);
             CommandRun withoutSilence = CommandRun.of("check", "--config=" + file);
