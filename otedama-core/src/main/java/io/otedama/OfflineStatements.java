@@ -4,6 +4,7 @@ import io.otedama.annotation.Internal;
 import io.otedama.offline.AccountStatements;
 import io.otedama.spi.JournalSource;
 import io.otedama.spi.LedgerStore;
+import io.otedama.spi.PaidDays;
 import io.otedama.spi.Statement;
 import java.util.Optional;
 import java.util.function.LongConsumer;
@@ -24,6 +25,19 @@ public final class OfflineStatements {
      * @throws io.otedama.error.JournalException if the journal cannot be read
      */
     public static Optional<Statement> replay(
+            JournalSource journal,
+            @Nullable LedgerStore snapshots,
+            String account,
+            long fromMillis,
+            long toMillis,
+            LongConsumer progress) {
+        return replayWithPaidDays(journal, snapshots, account, fromMillis, toMillis, progress)
+                .map(PaidDays::removedFrom);
+    }
+
+    /** Like {@link #replay}, with the {@link PaidDays} of receipts. */
+    @Internal
+    public static Optional<Statement> replayWithPaidDays(
             JournalSource journal,
             @Nullable LedgerStore snapshots,
             String account,

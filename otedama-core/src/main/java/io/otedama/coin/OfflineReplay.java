@@ -160,7 +160,7 @@ public final class OfflineReplay {
     }
 
     private Accounting observe(@Nullable LedgerSnapshot snapshot, Observer observer) {
-        StatementEntries entries = new StatementEntries();
+        StatementEntries entries = new StatementEntries(true);
         LedgerReplay replay = replayFrom(snapshot, entries);
         Accounting accounting = replay.accounting();
         replay.observing(record -> observer.afterRecord(accounting, record, entries.take(record, accounting)));

@@ -30,6 +30,17 @@ public final class StatementEntries implements PostingListener {
 
     private final WithheldFees withheld = new WithheldFees();
 
+    private final boolean notesPaidDays;
+
+    public StatementEntries() {
+        this(false);
+    }
+
+    /** @param notesPaidDays whether a receipt's event carries its {@link io.otedama.spi.PaidDays} */
+    public StatementEntries(boolean notesPaidDays) {
+        this.notesPaidDays = notesPaidDays;
+    }
+
     private static final class Change {
         private long immature;
         private long unpaid;
@@ -163,7 +174,7 @@ public final class StatementEntries implements PostingListener {
         return BlockRecord.of(record).status() == BlockRecord.Status.ORPHANED;
     }
 
-    private static EntryEvent event(EntryKind kind, RecordView record, Accounting accounting) {
+    private EntryEvent event(EntryKind kind, RecordView record, Accounting accounting) {
         if (kind == EntryKind.SHARES) {
             return new EntryEvent(StoredWork.hourOf(record.epochMillis()), 0, kind, "", record.sequence(), "");
         }
@@ -172,7 +183,7 @@ public final class StatementEntries implements PostingListener {
         String reason = accounting
                 .earnings()
                 .daysPaidBy(record.sequence())
-                .filter(days -> kind == EntryKind.RECEIPT)
+                .filter(days -> notesPaidDays && kind == EntryKind.RECEIPT)
                 .map(days -> days.appendTo(subject.reason()))
                 .orElse(subject.reason());
         return new EntryEvent(record.epochMillis(), record.sequence(), kind, subject.reference(), number, reason);

@@ -350,7 +350,7 @@ public final class StoreFollower implements AutoCloseable {
         health = catchingUp("query results are stale: replaying the journal from record " + first + " on");
         if (projection == null) {
             requireCompleteJournal(journal);
-            projection = new StoreProjection(journal);
+            projection = new StoreProjection(journal, store.keepsPaidDays());
         }
         this.projection = projection; // From here on, a failure closes the projection.
         JournalCursor records = journal.readFrom(first);
@@ -372,7 +372,7 @@ public final class StoreFollower implements AutoCloseable {
             reset();
             savedSequence = 0;
             retainFrom = 1;
-            projection = new StoreProjection(journal);
+            projection = new StoreProjection(journal, store.keepsPaidDays());
             this.projection = projection;
             cursor = journal.readFrom(1);
             position = StorePosition.NONE;
@@ -393,7 +393,7 @@ public final class StoreFollower implements AutoCloseable {
         if (state == null) {
             return null;
         }
-        StoreProjection projection = new StoreProjection(journal);
+        StoreProjection projection = new StoreProjection(journal, store.keepsPaidDays());
         try {
             projection.restore(state);
             long last = projection.position().sequence();

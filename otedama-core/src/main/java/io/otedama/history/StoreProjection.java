@@ -54,7 +54,7 @@ public final class StoreProjection {
     private final UptimeRows uptime = new UptimeRows();
     private final ShareRecord share = new ShareRecord();
     private final BitSet changedAccounts = new BitSet();
-    private final StatementEntries postings = new StatementEntries();
+    private final StatementEntries postings;
     /** The share credits of one hour are summed here, so that the store writes each account's row once per batch. */
     private final Map<EntryEvent, EntrySum> entries = new TreeMap<>(EntryEvent.ORDER);
 
@@ -74,6 +74,12 @@ public final class StoreProjection {
     private final LastRecord last = new LastRecord();
 
     public StoreProjection(JournalSource journal) {
+        this(journal, false);
+    }
+
+    /** @param notesPaidDays see {@link io.otedama.spi.QueryStore#keepsPaidDays} */
+    StoreProjection(JournalSource journal, boolean notesPaidDays) {
+        postings = new StatementEntries(notesPaidDays);
         accounting = new Accounting(journal, new PostingListener() {
             @Override
             public void onPosting(long sequence, int account, Bucket bucket, long delta) {

@@ -10,8 +10,7 @@ import java.util.Comparator;
  * @param kind what happened
  * @param reference a block hash or transaction id; empty if there is none
  * @param number the block height or payment id; for {@link EntryKind#SHARES}, the sequence of the hour's first credit
- * @param reason the operator's text, which is not meant for miners; empty if there is none. For a shared {@link
- *     EntryKind#RECEIPT}, the first and last day of the work follow it, as in {@code [2026-01-30/2026-01-31]}
+ * @param reason the operator's text, which is not meant for miners; empty if there is none
  */
 public record EntryEvent(
         long epochMillis, long sequence, EntryKind kind, String reference, long number, String reason) {

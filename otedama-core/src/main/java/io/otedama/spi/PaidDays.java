@@ -9,7 +9,7 @@ import java.util.regex.Pattern;
 
 /**
  * The days of work that an upstream pool's payment is for, counted from 1970 and both included. They are stored at the end of
- * {@link EntryEvent#reason} as {@code [2026-01-30/2026-01-31]}, so that an application's own query store keeps them too.
+ * {@link EntryEvent#reason} as {@code [2026-01-30/2026-01-31]}, and removed before an application reads the event.
  */
 @Internal
 public record PaidDays(long first, long last) {
@@ -33,6 +33,30 @@ public record PaidDays(long first, long last) {
     /** Returns an event's reason without the days. */
     public static String operatorsReason(EntryEvent event) {
         return of(event).isPresent() ? STORED.matcher(event.reason()).replaceFirst("") : event.reason();
+    }
+
+    /** Returns the statement with only the operator's text as each reason. */
+    public static Statement removedFrom(Statement statement) {
+        return new Statement(
+                statement.account(),
+                statement.fromMillis(),
+                statement.toMillis(),
+                statement.complete(),
+                statement.opening(),
+                statement.lines().stream()
+                        .map(line ->
+                                new StatementLine(withoutDays(line.event()), line.amount(), line.parts(), line.fee()))
+                        .toList());
+    }
+
+    private static EntryEvent withoutDays(EntryEvent event) {
+        return new EntryEvent(
+                event.epochMillis(),
+                event.sequence(),
+                event.kind(),
+                event.reference(),
+                event.number(),
+                operatorsReason(event));
     }
 
     /** Returns the reason to store. */

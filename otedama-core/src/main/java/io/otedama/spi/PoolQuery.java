@@ -160,6 +160,12 @@ public interface PoolQuery {
         return Optional.empty();
     }
 
+    /** Like {@link #statement}, with the {@link PaidDays} of receipts if this store keeps them. */
+    @Internal
+    default Optional<Statement> statementWithPaidDays(String account, long fromMillis, long toMillis) {
+        return statement(account, fromMillis, toMillis);
+    }
+
     /**
      * Returns what a per-share scheme such as {@code pps} credited to an account, one line per hour, newest first.
      *

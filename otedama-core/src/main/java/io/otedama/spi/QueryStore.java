@@ -1,5 +1,6 @@
 package io.otedama.spi;
 
+import io.otedama.annotation.Internal;
 import java.util.Optional;
 
 /**
@@ -52,6 +53,12 @@ public interface QueryStore extends AutoCloseable {
     /** Returns whether the store's rows survive the loss of the pool's data directory, as those on a server do. */
     default boolean outlivesDataDirectory() {
         return true;
+    }
+
+    /** Returns whether its entries may carry {@link PaidDays}, which it then returns only from {@link PoolQuery#statementWithPaidDays}. */
+    @Internal
+    default boolean keepsPaidDays() {
+        return false;
     }
 
     /** Deletes all rows, the position and the checkpoint in one transaction. */

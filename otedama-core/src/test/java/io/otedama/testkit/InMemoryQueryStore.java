@@ -3,6 +3,7 @@ package io.otedama.testkit;
 import io.otedama.chain.Hash256;
 import io.otedama.error.StoreException;
 import io.otedama.spi.EntryKind;
+import io.otedama.spi.PaidDays;
 import io.otedama.spi.PoolQuery;
 import io.otedama.spi.QueryStore;
 import io.otedama.spi.Statement;
@@ -204,6 +205,16 @@ public final class InMemoryQueryStore implements QueryStore, PoolQuery {
     /** Sums forwards from the first line, unlike the SQL stores. */
     @Override
     public Optional<Statement> statement(String account, long fromMillis, long toMillis) {
+        return statementWithPaidDays(account, fromMillis, toMillis).map(PaidDays::removedFrom);
+    }
+
+    @Override
+    public boolean keepsPaidDays() {
+        return true;
+    }
+
+    @Override
+    public Optional<Statement> statementWithPaidDays(String account, long fromMillis, long toMillis) {
         List<StatementLine> lines = links(account).addPartsTo(lines(account).toList()).stream()
                 .filter(line -> line.event().epochMillis() < toMillis)
                 .toList();

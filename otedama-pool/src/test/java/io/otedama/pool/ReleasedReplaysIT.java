@@ -2,12 +2,20 @@ package io.otedama.pool;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.otedama.OfflineStatements;
+import io.otedama.history.StoreFollower;
 import io.otedama.pool.testkit.ReplaySummary;
+import io.otedama.spi.PaidDays;
+import io.otedama.spi.Statement;
+import io.otedama.storage.jdbc.SqliteStore;
+import io.otedama.storage.journal.JournalReader;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -31,5 +39,32 @@ class ReleasedReplaysIT extends ReleasedDirectories {
                 .toList();
 
         assertThat(ReplaySummary.of(unpack(name))).isNotEmpty().containsExactlyElementsOf(released);
+    }
+
+    @Test
+    void aReceiptsDaysAreStoredWithoutChangingWhatApplicationsRead() throws IOException {
+        Path data = unpack("upgraded").resolve("pool");
+        try (JournalReader journal = JournalReader.open(data.resolve("journal"));
+                SqliteStore store = SqliteStore.open(data.resolve("rebuilt.db"));
+                StoreFollower follower = new StoreFollower(journal, store)) {
+            follower.catchUp(sequence -> {});
+            String account = "pool:fee";
+
+            assertThat(List.of(
+                            store.query().statementWithPaidDays(account, 0, Long.MAX_VALUE),
+                            OfflineStatements.replayWithPaidDays(
+                                    journal, null, account, 0, Long.MAX_VALUE, sequence -> {})))
+                    .allMatch(ReleasedReplaysIT::hasPaidDays);
+            assertThat(List.of(
+                            store.statement(account, 0, Long.MAX_VALUE),
+                            store.query().statement(account, 0, Long.MAX_VALUE),
+                            OfflineStatements.replay(journal, null, account, 0, Long.MAX_VALUE, sequence -> {})))
+                    .noneMatch(ReleasedReplaysIT::hasPaidDays);
+        }
+    }
+
+    private static boolean hasPaidDays(Optional<Statement> statement) {
+        return statement.orElseThrow().lines().stream()
+                .anyMatch(line -> PaidDays.of(line.event()).isPresent());
     }
 }

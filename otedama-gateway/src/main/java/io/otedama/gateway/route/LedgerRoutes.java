@@ -136,8 +136,8 @@ public final class LedgerRoutes {
         if (request.coin().miner(account).isEmpty() && !request.caller().has(Scope.ADMIN_READ)) {
             throw MinerRoutes.unknownAccount();
         }
-        Statement statement =
-                ApiRequest.validated(() -> store.statement(account, from, to)).orElseThrow(MinerRoutes::unknownAccount);
+        Statement statement = ApiRequest.validated(() -> store.statementWithPaidDays(account, from, to))
+                .orElseThrow(MinerRoutes::unknownAccount);
         List<HistoryGap> gaps =
                 findCoin(pool, request).map(PoolCoin::historyGaps).orElse(List.of());
         StatementView whole =

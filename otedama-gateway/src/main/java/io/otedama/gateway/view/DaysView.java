@@ -97,7 +97,7 @@ public record DaysView(
      */
     public static DaysView read(
             PoolQuery store, String account, ReportPeriod period, List<HistoryGap> gaps, long nowMillis) {
-        Optional<Statement> statement = store.statement(account, period.from(), period.to());
+        Optional<Statement> statement = store.statementWithPaidDays(account, period.from(), period.to());
         List<StatementLine> earnings = statement.map(Statement::lines).orElse(List.of()).stream()
                 .filter(line -> line.event().kind().isEarning())
                 .toList();

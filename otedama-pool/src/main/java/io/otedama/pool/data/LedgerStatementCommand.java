@@ -70,8 +70,11 @@ public final class LedgerStatementCommand extends LedgerHistoryCommand {
                         "Copy it from " + suggest(LEDGER_SHOW.command()) + "; a merged coin needs --coin"))
                 .account();
         Statement statement = readFromStore(
-                        journal, ledger.sequence(), query -> query.statement(account, start, end), Statement::complete)
-                .or(() -> OfflineStatements.replay(
+                        journal,
+                        ledger.sequence(),
+                        query -> query.statementWithPaidDays(account, start, end),
+                        Statement::complete)
+                .or(() -> OfflineStatements.replayWithPaidDays(
                         coin().journal(journal), coin().snapshots(snapshots()), account, start, end, progress(journal)))
                 .orElseThrow();
         if (!statement.complete()) {

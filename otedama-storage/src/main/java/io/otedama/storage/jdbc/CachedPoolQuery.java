@@ -5,6 +5,7 @@ import com.github.benmanes.caffeine.cache.Caffeine;
 import com.github.benmanes.caffeine.cache.Ticker;
 import io.otedama.annotation.Internal;
 import io.otedama.chain.Hash256;
+import io.otedama.spi.PaidDays;
 import io.otedama.spi.PeriodReport;
 import io.otedama.spi.PoolQuery;
 import io.otedama.spi.Statement;
@@ -193,10 +194,15 @@ public final class CachedPoolQuery implements PoolQuery {
 
     @Override
     public Optional<Statement> statement(String account, long fromMillis, long toMillis) {
+        return statementWithPaidDays(account, fromMillis, toMillis).map(PaidDays::removedFrom);
+    }
+
+    @Override
+    public Optional<Statement> statementWithPaidDays(String account, long fromMillis, long toMillis) {
         return cached(
                 "statements",
                 List.of(account, fromMillis, toMillis),
-                () -> store.statement(account, fromMillis, toMillis));
+                () -> store.statementWithPaidDays(account, fromMillis, toMillis));
     }
 
     @Override

@@ -4,6 +4,7 @@ import io.otedama.annotation.Internal;
 import io.otedama.chain.Hash256;
 import io.otedama.chain.Work;
 import io.otedama.spi.BlockRecord;
+import io.otedama.spi.PaidDays;
 import io.otedama.spi.PeriodReport;
 import io.otedama.spi.PoolQuery;
 import io.otedama.spi.Statement;
@@ -280,6 +281,12 @@ class JdbcQuery implements PoolQuery {
 
     @Override
     public Optional<Statement> statement(String account, long fromMillis, long toMillis) {
+        return statementWithPaidDays(account, fromMillis, toMillis).map(PaidDays::removedFrom);
+    }
+
+    @Internal
+    @Override
+    public Optional<Statement> statementWithPaidDays(String account, long fromMillis, long toMillis) {
         if (toMillis < fromMillis) {
             throw new IllegalArgumentException("the period ends before it starts");
         }

@@ -1,5 +1,6 @@
 package io.otedama.storage.jdbc;
 
+import io.otedama.annotation.Internal;
 import io.otedama.spi.PoolQuery;
 import io.otedama.spi.QueryStore;
 import io.otedama.spi.StoreBatch;
@@ -54,6 +55,12 @@ class JdbcStore extends JdbcQuery implements QueryStore {
     @Override
     public boolean lacksHistory() {
         return database.read(sql -> new StatementTables(sql).lacksEarlierLines());
+    }
+
+    @Internal
+    @Override
+    public boolean keepsPaidDays() {
+        return true;
     }
 
     @Override
