@@ -18,6 +18,7 @@ import io.otedama.payment.PayoutStatus.State;
 import io.otedama.spi.BlockRecord;
 import io.otedama.spi.RegionBatchRecord;
 import io.otedama.spi.RegionBatchRecord.Origin;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
@@ -154,6 +155,52 @@ class SecondSheetTest {
 
         assertThat(row(second, FEE).part()).isEqualTo(-2 * COIN);
         assertThat(rig.payable(ALICE)).isEqualTo(9 * COIN / 2);
+    }
+
+    /** Approves a sheet while the pool's clock is ahead, and leaves a payment of later earnings pending. */
+    private void payAfterRestoreWithClockAhead(int walletHeight) {
+        rig.wallet.reportsHeights = true;
+        rig.backUp();
+        rig.pool.close();
+        rig.pool.clock.advance(Duration.ofDays(3));
+        rig.wallet.now = () -> rig.now() - Duration.ofDays(3).toMillis();
+        rig.restore();
+        rig.approve(rig.sheet());
+        rig.wallet.mine(walletHeight);
+        rig.setConfirmations(hash(1), 150);
+        rig.matureBlock(hash(1), rig.height + 1, 1, 10 * COIN);
+        rig.wallet.fund(10 * COIN);
+        rig.payouts().runNow().join();
+    }
+
+    private Hash256 replacePendingPayment() {
+        var pending = rig.wallet.transactions().get(0);
+        rig.wallet.reorgOut(pending.txid(), false);
+        return rig.send(pending.inputs(), ALICE, COIN);
+    }
+
+    @Test
+    void aNewPaymentsReplacementNeedsNoSheetAlthoughTheClockWasAheadAtTheRestore() {
+        payAfterRestoreWithClockAhead(BOUNDARY + 150);
+        Hash256 replacement = replacePendingPayment();
+        rig.start();
+
+        assertThatThrownBy(() -> rig.payouts().cancel(1).join()).hasMessageContaining("payout book " + replacement);
+        rig.payouts().bookSends(List.of(replacement)).join();
+
+        assertThat(List.of(rig.payable(ALICE), rig.payable(BOB))).containsExactly(7 * COIN / 2, 9 * COIN / 2);
+        assertThat(rig.treasury().reconciliation(Edits.NONE)).isEmpty();
+        rig.assertReplays();
+    }
+
+    @Test
+    void aConflictThatConfirmedBeforeTheRestoreNeedsASheet() {
+        rig.height = BOUNDARY + 50;
+        payAfterRestoreWithClockAhead(BOUNDARY + 20);
+        Hash256 conflict = replacePendingPayment();
+
+        assertThatThrownBy(() -> rig.payouts().bookSends(List.of(conflict)).join())
+                .hasMessageContaining("ledger reconcile");
     }
 
     @Test

@@ -18,6 +18,7 @@ import io.otedama.payment.context.PaymentContext;
 import io.otedama.payment.context.PaymentJournal.KnownBlock;
 import io.otedama.payment.context.PaymentJournal.KnownTransactions;
 import io.otedama.payment.context.PaymentLedger;
+import io.otedama.payment.context.PaymentTransactions;
 import io.otedama.payment.repair.OutputMatching.Evidence;
 import io.otedama.recovery.frozen.payment.Sighting;
 import io.otedama.recovery.frozen.payment.UnmarkedRestoreDetector;
@@ -500,10 +501,38 @@ public final class SendsNotInJournal {
         for (int end = unrecorded.size(); end > 0 && boundaryMillis.isPresent(); end--) {
             WalletSend send = unrecorded.get(end - 1);
             if (send.epochMillis() < boundaryMillis.get() || (isRestored && isFromLostHost(send))) {
-                return List.copyOf(unrecorded.subList(0, end));
+                List<WalletSend> lost = List.copyOf(unrecorded.subList(0, end));
+                // All or none: sends are booked in order, and a sheet waits until a replaced payment is cancelled.
+                return lost.stream().allMatch(this::isMisdatedReplacement) ? List.of() : lost;
             }
         }
         return List.of();
+    }
+
+    /**
+     * Whether somebody has replaced an open payment by hand since the sheet was approved, although the send is dated before the
+     * boundary, as it is if the pool's clock was ahead at the restore. A sheet debits no later earnings, so they would be paid again.
+     */
+    private boolean isMisdatedReplacement(WalletSend send) {
+        boolean isAboveApprovedGap = ledger.query(accounting -> accounting
+                .reconciliations()
+                .gap()
+                .filter(gap -> gap.isApproved() && send.epochMillis() < gap.boundaryMillis())
+                .filter(gap -> send.height() == WalletSend.WAITS || send.height() > gap.height())
+                .isPresent());
+        return !isRestored
+                && isAboveApprovedGap
+                && !isFromLostHost(send)
+                && context.wallet().find(send.txid()).stream()
+                        .flatMap(transaction -> transaction.inputs().stream())
+                        .anyMatch(PaymentTransactions.inputs(ledger.open())::contains);
+    }
+
+    /** Drops a time that would make a booking leave everything earned since the restore owed. Heights then decide. */
+    WalletSend withoutMisleadingTime(WalletSend send) {
+        return isMisdatedReplacement(send)
+                ? new WalletSend(send.txid(), 0, send.outputs(), send.height(), send.payeesUnknown())
+                : send;
     }
 
     /** Returns the transactions of a sheet: those {@link #ofRestore}, and the unlisted transfers that they spend. */
