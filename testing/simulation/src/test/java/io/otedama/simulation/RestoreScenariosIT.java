@@ -112,4 +112,31 @@ class RestoreScenariosIT extends FixedScenarios {
         assertThat(result.notes()).anyMatch(note -> note.contains("PAYMENT_INPUT_SPENT"));
         assertThat(result.notes()).anyMatch(note -> note.matches(".*cancels payment \\d+ for the sheet"));
     }
+
+    @Test
+    @Tag(Tags.LONG)
+    void aRestoredPaymentWhoseInputWasStolenIsCancelledAgain() {
+        Result result = simulate(
+                1,
+                "days=2,scheme=pplns,direct=false,miners=2,operatorSteps=18,backups=true,backupHours=24",
+                "56:stolen-input,160:restore");
+
+        assertThat(result.notes())
+                .filteredOn(note -> note.contains("health: payments: PAYMENT_INPUT_SPENT"))
+                .hasSize(2);
+        assertThat(result.notes()).anyMatch(note -> note.matches(".*cancels payment \\d+ for the sheet"));
+    }
+
+    @Test
+    @Tag(Tags.LONG)
+    void lostRewardsWaitForTheirSheetThroughALongHostMove() {
+        Result result = simulate(
+                638725089,
+                "days=2,scheme=solo,direct=true,miners=2,threshold=5000000000,operatorSteps=18,backups=true,backupHours=24",
+                "206:restore,209:move-host");
+
+        assertThat(result.notes().stream().dropWhile(note -> !note.contains("starts on its new host")))
+                .anyMatch(note -> note.contains("FUNDS_REWARDS_UNASSIGNED"))
+                .anyMatch(note -> note.contains("approves sheet 1"));
+    }
 }

@@ -26,11 +26,14 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
 /** How the operator ties the ledger to the wallet again, and the faults that separate them. */
 public final class Funds implements Feature {
     private static final Pattern SETTLED = Pattern.compile("([0-9.]+) \\S+ in pool:settled");
+    private static final Pattern BLOCK = Pattern.compile("\\b[0-9a-f]{64}\\b");
     private static final int MARGINS_PER_SUBSIDY = 100;
 
     private World world;
@@ -52,6 +55,7 @@ public final class Funds implements Feature {
         world.on(World.Hook.RESTORED, () -> isOldCopy = true);
         world.on(World.Hook.RESTORED, () -> world.excuses().allow("FUNDS_REWARDS", World.STEPS_PER_DAY));
 
+        world.excuses().allowIf("FUNDS_REWARDS_UNASSIGNED", this::areRewardsUndivided);
         world.excuses().allowIf("FUNDS_SHORTFALL", this::isShortfallExplained);
         world.excuses().allowIf("FUNDS_OUTFLOW_UNBOOKED", this::isOutflowExplained);
         world.operator().onUnlessReconciling(HealthCode.FUNDS_OUTFLOW_UNBOOKED, this::bookOutflow);
@@ -156,6 +160,20 @@ public final class Funds implements Feature {
         Coin coin = world.coinOf(outflow);
         return amountOf(outflow)
                 <= coin.stolen() + world.oracle().reorganisedRewardsInLedger(coin) - world.outsideFunds(coin);
+    }
+
+    /** Whether a restore has lost every named block, and rewards of at least that much have yet to be divided. */
+    private boolean areRewardsUndivided(Issue unassigned) {
+        Coin coin = world.coinOf(unassigned);
+        Set<String> undivided = world.oracle().undividedBlocks(coin);
+        List<String> named = BLOCK.matcher(unassigned.detail())
+                .results()
+                .map(MatchResult::group)
+                .toList();
+        return !named.isEmpty()
+                && undivided.containsAll(named)
+                && amountOf(unassigned)
+                        <= undivided.stream().mapToLong(coin::reward).sum();
     }
 
     private long amountOf(Issue issue) {

@@ -35,6 +35,7 @@ public final class LostInputs implements Feature {
         world.addFault("stolen-input", fault -> waiting.add(theft));
         world.addFault("replaced-payment", fault -> waiting.add(replacement));
         world.on(World.Hook.AFTER_MINING, this::conflict);
+        new RestoredPayments(world, coin).install();
     }
 
     private void conflict() {

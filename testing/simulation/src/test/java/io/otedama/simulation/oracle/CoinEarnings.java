@@ -392,6 +392,21 @@ final class CoinEarnings {
         return parts;
     }
 
+    /** See {@link Oracle#undividedBlocks}. */
+    Set<String> undividedBlocks() {
+        if (!update.awaitsSheet) {
+            return Set.of();
+        }
+        Set<String> divided = sheets.bookedBlocks();
+        blocks.stream()
+                .filter(block -> !block.isForgotten || block.isRecovered)
+                .forEach(block -> divided.add(block.id));
+        return blocks.stream()
+                .map(block -> block.id)
+                .filter(id -> !divided.contains(id) && chain.confirmations(id) > 0)
+                .collect(Collectors.toSet());
+    }
+
     /** See {@link Oracle#roundedAwayByRecovery}. */
     long roundedAwayByRecovery() {
         return ROUNDING * blocks.stream().filter(block -> block.isRecovered).count();

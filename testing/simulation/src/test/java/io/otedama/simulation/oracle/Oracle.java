@@ -340,6 +340,11 @@ public final class Oracle implements ShareLog {
         return coins.get(chain).recover(block);
     }
 
+    /** Returns the best chain's blocks that an old copy lacks, until its sheet is approved or the operator shares them. */
+    public Set<String> undividedBlocks(ObservedChain chain) {
+        return coins.get(chain).undividedBlocks();
+    }
+
     /** Notes that the operator has credited that list, so that the miners must receive it. */
     public void onRecovered(ObservedChain chain, String block) {
         coins.get(chain).onRecovered(block);
