@@ -84,6 +84,12 @@ public final class JsonRpcClient implements AutoCloseable {
         return endpoint.name();
     }
 
+    /** Returns what follows the word "daemon" or "node" in a message. A signer does not reveal its daemon's address. */
+    @Internal
+    public String daemonName() {
+        return isSigner() ? "behind the signer at " + name() : name();
+    }
+
     /** See {@link NodeEndpoint#isSigner}. */
     public boolean isSigner() {
         return endpoint.isSigner();

@@ -444,7 +444,7 @@ public final class CoreWallet implements Wallet, AutoCloseable {
         try {
             return rpc.blockAt(height);
         } catch (RpcException e) {
-            String syncingMessage = "the wallet's daemon " + rpc.name()
+            String syncingMessage = "the wallet's daemon " + rpc.daemonName()
                     + " is still syncing the block chain (initial block download) and does not have block " + height
                     + " yet";
             throw e.code() == RpcException.BAD_PARAMETER ? new WalletException(Reason.NOT_ASKED, syncingMessage, e) : e;
@@ -464,7 +464,7 @@ public final class CoreWallet implements Wallet, AutoCloseable {
             health = versionProblem
                     .kind()
                     .explain(ComponentHealth.degraded(
-                            NAME, "its daemon " + rpc.name() + " " + versionProblem.problem()));
+                            NAME, "its daemon " + rpc.daemonName() + " " + versionProblem.problem()));
         }
         return state.addTo(rpc.overdueHistory().map(this::slowHistory).orElse(health), clock.nanoTime())
                 .with("retriesLeft", client.retries().left());

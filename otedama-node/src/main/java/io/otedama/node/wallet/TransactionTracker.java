@@ -67,7 +67,7 @@ final class TransactionTracker {
         if (spentInputs.stream().allMatch(this::hasUnconfirmedParent) && lag.lacksBlocks()) {
             throw new WalletException(
                     Reason.UNREACHABLE,
-                    "the wallet's daemon " + rpc.name()
+                    "the wallet's daemon " + rpc.daemonName()
                             + " is still syncing or reindexing and does not have the inputs of transaction " + txid
                             + " yet");
         }

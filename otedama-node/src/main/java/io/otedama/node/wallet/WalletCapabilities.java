@@ -65,8 +65,8 @@ record WalletCapabilities(String signMethod, boolean testsMempoolAccept, boolean
         if (!missing.isEmpty()) {
             throw new WalletException(
                     Reason.REFUSED,
-                    "the daemon at " + rpc.name() + " is too old to pay miners: it lacks " + String.join(", ", missing)
-                            + "; upgrade it");
+                    "the daemon " + rpc.daemonName() + " is too old to pay miners: it lacks "
+                            + String.join(", ", missing) + "; upgrade it");
         }
         return new WalletCapabilities(
                 hasWalletSign ? SIGN : LEGACY_SIGN,

@@ -30,13 +30,13 @@ final class WalletLag {
         JsonNode chain = callIfPermitted("getblockchaininfo");
         int blocks = chain.path("blocks").asInt(Integer.MAX_VALUE);
         if (needsPeers(chain) && hasNoPeers()) {
-            return Optional.of("the wallet's daemon " + rpc.name()
+            return Optional.of("the wallet's daemon " + rpc.daemonName()
                     + " has no peers: payouts wait until it has one, so check its network connection");
         }
         if (lacksBlocks(chain)) {
             int headers = chain.path("headers").asInt();
             return Optional.of(BEHIND
-                    + rpc.name()
+                    + rpc.daemonName()
                     + (headers > blocks
                             ? " has synced; it has " + blocks + " of " + headers + " blocks"
                             : " has a recent block; it is in initial block download, and knows of no block after "
@@ -44,13 +44,13 @@ final class WalletLag {
         }
         JsonNode scan = callIfPermitted("getwalletinfo").path("scanning");
         if (scan.isObject()) {
-            return Optional.of(BEHIND + rpc.name() + " has finished its wallet rescan, now at "
+            return Optional.of(BEHIND + rpc.daemonName() + " has finished its wallet rescan, now at "
                     + (int) (100 * scan.path("progress").asDouble()) + " %");
         }
         return newest == null || blocks >= height || rpc.knowsBlock(newest)
                 ? Optional.empty()
-                : Optional.of(BEHIND + rpc.name() + " reaches block " + height + ", which the pool has seen; it is at "
-                        + blocks);
+                : Optional.of(BEHIND + rpc.daemonName() + " reaches block " + height
+                        + ", which the pool has seen; it is at " + blocks);
     }
 
     /**

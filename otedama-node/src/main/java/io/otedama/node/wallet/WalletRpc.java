@@ -87,6 +87,11 @@ final class WalletRpc {
         return client.name();
     }
 
+    /** See {@link JsonRpcClient#daemonName}. */
+    String daemonName() {
+        return client.daemonName();
+    }
+
     boolean isSigner() {
         return client.isSigner();
     }

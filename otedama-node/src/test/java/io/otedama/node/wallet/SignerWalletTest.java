@@ -130,6 +130,15 @@ class SignerWalletTest {
     }
 
     @Test
+    void anOldDaemonIsNotMistakenForItsSigner() {
+        responses.put("help", Map.of("result", "listunspent"));
+
+        assertThatThrownBy(wallet::spendable)
+                .hasMessageContaining("daemon behind the signer at 127.0.0.1:"
+                        + server.getAddress().getPort() + " is too old");
+    }
+
+    @Test
     void aReleasedSignerReportsNoAllowances() {
         responses.put(
                 "getallowances",

@@ -62,8 +62,8 @@ final class WalletCheck {
      *     these are not repeated
      */
     void check(@Nullable Network network, @Nullable String address, List<DaemonAge.Doubt> reportedWarnings) {
-        String name = wallet.endpoint().name();
         try (JsonRpcClient client = new JsonRpcClient(wallet.endpoint(), RpcLimits.DEFAULT)) {
+            String name = client.daemonName();
             Hash256 genesis = new CoinRpc(client).genesis();
             if (network != null && !genesis.equals(network.genesis())) {
                 String found = Network.ofGenesis(genesis).map(Network::name).orElse("an unknown chain");
