@@ -64,6 +64,8 @@ final class Knots implements AutoCloseable {
                 rpcpassword=secret
                 fallbackfee=0.0001
                 keypool=10
+                # On a short chain the wallet can choose lock time 21, which Knots rejects as a parasite.
+                rejectparasites=0
                 """.formatted(rpcPort));
         ProcessBuilder command = new ProcessBuilder(executable().toString(), "-datadir=" + directory)
                 .redirectOutput(ProcessBuilder.Redirect.DISCARD)
