@@ -105,7 +105,7 @@ class OldCopyTest {
         rig.clock.advance(Duration.ofHours(1));
         start();
         assertThat(issue().orElseThrow().detail())
-                .contains(gap.describe(), "1 lost payment(s) of 3 BTC", "excess of 2 BTC")
+                .contains(gap.describe(), "1 lost payment of 3 BTC", "excess of 2 BTC")
                 .doesNotContain("payout book");
 
         assertThat(coin().treasury().closeRestore()).isTrue();

@@ -150,7 +150,7 @@ class UnpaidMinersHealthTest {
                 .manualPayments(isDeclared))) {
             PayoutRun payouts = pool.payouts().orElseThrow();
 
-            assertThat(payouts.runNow().join().reason()).contains("not addresses");
+            assertThat(payouts.runNow().join().reason()).contains("not an address");
             assertThat(payouts.health().status()).isEqualTo(ComponentHealth.Status.UP);
         }
     }

@@ -109,7 +109,7 @@ class UnseenSendsTest extends WalletFixture {
         start();
 
         assertThat(issuesIn(6)).contains("PAYMENTS_UNBOOKED");
-        assertThat(payouts().status().reason()).contains("2 transaction(s)");
+        assertThat(payouts().status().reason()).contains("2 transactions");
     }
 
     @ParameterizedTest

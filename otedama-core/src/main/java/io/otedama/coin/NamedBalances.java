@@ -4,6 +4,7 @@ import io.otedama.accounting.Accounting;
 import io.otedama.chain.Address;
 import io.otedama.chain.CoinUnit;
 import io.otedama.health.HealthCode;
+import io.otedama.internal.Plurals;
 import io.otedama.ledger.AccountTable;
 import io.otedama.ledger.Bucket;
 import io.otedama.payment.context.Remedies;
@@ -58,8 +59,9 @@ record NamedBalances(List<Balance> due, boolean isPaidByCoinbase) {
         if (named.isEmpty()) {
             return null;
         }
-        String detail = named.size() + " account(s) have a mature balance that no wallet can pay, because their names"
-                + " are not addresses: "
+        String detail = Plurals.count(named.size(), "account has", "accounts have")
+                + " a mature balance that no wallet can pay, because the name"
+                + " is not an address: "
                 + named.stream()
                         .limit(LedgerWarnings.MAX_SHOWN)
                         .map(balance -> balance.account() + " ("

@@ -7,6 +7,7 @@ import io.otedama.accounting.RestoredSchemes;
 import io.otedama.block.ChainCoinbase;
 import io.otedama.chain.Hash256;
 import io.otedama.internal.Log;
+import io.otedama.internal.Plurals;
 import io.otedama.pipeline.BooksGate;
 import io.otedama.spi.PoolClock;
 import io.otedama.spi.ReconciliationRecord;
@@ -146,9 +147,9 @@ public final class SchemeUpdates {
         records.forEach(gate::write);
         if (!records.isEmpty()) {
             LOG.info(
-                    "Updated the {} payout scheme for {} block(s) that the restored backup lacks",
+                    "Updated the {} payout scheme for {} that the restored backup lacks",
                     context.coin().chain().rules().ticker(),
-                    records.get(0).blocks());
+                    Plurals.count(records.get(0).blocks(), "block"));
         }
     }
 }

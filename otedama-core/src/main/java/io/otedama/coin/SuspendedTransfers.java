@@ -6,6 +6,7 @@ import io.otedama.accounting.Accounting;
 import io.otedama.chain.CoinUnit;
 import io.otedama.chain.Network;
 import io.otedama.health.HealthCode;
+import io.otedama.internal.Plurals;
 import io.otedama.payment.Payables;
 import io.otedama.payment.PaymentPlanner;
 import io.otedama.payment.PaymentPolicy;
@@ -47,7 +48,7 @@ public final class SuspendedTransfers {
         }
         String detail = HealthCode.TRANSFERS_SUSPENDED.cause() + "; "
                 + CoinUnit.of(chain).format(due.getSum()) + " " + CoinUnit.symbolOf(chain) + " is due to "
-                + due.getCount() + " account(s)";
+                + Plurals.count(due.getCount(), "account");
         return ComponentHealth.degraded(component, detail).dueTo(HealthCode.TRANSFERS_SUSPENDED, REMEDY);
     }
 }

@@ -13,6 +13,7 @@ import io.otedama.coin.CoinAccounting;
 import io.otedama.error.ConfigurationException;
 import io.otedama.health.HealthCode;
 import io.otedama.host.PoolMeters;
+import io.otedama.internal.Plurals;
 import io.otedama.internal.StoredTimes;
 import io.otedama.ledger.AccountTable;
 import io.otedama.operator.LedgerReports;
@@ -204,7 +205,7 @@ final class PoolEarnings {
         if (!overdue.isEmpty()) {
             return overdueHealth(current, overdue);
         }
-        return ComponentHealth.up(NAME, current.receipts().size() + " upstream payment(s) booked");
+        return ComponentHealth.up(NAME, Plurals.count(current.receipts().size(), "upstream payment") + " booked");
     }
 
     /** Describes the unsettled days that have not begun yet. They would become overdue only after the clock's error. */

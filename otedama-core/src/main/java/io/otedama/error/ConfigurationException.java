@@ -26,8 +26,9 @@ public class ConfigurationException extends PoolException {
     }
 
     private static String describe(List<ConfigProblem> problems) {
+        String count = problems.size() + (problems.size() == 1 ? " problem" : " problems");
         return problems.stream()
                 .map(ConfigProblem::toString)
-                .collect(Collectors.joining("\n  ", "configuration has " + problems.size() + " problem(s):\n  ", ""));
+                .collect(Collectors.joining("\n  ", "configuration has " + count + ":\n  ", ""));
     }
 }

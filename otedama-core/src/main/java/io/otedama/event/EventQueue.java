@@ -2,6 +2,7 @@ package io.otedama.event;
 
 import io.otedama.error.ErrorHandler;
 import io.otedama.internal.NamedCallback;
+import io.otedama.internal.Plurals;
 import io.otedama.internal.Threads;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -133,7 +134,7 @@ final class EventQueue {
                 .filter(call -> System.nanoTime() - call.sinceNs >= limit.toNanos())
                 .map(call -> "listener " + NamedCallback.nameOf(call.listener) + " has not returned from "
                         + call.event.getClass().getSimpleName() + " for more than " + limit.toSeconds() + " s; "
-                        + executor.getQueue().size() + " event(s) are waiting");
+                        + Plurals.count(executor.getQueue().size(), "event is", "events are") + " waiting");
     }
 
     void close() {

@@ -18,6 +18,7 @@ import io.otedama.accounting.RestoreHistory.Booked;
 import io.otedama.chain.Hash256;
 import io.otedama.chain.Network;
 import io.otedama.funds.FundsAudit;
+import io.otedama.internal.Plurals;
 import io.otedama.ledger.HistoryGap;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -95,9 +96,11 @@ public final class RestoreReports {
     public static String describe(OpenRestore restore, Network chain) {
         CoinText coins = new CoinText(chain);
         return describe(new HistoryGap(restore.fromMillis(), restore.toMillis())) + ". Booked so far: "
-                + restore.payments() + " lost payment(s) of " + coins.of(restore.booked()) + ", with an excess of "
-                + coins.of(restore.excess()) + " over the restored balances. Still to be shared: " + restore.rewards()
-                + " lost reward(s) of " + coins.of(restore.rewardAmount()) + ". Remaining steps: "
+                + Plurals.count(restore.payments(), "lost payment") + " of " + coins.of(restore.booked())
+                + ", with an excess of "
+                + coins.of(restore.excess()) + " over the restored balances. Still to be shared: "
+                + Plurals.count(restore.rewards(), "lost reward") + " of " + coins.of(restore.rewardAmount())
+                + ". Remaining steps: "
                 + String.join(". ", restore.steps());
     }
 

@@ -1,5 +1,6 @@
 package io.otedama.payment;
 
+import io.otedama.internal.Plurals;
 import io.otedama.internal.RecentMap;
 import io.otedama.payment.PayoutPlan.Transfer;
 import io.otedama.spi.Wallet;
@@ -52,7 +53,8 @@ final class OwnAddresses {
         Map<String, String> accounts = withheld;
         return accounts.isEmpty()
                 ? ""
-                : accounts.size() + " account(s) are skipped because a payout address belongs to the pool's wallet: "
+                : Plurals.count(accounts.size(), "account is", "accounts are")
+                        + " skipped because a payout address belongs to the pool's wallet: "
                         + accounts.entrySet().stream()
                                 .limit(MAX_NAMED)
                                 .map(account -> account.getKey() + " (" + account.getValue() + ")")

@@ -8,6 +8,7 @@ import io.otedama.error.PoolException;
 import io.otedama.error.SignerRefusedException;
 import io.otedama.error.WalletException;
 import io.otedama.error.WalletException.Reason;
+import io.otedama.internal.Plurals;
 import io.otedama.ledger.Bucket;
 import io.otedama.ledger.PaymentBook.Payment;
 import io.otedama.payment.PayoutPlan.Batch;
@@ -110,7 +111,7 @@ final class PaymentMaker {
         if (!search.deferred().isEmpty()) {
             throw new ObstacleException(
                     Obstacle.FEE_LIMIT,
-                    "the payout to " + search.deferred().size() + " account(s) is waiting: "
+                    "the payout to " + Plurals.count(search.deferred().size(), "account") + " is waiting: "
                             + search.deferred().values().iterator().next());
         }
         if (search.made().isEmpty() && !search.rejected().isEmpty()) {
@@ -127,8 +128,8 @@ final class PaymentMaker {
             }
             throw new ObstacleException(
                     Obstacle.WALLET_EMPTY,
-                    "insufficient funds: the wallet covers only part of the payout, so " + search.uncovered()
-                            + " account(s) must wait; fund the wallet");
+                    "insufficient funds: the wallet covers only part of the payout, so "
+                            + Plurals.count(search.uncovered(), "account") + " must wait; fund the wallet");
         }
         wasFunded = true;
         outsideChangeSinceNs = null;

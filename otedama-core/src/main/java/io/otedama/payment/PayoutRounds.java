@@ -6,6 +6,7 @@ import io.otedama.error.ErrorHandler;
 import io.otedama.error.PoolException;
 import io.otedama.internal.FailureStreak;
 import io.otedama.internal.Log;
+import io.otedama.internal.Plurals;
 import io.otedama.operation.Operation;
 import io.otedama.operation.PrintedCommand;
 import io.otedama.payment.PayoutStatus.State;
@@ -369,7 +370,7 @@ final class PayoutRounds {
         Network chain = ledger.network();
         return unapproved
                 .map(plan -> "a payout of " + CoinUnit.of(chain).format(plan.total()) + " " + CoinUnit.symbolOf(chain)
-                        + " to " + plan.payees() + " account(s) is waiting for approval")
+                        + " to " + Plurals.count(plan.payees(), "account") + " is waiting for approval")
                 .orElse("");
     }
 
@@ -539,7 +540,8 @@ final class PayoutRounds {
     private ComponentHealth runHealth(String name) {
         PayoutStatus current = status;
         Obstacle cause = obstacle;
-        String detail = join(current.openPayments() + " payment(s) awaiting confirmation", current.reason());
+        String detail =
+                join(Plurals.count(current.openPayments(), "payment") + " awaiting confirmation", current.reason());
         return switch (current.state()) {
             case HELD, RETRYING ->
                 cause == Obstacle.CHANGE_PENDING || cause == Obstacle.LISTENING || cause == Obstacle.OLD_COPY

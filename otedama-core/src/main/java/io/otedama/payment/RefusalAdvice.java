@@ -6,6 +6,7 @@ import static io.otedama.operation.Operation.SIGNER_STATUS;
 import io.otedama.accounting.Accounting;
 import io.otedama.chain.Hex;
 import io.otedama.internal.Log;
+import io.otedama.internal.Plurals;
 import io.otedama.internal.Sha256;
 import io.otedama.ledger.Bucket;
 import io.otedama.ledger.Ledger;
@@ -53,8 +54,8 @@ record RefusalAdvice(String detail, List<String> furtherCommands) {
                 .filter(refusal -> refusal.excess() > 0)
                 .sorted(Comparator.comparingLong(Refusal::excess).reversed().thenComparing(Refusal::address))
                 .toList();
-        String detail = "the " + ledger.network().rules().ticker() + " signer refuses to pay " + refusals.size()
-                + " account(s)";
+        String detail = "the " + ledger.network().rules().ticker() + " signer refuses to pay "
+                + Plurals.count(refusals.size(), "account");
         if (refusals.stream().anyMatch(Refusal::isBudgetSpent)) {
             detail += ". Its budget does not cover the transaction fee: see " + SIGNER_STATUS.command()
                     + " on its host. " + describeWait(ledger.open()) + ", or raise dailyLimit and restart the signer";
@@ -79,8 +80,8 @@ record RefusalAdvice(String detail, List<String> furtherCommands) {
                     .line());
         }
         if (!further.isEmpty()) {
-            detail += ". For the other " + (exceeding.size() - shown) + ", run the latest " + further.size()
-                    + " command(s) marked SIGNER_REFUSES in the pool's log";
+            detail += ". For the other " + (exceeding.size() - shown) + ", run the latest "
+                    + Plurals.count(further.size(), "command") + " marked SIGNER_REFUSES in the pool's log";
         }
         return new RefusalAdvice(detail, further);
     }

@@ -9,6 +9,7 @@ import io.otedama.chain.Hash256;
 import io.otedama.error.PoolException;
 import io.otedama.internal.FailureStreak;
 import io.otedama.internal.Log;
+import io.otedama.internal.Plurals;
 import io.otedama.payment.context.Obstacle;
 import io.otedama.payment.context.Obstacle.Occurrence;
 import io.otedama.payment.context.ObstacleException;
@@ -236,9 +237,9 @@ final class RewardDivider {
         signer.divide(reward, amounts);
         onDivided.run();
         LOG.info(
-                "Divided {} reward {} among {} address(es) at the signer",
+                "Divided {} reward {} among {} at the signer",
                 ledger.network().name(),
                 reward.id(),
-                amounts.size());
+                Plurals.count(amounts.size(), "address", "addresses"));
     }
 }

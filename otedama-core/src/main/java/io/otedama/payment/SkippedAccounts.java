@@ -5,6 +5,7 @@ import static io.otedama.operation.Operation.ACCOUNT_RESUME;
 import static io.otedama.operation.Operation.PAYOUT_PLAN;
 
 import io.otedama.chain.Network;
+import io.otedama.internal.Plurals;
 import io.otedama.payment.PayoutPlan.Skipped.Reason;
 import io.otedama.payment.context.Obstacle;
 import java.util.Optional;
@@ -41,8 +42,8 @@ record SkippedAccounts(long rejected, long unaddressed, boolean isUnaddressedDue
     String describeRejected(Network chain) {
         return rejected == 0
                 ? ""
-                : rejected + " account(s) are skipped because the node rejects every"
-                        + " payment to them; they are retried once a day, see "
+                : Plurals.count(rejected, "account is", "accounts are") + " skipped because the node rejects every"
+                        + " payment to " + (rejected == 1 ? "it" : "them") + "; the pool retries once a day, see "
                         + PAYOUT_PLAN.command().coin(chain);
     }
 
@@ -53,7 +54,7 @@ record SkippedAccounts(long rejected, long unaddressed, boolean isUnaddressedDue
     String describeUnaddressed(Network chain) {
         return unaddressed == 0
                 ? ""
-                : unaddressed + " account(s) cannot be paid because their names are not addresses; see "
+                : Plurals.count(unaddressed, "account") + " cannot be paid because the name is not an address; see "
                         + PAYOUT_PLAN.command().coin(chain) + ", and register each with "
                         + ACCOUNT_CREATE
                                 .command()
@@ -66,8 +67,8 @@ record SkippedAccounts(long rejected, long unaddressed, boolean isUnaddressedDue
     String describeSuspended() {
         return suspended == 0
                 ? ""
-                : suspended
-                        + " account(s) are skipped because payouts to named accounts are suspended after a"
+                : Plurals.count(suspended, "account is", "accounts are")
+                        + " skipped because payouts to named accounts are suspended after a"
                         + " restore; repeat the account changes that the backup lacks, then run "
                         + ACCOUNT_RESUME.command();
     }

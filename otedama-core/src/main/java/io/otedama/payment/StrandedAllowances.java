@@ -5,6 +5,7 @@ import io.otedama.accounting.Customers;
 import io.otedama.chain.Hex;
 import io.otedama.error.PoolException;
 import io.otedama.internal.Log;
+import io.otedama.internal.Plurals;
 import io.otedama.ledger.PaymentBook.Payment;
 import io.otedama.payment.context.Obstacle;
 import io.otedama.payment.context.Obstacle.Occurrence;
@@ -172,8 +173,8 @@ final class StrandedAllowances {
                 .forEach(text -> LOG.warn("SIGNER_ADDRESS_CHANGED: {}", text));
         logged = Set.copyOf(advice);
         String others = advice.size() > ACCOUNTS_IN_DETAIL
-                ? "; " + (advice.size() - ACCOUNTS_IN_DETAIL)
-                        + " more account(s) follow, and are marked SIGNER_ADDRESS_CHANGED in the pool's log"
+                ? "; " + Plurals.count(advice.size() - ACCOUNTS_IN_DETAIL, "more account is", "more accounts are")
+                        + " marked SIGNER_ADDRESS_CHANGED in the pool's log"
                 : "";
         problem = advice.stream()
                 .limit(ACCOUNTS_IN_DETAIL)

@@ -2,6 +2,7 @@ package io.otedama.region;
 
 import io.otedama.accounting.MergedBooks;
 import io.otedama.accounting.RegionBook;
+import io.otedama.internal.Plurals;
 import io.otedama.spi.BlockRecord;
 import io.otedama.spi.ComponentHealth;
 import java.util.List;
@@ -53,6 +54,8 @@ final class LedgerFindings {
         return blocks.isEmpty()
                 ? null
                 : RegionIssue.COIN_REMOVED.degraded(
-                        "regional coins", blocks.size() + " block(s) are not credited, starting with " + blocks.get(0));
+                        "regional coins",
+                        Plurals.count(blocks.size(), "block is", "blocks are") + " not credited, starting with "
+                                + blocks.get(0));
     }
 }

@@ -6,6 +6,7 @@ import io.otedama.accounting.BookedServer;
 import io.otedama.accounting.SafetyHold;
 import io.otedama.coin.CoinAccounting;
 import io.otedama.error.PoolException;
+import io.otedama.internal.Plurals;
 import io.otedama.internal.Threads;
 import io.otedama.ledger.StateReader;
 import io.otedama.metrics.RejectedLogin;
@@ -366,7 +367,8 @@ public final class RegionIntake implements AutoCloseable {
         return Optional.ofNullable(failure)
                 .map(detail -> RegionIssue.BOOKING_FAILS.degraded(NAME, detail))
                 .or(() -> rejections.detail().map(detail -> RegionIssue.REJECTED_MESSAGES.degraded(NAME, detail)))
-                .orElseGet(() -> ComponentHealth.up(NAME, "receiving from " + monitors.size() + " regional server(s)"));
+                .orElseGet(() -> ComponentHealth.up(
+                        NAME, "receiving from " + Plurals.count(monitors.size(), "regional server")));
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.otedama.security;
 
+import io.otedama.internal.Plurals;
 import java.net.InetAddress;
 import java.util.ArrayList;
 import java.util.List;
@@ -166,7 +167,7 @@ public final class GuardedConnection {
     }
 
     private String formatMinutesUntil(long untilMillis) {
-        return (untilMillis - judge.clock.epochMillis()) / 60_000 + 1 + " more minute(s)";
+        return Plurals.count((untilMillis - judge.clock.epochMillis()) / 60_000 + 1, "more minute");
     }
 
     /** Ends one use of a worker. A ban on this connection stays in force until it expires. */

@@ -3,6 +3,7 @@ package io.otedama.session;
 import io.otedama.annotation.Internal;
 import io.otedama.health.HealthCode;
 import io.otedama.internal.Calls;
+import io.otedama.internal.Plurals;
 import io.otedama.internal.Threads;
 import io.otedama.internal.Timeouts;
 import io.otedama.security.AddressRange;
@@ -231,7 +232,9 @@ public final class LoginQueue implements MinerAuthenticator, AutoCloseable {
             return ComponentHealth.degraded(
                             COMPONENT,
                             "authenticator " + name + " did not respond within " + CALL_TIMEOUT.toSeconds() + " s"
-                                    + (stuck == 0 ? "" : "; " + stuck + " call(s) have not returned"))
+                                    + (stuck == 0
+                                            ? ""
+                                            : "; " + Plurals.count(stuck, "call has", "calls have") + " not returned"))
                     .dueTo(
                             HealthCode.AUTHENTICATOR_HUNG,
                             "Check the database or service that it queries, and give its calls a timeout. A thread dump shows where the login threads wait. If they never return, restart the pool.");

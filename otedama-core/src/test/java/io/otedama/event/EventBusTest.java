@@ -59,7 +59,7 @@ class EventBusTest {
             await().until(() -> logged.size() == 2);
             await().untilAsserted(
                             () -> assertThat(bus.listenerBusyFor(Duration.ZERO).orElse(""))
-                                    .contains("EventBusTest (a lambda)", "MinerLoggedIn", "1 event(s)"));
+                                    .contains("EventBusTest (a lambda)", "MinerLoggedIn", "1 event is waiting"));
             assertThat(bus.listenerBusyFor(Duration.ofDays(1))).isEmpty();
 
             unblocked.complete(true);

@@ -47,7 +47,7 @@ class PartialPayoutTest {
         PayoutStatus status = rig.dueRound();
         assertThat(status.state()).isEqualTo(State.IDLE);
         assertThat(status.completedRuns()).isEqualTo(1);
-        assertThat(status.reason()).startsWith("1 account(s) are skipped");
+        assertThat(status.reason()).startsWith("1 account is skipped");
         assertThat(rig.run.health().detail()).contains("skipped");
         assertDegraded("payout paid");
         for (int miner = 1; miner <= 20; miner++) {
@@ -96,7 +96,7 @@ class PartialPayoutTest {
     void nonAddressBalanceBelowThresholdDoesNotDegradeHealth() throws Exception {
         rig.credit("alice", 5_000);
 
-        assertThat(rig.dueRound().reason()).contains("1 account(s) cannot be paid");
+        assertThat(rig.dueRound().reason()).contains("1 account cannot be paid");
         assertThat(rig.run.health().status()).isEqualTo(ComponentHealth.Status.UP);
     }
 
@@ -106,12 +106,12 @@ class PartialPayoutTest {
         rig.credit(1, 50_000);
         for (int run = 0; run < 2; run++) {
             assertThat(rig.dueRound().state()).isEqualTo(State.IDLE);
-            assertThat(rig.run.health().detail()).contains("1 account(s) cannot be paid");
+            assertThat(rig.run.health().detail()).contains("1 account cannot be paid");
             assertDegraded("--adopt");
             rig.wallet.mine(3);
         }
         assertThat(rig.received(1)).isEqualTo(50_000);
-        assertThat(rig.errors).singleElement().asString().contains("not addresses");
+        assertThat(rig.errors).singleElement().asString().contains("not an address");
 
         rig.publish(new CorrectionRecord()
                 .encode(PayoutRig.bytes(), rig.clock.epochMillis(), 50_000, "alice", FakeAddresses.of(2), "moved"));

@@ -111,7 +111,7 @@ class Rule21BansTest {
         net.advance(Duration.ofMinutes(5).minusMillis(1));
         assertThat(proxy.tick(0)).isFalse();
         assertThat(intruder.isBanned()).isTrue();
-        assertThat(proxy.refusal("rig")).isEqualTo("worker is banned on this connection for 1 more minute(s)");
+        assertThat(proxy.refusal("rig")).isEqualTo("worker is banned on this connection for 1 more minute");
         assertThat(good.isBanned()).isFalse();
         assertThat(victim.isBanned()).isFalse();
         assertThat(guard.bans(10)).isEmpty();

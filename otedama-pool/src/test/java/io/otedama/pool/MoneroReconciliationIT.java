@@ -76,7 +76,7 @@ class MoneroReconciliationIT {
         Map<String, Long> paid = received();
 
         restore();
-        awaitWait("3 lost block reward(s) have yet to mature");
+        awaitWait("3 lost block rewards have yet to mature");
         chain.matureRewards();
         JsonNode sheet = awaitSheet();
 

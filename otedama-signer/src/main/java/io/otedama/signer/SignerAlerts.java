@@ -7,6 +7,7 @@ import io.otedama.chain.CoinUnit;
 import io.otedama.chain.Network;
 import io.otedama.error.NodeException;
 import io.otedama.internal.Log;
+import io.otedama.internal.Plurals;
 import io.otedama.internal.RecentMap;
 import io.otedama.signer.SignerNotice.Kind;
 import io.otedama.signer.policy.Amounts;
@@ -214,8 +215,8 @@ final class SignerAlerts {
             state.day.startMillis = now;
             send(
                     Kind.DAILY_REPORT,
-                    "In the last day, the pool divided " + coins(ended.divided) + " from " + ended.rewards
-                            + " reward(s), and the wallet sent " + coins(ended.sent)
+                    "In the last day, the pool divided " + coins(ended.divided) + " from "
+                            + Plurals.count(ended.rewards, "reward") + ", and the wallet sent " + coins(ended.sent)
                             + ". Fees and payments beyond allowances used " + coins(ended.charged) + " of the budget.");
         }
         save();

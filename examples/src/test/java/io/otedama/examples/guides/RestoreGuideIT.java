@@ -86,7 +86,7 @@ class RestoreGuideIT extends GuideRunner {
         pool.command().kill();
 
         RunningPool restored = restore(host, "pool-copy");
-        assertThat(host.run(showSheet.text()).output()).contains("have yet to mature", "cannot be approved yet");
+        assertThat(host.run(showSheet.text()).output()).contains("yet to mature", "cannot be approved yet");
         node.generate(101);
         assertThat(awaitSheet(host).output()).contains("who earned 49.5");
 

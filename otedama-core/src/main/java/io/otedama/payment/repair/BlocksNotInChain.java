@@ -4,6 +4,7 @@ import static io.otedama.operation.Operation.LEDGER_REVERSE;
 import static io.otedama.operation.Operation.PAYOUT_IGNORE;
 
 import io.otedama.chain.Hash256;
+import io.otedama.internal.Plurals;
 import io.otedama.ledger.BlockBook;
 import io.otedama.payment.context.PaymentContext;
 import io.otedama.payment.context.PaymentLedger;
@@ -89,9 +90,9 @@ public final class BlocksNotInChain {
 
     String explain(List<BlockBook.Entry> lost) {
         BlockBook.Entry first = lost.get(0);
-        return "payouts are on hold: a reorganisation removed " + lost.size()
-                + " mature block(s) of this pool, starting with " + first.hash() + " at height " + first.height()
-                + ", and the wallet will never receive their rewards. "
+        return "payouts are on hold: a reorganisation removed " + Plurals.count(lost.size(), "mature block")
+                + " of this pool, starting with " + first.hash() + " at height " + first.height()
+                + ", and the wallet will never receive those coins. "
                 + LEDGER_REVERSE
                         .command(first.hash())
                         .with("--reason", "lost-block")

@@ -8,6 +8,7 @@ import io.otedama.chain.CoinUnit;
 import io.otedama.chain.Hash256;
 import io.otedama.chain.Network;
 import io.otedama.error.PoolException;
+import io.otedama.internal.Plurals;
 import io.otedama.ledger.PaymentBook.Payment;
 import io.otedama.payment.context.PaymentContext;
 import io.otedama.payment.context.PaymentLedger;
@@ -242,7 +243,7 @@ public final class ConfirmedPaymentCheck {
         if (wrong.isEmpty() || (areAllPaid && totalShortfall <= fee)) {
             return Optional.empty();
         }
-        String problem = "pays " + shortfalls.size() + " miner(s) "
+        String problem = "pays " + Plurals.count(shortfalls.size(), "miner") + " "
                 + CoinUnit.of(ledger.network()).format(totalShortfall) + " less than was booked, starting with "
                 + ledger.name(shortfalls.keySet().iterator().next());
         return Optional.of(new Discrepancy(position, wrong, problem, doubtful));

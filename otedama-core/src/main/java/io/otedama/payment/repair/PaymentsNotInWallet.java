@@ -3,6 +3,7 @@ package io.otedama.payment.repair;
 import static io.otedama.operation.Operation.PAYOUT_IGNORE;
 
 import io.otedama.chain.Hash256;
+import io.otedama.internal.Plurals;
 import io.otedama.ledger.PaymentBook.Payment;
 import io.otedama.payment.context.PaymentContext;
 import io.otedama.payment.context.PaymentLedger;
@@ -67,8 +68,8 @@ final class PaymentsNotInWallet {
     }
 
     String explain(List<Hash256> missing) {
-        return "payouts are on hold: the wallet is missing " + missing.size()
-                + " confirmed payment(s) that spent its coins, starting with " + missing.get(0)
+        return "payouts are on hold: the wallet is missing " + Plurals.count(missing.size(), "confirmed payment")
+                + " that spent its coins, starting with " + missing.get(0)
                 + ". If it was restored from a backup, rescan it (Bitcoin: keypoolrefill,"
                 + " then rescanblockchain). If another wallet made the payment, run "
                 + PAYOUT_IGNORE

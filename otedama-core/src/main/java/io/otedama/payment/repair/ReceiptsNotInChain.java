@@ -6,6 +6,7 @@ import io.otedama.accounting.Earnings;
 import io.otedama.chain.CoinUnit;
 import io.otedama.chain.Hash256;
 import io.otedama.chain.Network;
+import io.otedama.internal.Plurals;
 import io.otedama.payment.context.PaymentContext;
 import io.otedama.payment.context.PaymentLedger;
 import io.otedama.spi.TransactionState;
@@ -106,8 +107,8 @@ final class ReceiptsNotInChain {
     String explain(List<WalletReceipt> lost) {
         Network chain = ledger.network();
         WalletReceipt first = lost.get(0);
-        return "payouts are on hold: a reorganisation removed " + lost.size()
-                + " booked upstream payment(s), starting with " + first.txid() + " of "
+        return "payouts are on hold: a reorganisation removed " + Plurals.count(lost.size(), "booked upstream payment")
+                + ", starting with " + first.txid() + " of "
                 + CoinUnit.of(chain).format(first.amount(), chain.rules().ticker())
                 + ". Payouts resume when it is confirmed again; "
                 + PAYOUT_IGNORE

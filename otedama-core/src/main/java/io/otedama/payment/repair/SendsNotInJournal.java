@@ -12,6 +12,7 @@ import io.otedama.accounting.MinerScripts;
 import io.otedama.accounting.OutsideSend;
 import io.otedama.accounting.RestoreGap;
 import io.otedama.chain.Hash256;
+import io.otedama.internal.Plurals;
 import io.otedama.ledger.AccountTable;
 import io.otedama.ledger.Bucket;
 import io.otedama.payment.context.PaymentContext;
@@ -542,7 +543,7 @@ public final class SendsNotInJournal {
     /** Returns the hold message for sends that {@linkplain #awaitsSheet await a sheet}. */
     static String explainRestore(List<WalletSend> unrecorded) {
         return "payouts are on hold: this data directory was restored from a backup, and the wallet has sent "
-                + unrecorded.size() + " transaction(s) that the journal lacks, starting with "
+                + Plurals.count(unrecorded.size(), "transaction") + " that the journal lacks, starting with "
                 + unrecorded.get(0).txid() + " at "
                 + Instant.ofEpochMilli(unrecorded.get(0).epochMillis());
     }
@@ -569,8 +570,8 @@ public final class SendsNotInJournal {
                     + accountAdvice;
         }
         if (mayBeWithdrawal(first)) {
-            return "payouts are on hold: the wallet has sent " + unrecorded.size()
-                    + " transaction(s) that the journal lacks, starting with "
+            return "payouts are on hold: the wallet has sent " + Plurals.count(unrecorded.size(), "transaction")
+                    + " that the journal lacks, starting with "
                     + first.txid() + " at " + Instant.ofEpochMilli(first.epochMillis())
                     + ", which pays no known miner. " + adviseWithdrawal(first) + ", run "
                     + PAYOUT_IGNORE
@@ -581,8 +582,8 @@ public final class SendsNotInJournal {
                     + accountAdvice + OLD_COPY_ADVICE
                     + LEDGER_RECONCILE.command().coin(ledger.network());
         }
-        return "payouts are on hold: the wallet has sent " + unrecorded.size()
-                + " transaction(s) to miners that the journal lacks in whole or in part, starting with " + first.txid()
+        return "payouts are on hold: the wallet has sent " + Plurals.count(unrecorded.size(), "transaction")
+                + " to miners that the journal lacks in whole or in part, starting with " + first.txid()
                 + " at " + Instant.ofEpochMilli(first.epochMillis())
                 + ". A manual booking may have been incomplete, or another program may use the wallet. Run "
                 + PAYOUT_BOOK.command("all").coin(ledger.network()) + " to count them as payments, or "

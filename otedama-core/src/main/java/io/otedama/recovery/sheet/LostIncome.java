@@ -10,6 +10,7 @@ import io.otedama.accounting.SheetApproval.Reward;
 import io.otedama.chain.Hash256;
 import io.otedama.funds.AuditedCoin;
 import io.otedama.funds.FundsAudit;
+import io.otedama.internal.Plurals;
 import io.otedama.payment.WalletAccess;
 import io.otedama.payment.WalletFunds;
 import io.otedama.spi.ChainView.BlockPosition;
@@ -56,7 +57,8 @@ record LostIncome(
                 .filter(reward -> !isConfirmed(audited, reward, audited.maturity()))
                 .count();
         if (immature > 0) {
-            findings.waitFor(immature + " lost block reward(s) have yet to mature.");
+            findings.waitFor(
+                    Plurals.count(immature, "lost block reward has", "lost block rewards have") + " yet to mature.");
         }
 
         Set<String> addresses =
@@ -74,7 +76,9 @@ record LostIncome(
                 .filter(receipt -> !isConfirmed(audited, receipt, receipt.confirmations()))
                 .count();
         if (unconfirmed > 0) {
-            findings.waitFor(unconfirmed + " payment(s) from upstream pools need more confirmations.");
+            findings.waitFor(Plurals.count(
+                            unconfirmed, "payment from an upstream pool needs", "payments from upstream pools need")
+                    + " more confirmations.");
         }
         return coin.ledger().ask(accounting -> of(coin, accounting, rewards, receipts, hasLostSends));
     }

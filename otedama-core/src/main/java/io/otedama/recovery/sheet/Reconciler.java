@@ -15,6 +15,7 @@ import io.otedama.chain.Hash256;
 import io.otedama.error.PoolException;
 import io.otedama.funds.FundsAudit;
 import io.otedama.internal.FutureResults;
+import io.otedama.internal.Plurals;
 import io.otedama.operation.Operation;
 import io.otedama.operation.PrintedCommand;
 import io.otedama.payment.PayoutRun;
@@ -155,7 +156,11 @@ public final class Reconciler {
                 || !period.sends().isEmpty()
                 || !edits.payments().isEmpty();
         if (ledger.immatureBlocks > 0 && mayHaveBeenPaid) {
-            findings.waitFor(ledger.immatureBlocks + " block(s) from before the restore have yet to mature.");
+            findings.waitFor(Plurals.count(
+                            ledger.immatureBlocks,
+                            "block from before the restore has",
+                            "blocks from before the restore have")
+                    + " yet to mature.");
         }
         addWaits(ledger, findings);
         if (!period.income().rewards().isEmpty()) {
@@ -193,7 +198,8 @@ public final class Reconciler {
 
     private void noteUnlistedRewards(List<ChainCoinbase> lost, Findings findings) {
         long total = lost.stream().mapToLong(ChainCoinbase::value).sum();
-        findings.note("The chain has " + lost.size() + " lost block(s) of this pool, worth " + coin.format(total)
+        findings.note("The chain has " + Plurals.count(lost.size(), "lost block") + " of this pool, worth "
+                + coin.format(total)
                 + ". The last is "
                 + lost.get(lost.size() - 1).block()
                 + ". The approval counts the backup's shares as paid by them, but without a wallet"
@@ -265,8 +271,10 @@ public final class Reconciler {
         if (!servers.isEmpty()) {
             findings.waitFor(
                     Operation.REGIONS_ACCEPT_LOSS,
-                    "The regional server(s) " + String.join(", ", servers)
-                            + " have yet to send their work from before the restore. For one that is gone for good, run "
+                    "Work from before the restore has yet to arrive from "
+                            + (servers.size() == 1 ? "the regional server " : "the regional servers ")
+                            + String.join(", ", servers)
+                            + ". For one that is gone for good, run "
                             + REGIONS_ACCEPT_LOSS.command() + ".");
         }
     }

@@ -10,6 +10,7 @@ import io.otedama.Reconciliation.WalletBalance;
 import io.otedama.accounting.LastJob;
 import io.otedama.accounting.MinerScripts;
 import io.otedama.accounting.SheetApproval;
+import io.otedama.internal.Plurals;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
@@ -86,9 +87,9 @@ final class Sheet {
                     + " least " + coin.format(account.leastPart()) + ".");
         }
         if (ledger.hasLateWork && !ledger.edited.isEmpty() && !edits.parts.containsKey(PoolAccounts.FEE)) {
-            findings.problem("On an earlier sheet you changed the parts of " + ledger.edited.size()
-                    + " account(s), such"
-                    + " as " + Collections.min(ledger.edited.keySet()) + ". Work from the lost period has arrived"
+            findings.problem("On an earlier sheet you changed the parts of "
+                    + Plurals.count(ledger.edited.size(), "account") + ", such as "
+                    + Collections.min(ledger.edited.keySet()) + ". Work from the lost period has arrived"
                     + " since, so the proposal takes those changes back. Fill the parts of the accounts that keep"
                     + " theirs, and in any case that of " + PoolAccounts.FEE + ".");
         }

@@ -10,6 +10,7 @@ import io.otedama.accounting.SheetBooking.Debit;
 import io.otedama.chain.Hash256;
 import io.otedama.chain.Network;
 import io.otedama.error.ConfigurationException;
+import io.otedama.internal.Plurals;
 import io.otedama.operation.Operation;
 import io.otedama.spi.PaymentIntentRecord;
 import io.otedama.spi.RecordView;
@@ -130,7 +131,8 @@ final class SheetPayments {
         }
         long known = send.outputs().keySet().stream().filter(addresses::isKnown).count();
         if (known > 0) {
-            return line(send, Kind.PAYMENT, "", "it pays " + known + " address(es) of miners");
+            return line(
+                    send, Kind.PAYMENT, "", "it pays " + Plurals.count(known, "address", "addresses") + " of miners");
         }
         if (send.isWithdrawn()) {
             return line(send, Kind.IGNORE, "", "the ledger has a withdrawal with its id as the reference");

@@ -1,6 +1,7 @@
 package io.otedama.watch.outcome;
 
 import io.otedama.internal.FutureResults;
+import io.otedama.internal.Plurals;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -89,7 +90,8 @@ final class CoinChecks {
                     .forEach(balance -> owed.put(balance.name(), balance.payable()));
         }
         String detail = "the ledger has not responded for " + TimeUnit.NANOSECONDS.toMinutes(durationNs)
-                + " minutes; it last owed " + coin.format(Finding.total(owed)) + " to " + owed.size() + " account(s)";
+                + " minutes; it last owed " + coin.format(Finding.total(owed)) + " to "
+                + Plurals.count(owed.size(), "account");
         return Finding.ofBalances(Problem.LEDGER_UNRESPONSIVE, detail, owed);
     }
 }

@@ -1,5 +1,6 @@
 package io.otedama.watch.outcome;
 
+import io.otedama.internal.Plurals;
 import io.otedama.session.Worker;
 import io.otedama.upstream.SourceSwitch.UpstreamState;
 import java.util.ArrayList;
@@ -132,8 +133,8 @@ final class CreditCheck {
             recentlyLost += worker.recentWork() / visibleFraction * gap.lostFraction();
         }
         long atStake = coin.valueOf(lost);
-        String detail = percent(lost / proven) + " of the work of " + affected.size()
-                + " worker(s) earns nothing, about " + coin.format(atStake) + " so far";
+        String detail = percent(lost / proven) + " of the work of " + Plurals.count(affected.size(), "worker")
+                + " earns nothing, about " + coin.format(atStake) + " so far";
         boolean degrades = !SELF_INFLICTABLE.contains(problem) || workers.isMaterial(recentlyLost);
         return Finding.ofWorkers(problem, detail, atStake, values, degrades);
     }

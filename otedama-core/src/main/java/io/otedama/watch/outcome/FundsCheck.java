@@ -3,6 +3,7 @@ package io.otedama.watch.outcome;
 import io.otedama.chain.Hash256;
 import io.otedama.funds.FundsReading;
 import io.otedama.funds.Outflows;
+import io.otedama.internal.Plurals;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -190,8 +191,8 @@ final class FundsCheck {
                 .limit(Finding.MAX_NAMED)
                 .collect(Collectors.joining(", "));
         long total = Finding.total(rewards);
-        String detail = coin.format(total) + " from " + rewards.size() + " block(s) " + state + ": " + blocks
-                + (rewards.size() > Finding.MAX_NAMED ? " and more" : "");
+        String detail = coin.format(total) + " from " + Plurals.count(rewards.size(), "block") + " " + state + ": "
+                + blocks + (rewards.size() > Finding.MAX_NAMED ? " and more" : "");
         return new Finding(problem, detail, total, Map.of(), true);
     }
 

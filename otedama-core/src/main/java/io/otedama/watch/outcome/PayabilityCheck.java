@@ -3,6 +3,7 @@ package io.otedama.watch.outcome;
 import io.otedama.accounting.CoinbaseClaims;
 import io.otedama.accounting.PendingWeights;
 import io.otedama.coin.CoinAccounting.NextBlock;
+import io.otedama.internal.Plurals;
 import io.otedama.payment.Standing;
 import io.otedama.payout.PayoutBook.DirectPayment;
 import io.otedama.payout.PayoutTerms;
@@ -79,8 +80,8 @@ final class PayabilityCheck {
         unpayable.forEach((problem, amounts) -> {
             long total = Finding.total(amounts);
             if (total > 0 && total >= payees.threshold()) {
-                String detail = coin.format(total) + " in balances and unpaid work has no way to " + amounts.size()
-                        + " account(s)";
+                String detail = coin.format(total) + " in balances and unpaid work has no way to "
+                        + Plurals.count(amounts.size(), "account");
                 findings.add(Finding.ofBalances(problem, detail, amounts));
             }
         });

@@ -3,6 +3,7 @@ package io.otedama.watch.outcome;
 import io.otedama.account.AccountPolicy;
 import io.otedama.account.RegisteredAccount;
 import io.otedama.internal.FutureResults;
+import io.otedama.internal.Plurals;
 import io.otedama.internal.StoredTimes;
 import io.otedama.payment.PaymentPolicy;
 import io.otedama.spi.StatementLine;
@@ -113,7 +114,8 @@ final class PaymentCheck {
         }
 
         String detail = coin.format(Finding.total(amounts)) + " waits for address delays that end more than "
-                + AccountPolicy.MAX_ADDRESS_DELAY.toDays() + " days from now, in " + amounts.size() + " account(s)";
+                + AccountPolicy.MAX_ADDRESS_DELAY.toDays() + " days from now, in "
+                + Plurals.count(amounts.size(), "account");
         return Optional.of(Finding.ofBalances(Problem.ADDRESS_DELAY_TOO_LONG, detail, amounts));
     }
 
@@ -145,7 +147,7 @@ final class PaymentCheck {
             return Optional.empty();
         }
         String detail = coin.format(Finding.total(amounts)) + " is overdue, some of it for at least "
-                + hours(nowMillis - oldestMillis) + ", in " + amounts.size() + " account(s)";
+                + hours(nowMillis - oldestMillis) + ", in " + Plurals.count(amounts.size(), "account");
         return Optional.of(Finding.ofBalances(problem, detail, amounts).alsoShownTo(sources));
     }
 
@@ -168,8 +170,9 @@ final class PaymentCheck {
         OpenPayment oldest = late.get(0);
         String detail = "payment " + oldest.id() + " has been unconfirmed for "
                 + hours(nowMillis - storedTimes.corrected(oldest.sinceMillis(), nowMillis))
-                + "; " + late.size() + " such payment(s) hold " + coin.format(Finding.total(amounts)) + " for "
-                + amounts.size() + " account(s)";
+                + "; " + Plurals.count(late.size(), "such payment holds", "such payments hold") + " "
+                + coin.format(Finding.total(amounts)) + " for "
+                + Plurals.count(amounts.size(), "account");
         return Optional.of(
                 Finding.ofBalances(Problem.UNCONFIRMED, detail, amounts).alsoShownTo(sources));
     }

@@ -1,5 +1,6 @@
 package io.otedama.watch.outcome;
 
+import io.otedama.internal.Plurals;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -44,8 +45,8 @@ final class RegionCredit {
     private Finding finding(RegionTally tally) {
         long missing = tally.acceptedShares() - tally.bookedShares();
         long atStake = coin.valueOf(tally.acceptedWork() * missing / tally.acceptedShares());
-        String detail = missing + " share(s) of regional server " + tally.server() + " are not in the ledger, about "
-                + coin.format(atStake);
+        String detail = "the ledger lacks " + Plurals.count(missing, "share") + " of regional server " + tally.server()
+                + ", about " + coin.format(atStake);
         return new Finding(Problem.NOT_BOOKED, detail, atStake, Map.of(), true);
     }
 }

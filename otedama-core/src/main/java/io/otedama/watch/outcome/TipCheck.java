@@ -1,6 +1,7 @@
 package io.otedama.watch.outcome;
 
 import io.otedama.chain.Hash256;
+import io.otedama.internal.Plurals;
 import io.otedama.internal.RecentMap;
 import io.otedama.session.Worker;
 import io.otedama.watch.outcome.TipWitnesses.View;
@@ -161,7 +162,8 @@ final class TipCheck {
                 .min(Comparator.comparingInt(ChainTip::height))
                 .orElseThrow();
         Witness ahead = Objects.requireNonNull(witnessAhead(oldest, now));
-        String detail = lagging.size() + " worker(s) build on block " + oldest.block() + ", while " + ahead.name()
+        String detail = Plurals.count(lagging.size(), "worker builds", "workers build") + " on block " + oldest.block()
+                + ", while " + ahead.name()
                 + " is at block " + ahead.tip().block() + " of height "
                 + ahead.tip().height()
                 + "; the wasted work is worth about " + coin.format(atStake) + " so far";

@@ -35,7 +35,7 @@ class RegionCreditTest {
         for (int minute = 0; minute <= 10; minute++) {
             assertThat(creditAfterAMinute(100, 99).cause()).isEmpty();
         }
-        assertThat(creditAfterAMinute(100, 99).detail()).contains("1 share(s) of regional server eu");
+        assertThat(creditAfterAMinute(100, 99).detail()).contains("1 share of regional server eu");
         assertThat(creditAfterAMinute(100, -1).cause()).isEmpty();
         assertThat(creditAfterAMinute(100, 100).cause()).isEmpty();
     }

@@ -4,6 +4,7 @@ import static io.otedama.operation.Operation.LEDGER_SHARE;
 
 import io.otedama.OpenRestore;
 import io.otedama.chain.Network;
+import io.otedama.internal.Plurals;
 import io.otedama.operator.CloseRestoreAction;
 import io.otedama.operator.CloseRestoreAction.Report;
 import io.otedama.operator.OperatorAction;
@@ -48,8 +49,8 @@ public final class LedgerCloseRestoreCommand extends ActionCommand<Report> {
             output().printMessage(
                             "nothing was written: no restore is open. A restored pool opens one at its first start");
         } else if (restore.rewards() > 0) {
-            output().printMessage(restore.rewards() + " lost reward(s) are still to be shared with "
-                    + suggest(LEDGER_SHARE.command()));
+            output().printMessage(Plurals.count(restore.rewards(), "lost reward is", "lost rewards are")
+                    + " still to be shared with " + suggest(LEDGER_SHARE.command()));
         }
     }
 

@@ -3,6 +3,7 @@ package io.otedama.pool.data;
 import io.otedama.error.ConfigurationException;
 import io.otedama.error.JournalException;
 import io.otedama.internal.Directories;
+import io.otedama.internal.Plurals;
 import io.otedama.pool.backup.BackupStore;
 import io.otedama.pool.console.ExitCode;
 import io.otedama.pool.console.PoolCommand;
@@ -97,8 +98,8 @@ public final class RestoreCommand extends PoolCommand implements ReadingCommand,
             if (outcome.skippedFiles() > 0) {
                 return fail(
                         ExitCode.UNREADABLE,
-                        "the backup is damaged: a restore returns the ledger, but skips " + outcome.skippedFiles()
-                                + " file(s)");
+                        "the backup is damaged: a restore returns the ledger, but skips "
+                                + Plurals.count(outcome.skippedFiles(), "file"));
             }
             if (outcome.isStale()) {
                 return fail(ExitCode.FAILURE, "the backup is stale, and would be restored as an old copy");

@@ -1,5 +1,6 @@
 package io.otedama.signer.policy;
 
+import io.otedama.internal.Plurals;
 import java.util.Map;
 
 /** Thrown for a valid transaction that the budget does not cover. */
@@ -15,8 +16,8 @@ public final class OverBudgetException extends RejectedRequestException {
                 "the signer's budget of " + budget + " base units does not cover "
                         + (isForFees
                                 ? "the fee together with the open signatures"
-                                : "what " + payees.size()
-                                        + " address(es) would receive beyond their allowances, and its reserve for fees"));
+                                : "what " + Plurals.count(payees.size(), "address", "addresses")
+                                        + " would receive beyond allowances, and its reserve for fees"));
         this.payees = payees;
         this.isForFees = isForFees;
     }

@@ -137,7 +137,7 @@ class SignerPolicyTest {
 
         assertThat(refusal.payees()).containsExactly(entry("large", 500L), entry("medium", 40L));
         assertThat(refusal.isForFees()).isFalse();
-        assertThat(refusal).hasMessageContaining("2 address(es)");
+        assertThat(refusal).hasMessageContaining("2 addresses");
     }
 
     @Test

@@ -7,6 +7,7 @@ import io.otedama.chain.CoinUnit;
 import io.otedama.chain.Hash256;
 import io.otedama.health.HealthCode;
 import io.otedama.internal.Log;
+import io.otedama.internal.Plurals;
 import io.otedama.spi.ComponentHealth;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -55,7 +56,8 @@ final class EstimatedDeductions {
         return ComponentHealth.degraded(
                         component,
                         "miners may be owed up to " + format(sum) + " more than the ledger shows, because of "
-                                + byBlock.size() + " coinbase(s) that the backup lacks, starting with block "
+                                + Plurals.count(byBlock.size(), "coinbase")
+                                + " that the backup lacks, starting with block "
                                 + byBlock.keySet().iterator().next())
                 .dueTo(
                         HealthCode.RESTORE_COINBASES_ESTIMATED,

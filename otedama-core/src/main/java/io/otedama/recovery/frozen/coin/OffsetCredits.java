@@ -8,6 +8,7 @@ import io.otedama.chain.CoinUnit;
 import io.otedama.chain.Network;
 import io.otedama.health.HealthCode;
 import io.otedama.internal.Log;
+import io.otedama.internal.Plurals;
 import io.otedama.spi.ComponentHealth;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -97,8 +98,8 @@ public final class OffsetCredits {
     private ComponentHealth reducedHealth(Map<String, Long> lacking) {
         return ComponentHealth.degraded(
                         COMPONENT,
-                        "the credits to " + lacking.size() + " unpaid account(s) are reduced by " + formatSum(lacking)
-                                + ", because " + REDUCED_CAUSE)
+                        "the credits to " + Plurals.count(lacking.size(), "unpaid account is", "unpaid accounts are")
+                                + " reduced by " + formatSum(lacking) + ", because " + REDUCED_CAUSE)
                 .dueTo(
                         HealthCode.CREDITS_REDUCED,
                         "First share or assign all that is in pool:unassigned, which may refund them. To have"
@@ -110,7 +111,8 @@ public final class OffsetCredits {
     private ComponentHealth doubledHealth(Map<String, Long> twice) {
         return ComponentHealth.degraded(
                         COMPONENT,
-                        twice.size() + " account(s) may have been credited up to " + formatSum(twice) + " twice")
+                        Plurals.count(twice.size(), "account") + " may have been credited up to " + formatSum(twice)
+                                + " twice")
                 .dueTo(
                         HealthCode.CREDITS_DOUBLED,
                         "Hold the accounts that the log names. If the additional"
@@ -123,8 +125,8 @@ public final class OffsetCredits {
         if (current.isEmpty()) {
             return null;
         }
-        String detail = formatSum(current) + " of the credits to " + current.size()
-                + " named account(s) went to pool:fee, because their addresses were overpaid before a restore";
+        String detail = formatSum(current) + " of the credits to " + Plurals.count(current.size(), "named account")
+                + " went to pool:fee, because the payout addresses were overpaid before a restore";
         return ComponentHealth.degraded(COMPONENT, detail).dueTo(HealthCode.CREDITS_OFFSET, REMEDY);
     }
 
