@@ -29,7 +29,7 @@ public final class WitnessCommitment {
 
     /**
      * Returns the commitment script for a template, or null if the template has neither a commitment nor a witness. The
-     * node's own commitment is recomputed, never trusted.
+     * node's own commitment is verified, and any bytes that follow it are kept.
      *
      * @throws IllegalArgumentException if the node's commitment does not match its transactions
      */
@@ -40,11 +40,16 @@ public final class WitnessCommitment {
             return null;
         }
         byte[] computed = ofRoot(template.witnessRoot());
-        if (reported != null && !Arrays.equals(reported, computed)) {
+        if (reported != null && !matches(reported, computed)) {
             throw new IllegalArgumentException("witness commitment of " + template + " is " + Hex.encode(reported)
                     + " but the commitment computed from its transactions is " + Hex.encode(computed));
         }
-        return computed;
+        return reported == null ? computed : reported;
+    }
+
+    /** Returns whether a node's script is this commitment, with or without extra bytes after it. */
+    public static boolean matches(byte[] script, byte[] commitment) {
+        return isOne(script) && Arrays.equals(script, 0, BYTES, commitment, 0, BYTES);
     }
 
     /** Returns whether nodes treat an output with this script as a witness commitment. */

@@ -125,6 +125,19 @@ class CoinbaseRulesTest {
                 .hasMessageContaining("witness commitment");
     }
 
+    @Test
+    void rule11_theNodesBytesAfterTheCommitmentAreKept() {
+        List<TemplateTransaction> transactions = List.of(transaction(1, true));
+        String script = Hex.encode(WitnessCommitment.of(transactions)) + "04ecc7daa2";
+        ParsedCoinbase c = coinbase(
+                template()
+                        .transactions(transactions)
+                        .witnessCommitment(Hex.decode(script))
+                        .build(),
+                CoinbaseRulesTest::poolOnly);
+        assertThat(c.scripts).containsExactly(POOL, script);
+    }
+
     /** DigiByte's oracle price is such an output. */
     @Test
     void rule11_requiredOutputsPrecedeWitnessCommitment() {

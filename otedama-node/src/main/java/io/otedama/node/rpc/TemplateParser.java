@@ -16,7 +16,6 @@ import io.otedama.job.WitnessCommitment;
 import io.otedama.session.SessionTerms;
 import java.io.ByteArrayOutputStream;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -252,8 +251,7 @@ final class TemplateParser {
         if (!WitnessCommitment.isOne(script)) {
             throw fields.invalid(name, "is not a witness commitment script");
         }
-        if (!Arrays.equals(
-                Arrays.copyOf(script, WitnessCommitment.BYTES), WitnessCommitment.ofRoot(template.witnessRoot()))) {
+        if (!WitnessCommitment.matches(script, WitnessCommitment.ofRoot(template.witnessRoot()))) {
             throw fields.invalid(name, "does not commit to the transactions listed");
         }
     }

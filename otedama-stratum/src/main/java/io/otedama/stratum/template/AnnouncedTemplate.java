@@ -132,7 +132,7 @@ record AnnouncedTemplate(
             }
             byte[] script = new byte[in.remaining()];
             in.get(script);
-            if (value != 0 || script.length != WitnessCommitment.BYTES || !WitnessCommitment.isOne(script)) {
+            if (value != 0 || !WitnessCommitment.isOne(script)) {
                 throw new RejectedTemplateException("coinbase_tx_outputs requires an output of "
                         + Long.toUnsignedString(value) + " base units to " + Hex.encode(script)
                         + ", which is not a witness commitment; this pool's coinbase cannot include it");
@@ -158,7 +158,7 @@ record AnnouncedTemplate(
             }
             return;
         }
-        if (!Arrays.equals(script, WitnessCommitment.of(transactions))) {
+        if (!WitnessCommitment.matches(script, WitnessCommitment.of(transactions))) {
             throw new RejectedTemplateException("the witness commitment does not match the template's transactions");
         }
     }

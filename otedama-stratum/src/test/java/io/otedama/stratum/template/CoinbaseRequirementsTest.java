@@ -68,6 +68,14 @@ class CoinbaseRequirementsTest {
     }
 
     @Test
+    void acceptsBytesAfterTheCommitment() throws Exception {
+        byte[] script = Hex.decode(Hex.encode(SampleTemplates.commitment(List.of())) + "04ecc7daa2");
+        assertThat(AnnouncedTemplate.readCommitment(1, FakeTemplateProvider.output(script)))
+                .isEqualTo(script);
+        AnnouncedTemplate.checkCommitment(script, List.of());
+    }
+
+    @Test
     void rejectsCommitmentWithNonZeroValue() {
         byte[] output = FakeTemplateProvider.output(SampleTemplates.commitment(List.of()));
         output[0] = 1;
