@@ -1,5 +1,6 @@
 package io.otedama;
 
+import io.otedama.accounting.JournalScan;
 import io.otedama.error.JournalException;
 import io.otedama.history.StoreFollower;
 import io.otedama.history.StoreProjection;
@@ -52,6 +53,7 @@ public final class StoreProjector implements AutoCloseable {
      * @throws JournalException when the journal cannot be read or does not begin at its first record
      */
     public static void rebuild(JournalSource journal, QueryStore store, LongConsumer progress) {
+        JournalScan.requireKnownRules(journal); // First, so that a store which cannot be refilled is not cleared.
         try (StoreFollower follower = new StoreFollower(journal, store)) {
             follower.rebuild(progress);
         } // closing saves the store's position

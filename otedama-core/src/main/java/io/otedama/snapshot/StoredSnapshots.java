@@ -209,7 +209,7 @@ public final class StoredSnapshots {
         String name = "the snapshot of record " + snapshot.sequence();
         if (!Accounting.isKnownFormat(snapshot.format())) {
             throw new LedgerStoreException(name + " has ledger state format " + snapshot.format()
-                    + ", which this version of Otedama does not support");
+                    + ", which this version of Otedama does not support; run the version that wrote it");
         }
         try (Accounting accounting = Accounting.restored(journal, snapshot.state())) {
             if (accounting.lastSequence() != snapshot.sequence()

@@ -1,6 +1,7 @@
 package io.otedama.spi;
 
 import io.otedama.annotation.Internal;
+import io.otedama.internal.UnknownRecordException;
 
 /** The types of journal record and their traits. Each has a stored numeric code, which is never reused. */
 @Internal
@@ -120,7 +121,7 @@ public enum RecordType {
     public static RecordType of(int code) {
         RecordType type = code >= 0 && code < BY_CODE.length ? BY_CODE[code] : null;
         if (type == null) {
-            throw new IllegalArgumentException("unknown record type " + code);
+            throw new UnknownRecordException(code);
         }
         return type;
     }

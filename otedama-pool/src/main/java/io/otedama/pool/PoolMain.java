@@ -5,6 +5,7 @@ import io.otedama.error.PoolException;
 import io.otedama.internal.Directories;
 import io.otedama.internal.Log;
 import io.otedama.internal.SourceCommit;
+import io.otedama.internal.UnknownRecordException;
 import io.otedama.node.CoreNode;
 import io.otedama.pool.console.CommandGroup;
 import io.otedama.pool.console.CommandOutput;
@@ -325,6 +326,10 @@ public final class PoolMain extends CommandGroup {
             output.note("found " + count + (count == 1 ? " problem:" : " problems:"));
             invalid.problems().forEach(problem -> output.note("  " + problem));
             return ExitCode.CONFIGURATION;
+        }
+        if (e instanceof UnknownRecordException) {
+            return fail(
+                    ExitCode.UNREADABLE, "the journal has the " + e.getMessage() + ". Run that version or a later one");
         }
         if (e instanceof PoolException) {
             return fail(ExitCode.FAILURE, e.getMessage());
