@@ -98,8 +98,8 @@ public final class OffsetCredits {
     private ComponentHealth reducedHealth(Map<String, Long> lacking) {
         return ComponentHealth.degraded(
                         COMPONENT,
-                        "the credits to " + Plurals.count(lacking.size(), "unpaid account is", "unpaid accounts are")
-                                + " reduced by " + formatSum(lacking) + ", because " + REDUCED_CAUSE)
+                        "the credits to " + Plurals.count(lacking.size(), "unpaid account") + " are reduced by "
+                                + formatSum(lacking) + ", because " + REDUCED_CAUSE)
                 .dueTo(
                         HealthCode.CREDITS_REDUCED,
                         "First share or assign all that is in pool:unassigned, which may refund them. To have"
