@@ -19,6 +19,9 @@ import org.openjdk.jmh.annotations.Setup;
 @BenchmarkMode(Mode.AverageTime)
 @OutputTimeUnit(TimeUnit.MICROSECONDS)
 public class FederationLookupBenchmark extends ShortRuns {
+    /** The first lookups fill the routing tables and cost up to half as much again, so they are not measured. */
+    private static final int FIRST_LOOKUPS_PER_POOL = 10;
+
     @Param({"10", "250"})
     public int federationPools;
 
@@ -29,6 +32,9 @@ public class FederationLookupBenchmark extends ShortRuns {
     public void setUp() {
         for (int i = 0; i < federationPools; i++) {
             federation.addPool();
+        }
+        for (int i = 0; i < FIRST_LOOKUPS_PER_POOL * federationPools; i++) {
+            find();
         }
     }
 
