@@ -52,12 +52,12 @@ record JmhTable(List<JmhScore> scores) {
                 : scores.stream()
                         .filter(score::isComparableTo)
                         .filter(baseline -> !Double.isNaN(ratio.applyAsDouble(score, baseline)))
-                        .map(baseline -> String.format(
-                                Locale.ROOT,
-                                "%.2f x %s",
-                                ratio.applyAsDouble(score, baseline),
-                                baseline.baselineName()))
+                        .map(baseline -> factor(ratio.applyAsDouble(score, baseline)) + " x " + baseline.baselineName())
                         .collect(Collectors.joining(", "));
+    }
+
+    private static String factor(double ratio) {
+        return String.format(Locale.ROOT, ratio < 0.1 ? "%.2g" : "%.2f", ratio);
     }
 
     private static String number(double value) {

@@ -32,6 +32,12 @@ class JmhTableTest {
     }
 
     @Test
+    void smallRatioKeepsTwoSignificantDigits() {
+        assertThat(ratios(time("A", "make", 4_000), time("A", "baselineJdk", 10)))
+                .isEqualTo("0.0025 x jdk");
+    }
+
+    @Test
     void everyBaselineGivesARatio() {
         assertThat(ratios(time("A", "make", 5), time("A", "baseline", 10), time("A", "baselineHashSet", 20)))
                 .isEqualTo("2.00 x baseline, 4.00 x hashSet");
