@@ -45,9 +45,22 @@ def check_compose(text):
             yield from check_prometheus(content)
 
 
+class UniqueKeyLoader(yaml.SafeLoader):
+    """Rejects a repeated key. PyYAML would keep only its last value, so the schema would never see the others."""
+
+    def compose_mapping_node(self, anchor):
+        mapping = super().compose_mapping_node(anchor)
+        seen = []
+        for key, _ in mapping.value:
+            if key.value in seen:
+                raise yaml.MarkedYAMLError(problem=f"The key {key.value} is repeated", problem_mark=key.start_mark)
+            seen.append(key.value)
+        return mapping
+
+
 def check_kubernetes(text):
     # The package's own command only warns about an unknown kind or API version.
-    for resource in filter(None, yaml.safe_load_all(text)):
+    for resource in filter(None, yaml.load_all(text, UniqueKeyLoader)):
         try:
             kubernetes.validate(resource, KUBERNETES_VERSION, strict=True)
         except kubernetes.ValidationError as error:
