@@ -36,6 +36,10 @@ class LongScriptTest {
                 pass() { report passes; }
                 fail() { report fails '<failure message="wrong"/>'; }
                 skip() { report skips '<skipped type="Aborted"><![CDATA[Aborted: no daemon'; }
+                mutate() {
+                  mkdir -p module/target/pit-reports
+                  printf 'A.java,A,Math,add,1,%s,none\\n' "$@" >module/target/pit-reports/mutations.csv
+                }
                 # Every process of this build holds the lock for as long as it lives.
                 hang() {
                   exec 8>target/alive && flock 8
@@ -68,6 +72,14 @@ class LongScriptTest {
             """)
     void partPassesOnlyIfItsOwnTestsRanAndPassed(String prefix, int exitCode, String row) throws Exception {
         assertThat(shell(exitCode, prefix + " .ci/long other")).containsPattern("other +\\p{XDigit}{12} " + row);
+    }
+
+    @Test
+    void mutationPassesOnlyIfItsTestsRan() throws Exception {
+        assertThat(shell(1, """
+                echo 'parts=(mutations)' >>.ci/long-parts
+                BUILD='mutate KILLED TIMED_OUT RUN_ERROR NON_VIABLE' .ci/long mutations
+                """)).containsPattern("mutations .* failed .* 2 +1 +1 ");
     }
 
     @Test
