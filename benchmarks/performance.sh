@@ -4,9 +4,10 @@
 #
 #   benchmarks/performance.sh [--quick] [OUTPUT_DIRECTORY] [STEP ...]
 #
-# Steps: load sv2 curve fanout tip storm cases jmh replica drill upstream memory ckpool growth realistic backup start (default: all).
+# Steps: load sv2 curve fanout tip storm cases jmh replica drill upstream memory ckpool growth realistic backup start previous (default: all).
 # --quick: seconds instead of minutes, as a smoke test whose numbers are meaningless.
 # POOL: the start script of the pool to measure, such as that of an unpacked archive; the default is the build's.
+# PREVIOUS: the start script of an earlier release, packaged like POOL, to compare with it in the step previous.
 # POOL_FLAGS: JVM flags of the baseline server and of pools inside the benchmark's process; by default the cheapest collector.
 # CKPOOL: path of a ckpool (docs/project/benchmarks.md) to measure beside Otedama in the steps realistic, memory and ckpool.
 # CKPOOL_DIFFICULTY: the difficulty at which it accepts every hash; -1 if it supports only whole numbers.
@@ -15,7 +16,7 @@
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
 
-known='load sv2 curve fanout tip storm cases jmh replica drill upstream memory ckpool growth realistic backup start'
+known='load sv2 curve fanout tip storm cases jmh replica drill upstream memory ckpool growth realistic backup start previous'
 usage() { sed -n '2,/^set /s/^# \{0,1\}//p' benchmarks/performance.sh; }
 refuse() { # MESSAGE
   printf '%s\n\n' "$1" >&2
@@ -43,9 +44,9 @@ read -r -a steps <<<"${*:-$known}"
 for step in "${steps[@]}"; do
   is_step "$step" || refuse "no step is called '$step'"
 done
-[[ -z ${CKPOOL:-} || -x $CKPOOL ]] || refuse "CKPOOL: there is no program $CKPOOL; write its whole path"
-[[ -z ${TRANSLATOR:-} || -x $TRANSLATOR ]] || refuse "TRANSLATOR: there is no program $TRANSLATOR; write its whole path"
-[[ -z ${POOL:-} || -x $POOL ]] || refuse "POOL: there is no program $POOL; write its whole path"
+for program in CKPOOL TRANSLATOR POOL PREVIOUS; do
+  [[ -z ${!program:-} || -x ${!program} ]] || refuse "$program: there is no program ${!program}; write its whole path"
+done
 bench=benchmarks/target/otedama-bench.jar
 pool=examples/target/otedama-pool.jar
 script=${POOL:-examples/target/otedama/bin/otedama}
@@ -91,7 +92,7 @@ start_until() { # SED_SCRIPT NAME COMMAND...: ready once the script finds someth
   "$@" >"$work/$name.out" 2>"$work/$name.err" &
   pid=$!
   started+=("$pid")
-  for _ in $(seq 300); do
+  for _ in $(seq 1200); do
     server=$(sed -n "$ready" "$work/$name.out" | head -1)
     [[ -z $server ]] || return 0
     kill -0 "$pid" 2>/dev/null || break
@@ -310,7 +311,31 @@ step_tip() { # NAME BLOCKS
     --blocks "$($quick && echo 2 || echo "$2")" --label "$1" --json "$out/$1.json"
 }
 
+with_build() { # current | earlier, COMMAND...
+  local script=$script
+  [[ $1 == current ]] || script=$PREVIOUS
+  "${@:2}"
+}
+
+step_previous_paced() { # NAME MINERS RATE SIZE [SETTING...]
+  transactions=3000 start_plain_pool "$4" 600 "${@:5}"
+  load "previous-$1" --user "$address.rig{n}" --connections "$2" --rate "$3" \
+    --warmup "$(seconds 150)" --seconds "$(seconds 180)"
+}
+
+step_previous_alone() { # NAME
+  start_pool 60
+  load "previous-saturated-$1" --connections 50 --depth 8 --warmup "$(seconds 20)" --seconds "$(seconds 15)"
+  local generator_flags=("${light_flags[@]}")
+  load "previous-storm-$1" --connections 50 --rate 1000 --storm "$($quick && echo 500 || echo 10000)" \
+    --storm-rounds 1 --warmup 1 --seconds 1
+  stop_all
+  java "${light_flags[@]}" -jar "$bench" cold-start --pool "$script" --json "$out/previous-start-$1.json" \
+    $($quick && echo --starts 1 --miners 5 --rest 0 || echo --starts 3)
+}
+
 for step in "${steps[@]}"; do
+  echo "== step $step, after $((SECONDS / 60)) minutes"
   case $step in
     load)
       both 60 step_load
@@ -434,6 +459,20 @@ for step in "${steps[@]}"; do
       fi
       step_ckpool otedama start_pool
       step_ckpool ckpool start_ckpool
+      ;;
+    previous) # Light loads run in the same seconds. Heavy ones alternate, so that a drift of the host affects both builds.
+      if [[ -z ${PREVIOUS:-} ]]; then
+        echo '== previous: left out, since PREVIOUS names none'
+        continue
+      fi
+      for round in {current,earlier}-{1,2}; do
+        in_background "home-$round" with_build "${round%-*}" step_previous_paced "home-$round" 20 4 small
+        in_background "paying-$round" with_build "${round%-*}" step_previous_paced "paying-$round" 500 100 standard 'payout: pplns'
+      done
+      await_background
+      for round in current-1 earlier-1 earlier-2 current-2 current-3 earlier-3; do
+        with_build "${round%-*}" step_previous_alone "$round"
+      done
       ;;
     growth) # ledger verify reads the whole journal, so it runs on the first day only
       ./mvnw -q -B -Pgrowth-test test -pl otedama-pool -am -Dtest=GrowthMeasurement -Dgrowth.verified=1 \

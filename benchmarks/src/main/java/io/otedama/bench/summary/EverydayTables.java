@@ -89,7 +89,7 @@ final class EverydayTables {
         return sizes.stream().map(figure).collect(Collectors.joining(" | ", "| " + description + " | ", " |\n"));
     }
 
-    private static Optional<String> table(String header, String rows) {
+    static Optional<String> table(String header, String rows) {
         return rows.isEmpty() ? Optional.empty() : Optional.of(header + rows);
     }
 }

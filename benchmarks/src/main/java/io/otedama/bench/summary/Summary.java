@@ -45,6 +45,7 @@ final class Summary {
         withResult("restart-miners", this::restartUnderMiners);
         ckpoolRows();
         withResult("memory-busy-otedama", this::memory);
+        withResults("backup-with", "backup-without", this::backup);
         return text.toString();
     }
 
@@ -300,6 +301,11 @@ final class Summary {
         row("memory", description, resident(ours), comparison);
     }
 
+    private void backup(Result with, Result without) {
+        String description = format(CPU, connections(with)) + rate(with) + ", with a continuous backup";
+        row("backup", description, micros(with), "without one " + micros(without));
+    }
+
     private static String resident(Result result) {
         return format(
                 "%.0f MiB, peak %.0f MiB",
@@ -334,7 +340,7 @@ final class Summary {
         return format("%.1f µs", cpu(result));
     }
 
-    private static double cpu(Result result) {
+    static double cpu(Result result) {
         return result.number("load/serverCpuMicrosPerShare");
     }
 

@@ -50,6 +50,21 @@ class SummaryTest {
     }
 
     @Test
+    void regressionTableComparesTheRoundsThatSucceeded() throws IOException {
+        String load = """
+                {"numbers": {"load": {"serverCpuMicrosPerShare": %d}}}""";
+        Files.writeString(directory.resolve("previous-saturated-current-1.json"), load.formatted(11));
+        Files.writeString(directory.resolve("previous-saturated-current-2.json"), load.formatted(13));
+        assertThat(RegressionTable.of(results())).isEmpty();
+
+        Files.writeString(directory.resolve("previous-saturated-earlier-1.json"), load.formatted(10));
+        Files.writeString(directory.resolve("previous-saturated-earlier-2.json"), "{\"failed\": \"no server\"}");
+        assertThat(RegressionTable.of(results()).orElseThrow())
+                .hasLineCount(3)
+                .endsWith("| 11.0, 13.0 | 10.0 | 1.20 |\n");
+    }
+
+    @Test
     void resultsFromDifferentHostsAreDistinguished() throws IOException {
         copyFromHost("First", "sessions.json");
         copyFromHost("First", "allocation.json");
