@@ -135,6 +135,41 @@ class LitecoinGuardsIT {
         }
     }
 
+    /** The wallet lists both versions until one confirms, because the pool does not use its {@code bumpfee}. */
+    @Test
+    @Tag(Tags.LONG)
+    void cancelledPaymentThatReturnsInTwoVersionsIsBookedWhenOneHasConfirmed() throws Exception {
+        try (LitecoinWallet wallet = wallet()) {
+            String miner = miner();
+            PayingDirectory pool = directory(wallet);
+            pool.owe(miner);
+            assertThat(pool.payout("run").exitCode()).isZero();
+            String original = pool.openTransaction();
+            assertThat(pool.payout("raise", "1").exitCode()).isZero();
+            String bumped = pool.openTransaction();
+            abandonPayment(pool);
+            chain.node(0).callWallet(wallet.name(), "abandontransaction", original);
+            assertThat(pool.payout("cancel", "1").exitCode()).isZero();
+            for (String txid : List.of(original, bumped)) {
+                JsonNode version = chain.node(0).callWallet(wallet.name(), "gettransaction", txid);
+                chain.node(0).call("sendrawtransaction", version.path("hex").asText());
+            }
+            chain.node(0).call("syncwithvalidationinterfacequeue");
+
+            CommandRun early = pool.payout("book", "all");
+            assertThat(pool.status().path("open")).as(early.err()).isEmpty();
+            assertThat(early.err()).contains(original, bumped, "spend the same input");
+
+            wallet.mine(1);
+            CommandRun booked = pool.payout("book", "all");
+            assertThat(booked.exitCode()).as(booked.err()).isZero();
+            assertThat(pool.openTransaction()).isEqualTo(bumped);
+            wallet.mine(FINAL_DEPTH);
+            assertThat(pool.payout("run").exitCode()).isZero();
+            assertThat(pool.received(miner)).isEqualTo(PayingDirectory.OWED);
+        }
+    }
+
     /** A copy from before the cancelled payment learns of it only from the wallet. */
     @ParameterizedTest
     @ValueSource(booleans = {false, true})

@@ -1,6 +1,7 @@
 package io.otedama.payment.repair;
 
 import static io.otedama.operation.Operation.LEDGER_RECONCILE;
+import static io.otedama.operation.Operation.PAYOUT_BOOK;
 import static io.otedama.operation.Operation.PAYOUT_IGNORE;
 import static io.otedama.operation.Operation.PAYOUT_STATUS;
 
@@ -18,6 +19,7 @@ import io.otedama.recovery.frozen.payment.PayoutAccess;
 import io.otedama.recovery.frozen.payment.StatedCharge;
 import io.otedama.spi.PaymentIntentRecord.Output;
 import io.otedama.spi.TransactionPlan.FeePayer;
+import io.otedama.spi.TxOutPoint;
 import io.otedama.spi.Wallet;
 import io.otedama.spi.WalletSend;
 import io.otedama.spi.WalletTransaction;
@@ -108,6 +110,7 @@ public final class OperatorDecisions {
         List<WalletSend> unrecorded = findUnrecorded();
         List<WalletSend> chosen = choose(unrecorded, txids, handled);
         requireNoApprovedSheet(sends.ofRestore(unrecorded), chosen);
+        requireNoRivals(unrecorded, chosen);
         Charges validated = new Charges(charges, chosen, restoreAccess);
         try (Bookings bookings = startBookings()) {
             chosen.forEach(send -> bookings.track(send, sends.firstSeen(send)));
@@ -123,6 +126,26 @@ public final class OperatorDecisions {
         }
         endRestoreIfReconciled();
         return handled.size();
+    }
+
+    /** A wallet may list every version of a payment whose fee was bumped, until one of them confirms. */
+    private void requireNoRivals(List<WalletSend> unrecorded, List<WalletSend> chosen) {
+        Map<TxOutPoint, WalletSend> spentBy = new HashMap<>();
+        for (WalletSend send : unrecorded) {
+            List<TxOutPoint> inputs = send.height() > 0
+                    ? List.of()
+                    : wallet.find(send.txid()).map(WalletTransaction::inputs).orElse(List.of());
+            for (TxOutPoint input : Set.copyOf(inputs)) {
+                WalletSend older = spentBy.putIfAbsent(input, send);
+                if (older != null && (chosen.contains(older) || chosen.contains(send))) {
+                    throw new PoolException(
+                            "nothing more was booked: the transactions " + older.txid() + " and "
+                                    + send.txid() + " spend the same input. Run "
+                                    + PAYOUT_BOOK.command("all").coin(ledger.network())
+                                    + " when one of them has confirmed. If neither is in the mempool, abandon one in the wallet first");
+                }
+            }
+        }
     }
 
     private void requireNoApprovedSheet(List<WalletSend> ofRestore, List<WalletSend> chosen) {
