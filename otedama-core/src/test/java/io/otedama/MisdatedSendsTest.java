@@ -1,6 +1,7 @@
 package io.otedama;
 
 import static io.otedama.RestoreRig.ALICE;
+import static io.otedama.RestoreRig.BOB;
 import static io.otedama.RestoreRig.BOUNDARY;
 import static io.otedama.RestoreRig.COIN;
 import static io.otedama.RestoreRig.hash;
@@ -10,6 +11,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.otedama.Reconciliation.Edits;
 import io.otedama.chain.Hash256;
 import io.otedama.payment.WalletAccess;
+import io.otedama.spi.FundsRecord;
 import io.otedama.spi.JournalCursor;
 import io.otedama.spi.PaymentOutput;
 import io.otedama.spi.RecordType;
@@ -30,6 +32,7 @@ class MisdatedSendsTest {
     void oweOneCoin() {
         rig.scheme = "pplns:fee=0,underfull=scale";
         rig.wallet.reportsHeights = true;
+        rig.nodeHasWalletClock = true;
         rig.wallet.mine(BOUNDARY);
         start();
         rig.mine(ALICE, 1);
@@ -54,7 +57,7 @@ class MisdatedSendsTest {
         rig.pool.clock.advance(Duration.ofMinutes(1));
     }
 
-    /** The test's clock cannot go back, so the wallet's jumps ahead for a negative error. */
+    /** For a negative error, the clock of the wallet and the node jumps ahead. */
     private void setClockError(int hours) {
         rig.pool.clock.advance(Duration.ofHours(Math.max(0, hours)));
         rig.wallet.now = () -> rig.now() - Duration.ofHours(hours).toMillis();
@@ -218,6 +221,115 @@ class MisdatedSendsTest {
         rig.wallet.forgotten.clear();
 
         assertThat(balanceAfterBooking()).isEqualTo(10 * COIN);
+    }
+
+    private void loseManualPaymentAboveTheNodesTip(boolean isMarked, int errorHours) {
+        rig.pool.close();
+        rig.wallet.forgotten.add(rig.send(ALICE, 4 * COIN, 0));
+        rig.putBackCopy(isMarked);
+        setClockError(errorHours);
+        start();
+        rig.height += 10;
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0,false", "0,true", "72,true"})
+    void aLostManualPaymentInABlockThatTheNodeLackedNeedsASheet(int errorHours, boolean restarts) {
+        loseManualPaymentAboveTheNodesTip(true, errorHours);
+        rig.approve(rig.sheet());
+        earnTenCoins();
+        if (restarts) {
+            start();
+        }
+
+        rig.wallet.forgotten.clear();
+
+        assertThat(rig.treasury().reconciliation(Edits.NONE)).isPresent();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aLostManualPaymentInABlockThatTheNodeLackedLeavesTheEarningsSinceOwed(boolean isMarked) {
+        rig.scheme = "pps:fee=0,reserve=" + 1_000_000 * COIN;
+        start();
+        rig.backUp();
+        loseManualPaymentAboveTheNodesTip(isMarked, 0);
+        long restored = rig.payable(ALICE);
+        rig.mine(ALICE, 1);
+        rig.pool.node.pushBlock(rig.height + 1, 1);
+        OutcomeRig.awaitThat(() -> rig.payable(ALICE) > restored);
+        long earned = rig.payable(ALICE) - restored;
+
+        rig.wallet.forgotten.clear();
+
+        assertThat(balanceAfterBooking()).isEqualTo(earned);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aPaymentAfterTheWholeHostsClockWasSetBackPaysTheEarningsSince(boolean isBookedLater) {
+        rig.pool.close();
+        rig.pool.clock.shiftWallClock(Duration.ofHours(5));
+        start();
+        rig.pool.clock.shiftWallClock(Duration.ofHours(-5));
+        earnTenCoins();
+        payByHand(4 * COIN);
+        rig.wallet.mine(1);
+        if (isBookedLater) {
+            start();
+            rig.pool.clock.advance(Duration.ofHours(6));
+            start();
+        }
+
+        assertThat(balanceAfterBooking()).isEqualTo(7 * COIN);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0,true", "72,true", "0,false", "72,false"})
+    void onlyAPayoutAfterTheOpenSheetRevealsThatAContinuousBackupEndsEarly(int errorHours, boolean paysLater) {
+        rig.wallet.fund(COIN);
+        rig.pay();
+        rig.pool.close();
+        setClockError(errorHours);
+        rig.restore();
+        awaitComparison();
+        long end = rig.pool.journal.durableSequence();
+        String openSheet = rig.sheet().restore();
+        if (paysLater) {
+            rig.approve(rig.sheet());
+            rig.credit(ALICE, COIN);
+            rig.pay();
+        }
+        rig.pool.truncateJournal(end);
+        rig.pool.journal.append(FundsRecord.runCut(rig.now()));
+        rig.pool.journal.flush();
+
+        start();
+        OutcomeRig.awaitThat(() -> rig.gate()
+                .ask(ledger -> ledger.registry().backupStatus().uncheckedRuns().isEmpty()));
+
+        assertThat(rig.sheet().restore().equals(openSheet)).isEqualTo(!paysLater);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 72, -2})
+    void anUnmarkedCopyDoesNotTakeALostPayoutToAnUnknownMinerForAWithdrawal(int errorHours) {
+        rig.correct(ALICE, BOB, COIN);
+        setClockError(errorHours);
+        rig.wallet.fund(COIN);
+        rig.pay();
+        assertThat(rig.received(BOB)).isPositive();
+        rig.putBackCopy(false);
+
+        for (int i = 0; i < 2; i++) {
+            start();
+            assertThat(rig.payouts()
+                            .inspect(WalletAccess::hasUnbookedTransactions)
+                            .join())
+                    .isTrue();
+            rig.pool.clock.advance(Duration.ofHours(3));
+            rig.mine(ALICE, 1);
+        }
     }
 
     /** A cluster keeps the older format until its last node is upgraded. */

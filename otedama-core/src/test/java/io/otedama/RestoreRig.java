@@ -68,6 +68,7 @@ final class RestoreRig implements AutoCloseable {
     final FakeWallet wallet = new FakeWallet();
     String scheme = "pplns:fee=10%,underfull=scale";
     boolean hasWallet = true;
+    boolean nodeHasWalletClock;
     int height = BOUNDARY;
     Hash256 tip = Hash256.ZERO;
     PaymentPolicy policy = PaymentPolicy.defaults()
@@ -85,6 +86,9 @@ final class RestoreRig implements AutoCloseable {
 
     void start() {
         pool.start(builder -> {
+            if (nodeHasWalletClock) {
+                pool.node.now = wallet.now;
+            }
             pool.node.startAt(height + 1, tip);
             pool.node.blocks.putAll(blocks);
             positions.forEach(pool.node::setPosition);

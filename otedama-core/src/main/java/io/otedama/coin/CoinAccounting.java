@@ -58,6 +58,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongPredicate;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -152,7 +153,6 @@ public final class CoinAccounting implements BlockStatusListener, AutoCloseable 
                         coinErrors);
         if (payouts != null) {
             payouts.replayFrom(context.history()::stateBefore);
-            payouts.recordStartupListing();
         }
         this.stopPayouts = payouts == null ? () -> {} : payouts.takeOwnership();
         this.holds = new PayoutHolds(gate, coin.chain(), clock, payouts);
@@ -254,7 +254,8 @@ public final class CoinAccounting implements BlockStatusListener, AutoCloseable 
         unpaidBalances.start();
     }
 
-    public void startPayments() {
+    /** @param nodeMillis the time that the primary coin's node last reported; 0 if it is unknown */
+    public void startPayments(LongSupplier nodeMillis) {
         if (missingCoinbases != null) {
             missingCoinbases.start();
         }
@@ -262,6 +263,7 @@ public final class CoinAccounting implements BlockStatusListener, AutoCloseable 
             if (!coin.hasAddresses()) {
                 payouts.expectNamedAccounts(); // NamedBalances reports such accounts.
             }
+            payouts.recordStartupListing(nodeMillis);
             payouts.start();
         }
         if (cutRunBlocks != null) {

@@ -489,7 +489,7 @@ final class EngineAssembly {
     }
 
     private void startPayouts(PoolAccounting accounting) {
-        accounting.forEachCoin(CoinAccounting::startPayments);
+        accounting.forEachCoin(coin -> coin.startPayments(work::nodeMillis));
         BackupHeartbeat heartbeat = new BackupHeartbeat(settings.journal, accounting.pipeline(), settings.clock);
         shutdown.add(Phase.STOP_PAYOUTS, heartbeat);
         heartbeat.start(errors);

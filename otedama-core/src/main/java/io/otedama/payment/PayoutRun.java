@@ -207,8 +207,8 @@ public final class PayoutRun implements PoolComponent {
 
     /** Marks this as the service of a starting pool, rather than of a command. Call it before {@link #start}. */
     @Internal
-    public void recordStartupListing() {
-        sends.recordStartupListing();
+    public void recordStartupListing(LongSupplier nodeMillis) {
+        sends.recordStartupListing(nodeMillis);
     }
 
     /** Sets the log that records the operator's requests. */

@@ -18,6 +18,7 @@ import java.util.stream.IntStream;
  * 32      4       height of the chain
  * 36      4       number of transactions
  * 40      varies  their txids (32 each)
+ * varies  8       the time that the primary coin's node last reported, in epoch milliseconds; 0 or absent if it is unknown
  * </pre>
  */
 @Internal
@@ -42,19 +43,21 @@ public final class WalletListingRecord extends RecordView {
      *
      * @throws IllegalArgumentException if there are more than {@link #MAX_TXIDS} transactions
      */
-    public static WalletListingRecord of(long epochMillis, long restoreMillis, int height, Set<Hash256> txids) {
+    public static WalletListingRecord of(
+            long epochMillis, long nodeMillis, long restoreMillis, int height, Set<Hash256> txids) {
         if (txids.size() > MAX_TXIDS) {
             throw new IllegalArgumentException(
                     "a wallet listing has at most " + MAX_TXIDS + " transactions, not " + txids.size());
         }
         List<Hash256> sorted = txids.stream().sorted().toList();
-        int length = txidOffset(sorted.size());
+        int length = txidOffset(sorted.size()) + Long.BYTES;
         WalletListingRecord record = new WalletListingRecord();
         record.begin(LittleEndian.bytes(length), RecordType.WALLET_LISTING, length, epochMillis);
         record.buffer
                 .putLong(RESTORE_OFFSET, restoreMillis)
                 .putInt(HEIGHT_OFFSET, height)
-                .putInt(COUNT_OFFSET, sorted.size());
+                .putInt(COUNT_OFFSET, sorted.size())
+                .putLong(txidOffset(sorted.size()), nodeMillis);
         for (int i = 0; i < sorted.size(); i++) {
             record.putHash(txidOffset(i), sorted.get(i));
         }
@@ -63,6 +66,11 @@ public final class WalletListingRecord extends RecordView {
 
     private static int txidOffset(int index) {
         return TXIDS_OFFSET + index * Hash256.BYTES;
+    }
+
+    public long nodeMillis() {
+        int position = txidOffset(buffer.getInt(offset + COUNT_OFFSET));
+        return position < length() ? buffer.getLong(offset + position) : 0;
     }
 
     public long restoreMillis() {

@@ -40,6 +40,7 @@ public final class WorkWatch {
     private final PoolClock clock;
     private volatile @Nullable TemplateArrival lastArrival;
     private volatile @Nullable Long skewSeconds;
+    private volatile long nodeMillis;
 
     /** Since when every template has shown the pool's clock too far ahead; null if the latest has not. */
     private volatile @Nullable Long aheadSinceNs;
@@ -66,8 +67,14 @@ public final class WorkWatch {
         lastArrival = new TemplateArrival(now, template.previousBlock(), since);
         // Otherwise the chain's minimum time set curTime, not the node's clock.
         if (template.curTime() > template.minTime()) {
+            nodeMillis = TimeUnit.SECONDS.toMillis(template.curTime());
             onSkew(clock.epochMillis() / 1000 - template.curTime(), now);
         }
+    }
+
+    /** Returns the latest time that the node's clock has given a template, in epoch milliseconds; 0 if there is none. */
+    public long nodeMillis() {
+        return nodeMillis;
     }
 
     /** A template that arrives late looks as if the pool's clock had jumped ahead, so a later one must confirm a jump. */

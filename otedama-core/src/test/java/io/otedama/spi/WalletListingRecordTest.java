@@ -23,13 +23,14 @@ class WalletListingRecordTest {
     @ValueSource(ints = {0, 1, MAX_TXIDS})
     void isReadBackFromAMergedCoinsWrapper(int count) {
         Set<Hash256> txids = txids(count);
-        MergedRecord wrapper = MergedRecord.of("dogecoin", WalletListingRecord.of(9, 7, 200, txids));
+        MergedRecord wrapper = MergedRecord.of("dogecoin", WalletListingRecord.of(9, 8, 7, 200, txids));
 
         WalletListingRecord listing = WalletListingRecord.of(wrapper.record());
 
         assertThat(wrapper.length()).isLessThan(RecordView.MAX_BYTES);
         assertThat(listing.type()).isEqualTo(RecordType.WALLET_LISTING);
         assertThat(listing.epochMillis()).isEqualTo(9);
+        assertThat(listing.nodeMillis()).isEqualTo(8);
         assertThat(listing.restoreMillis()).isEqualTo(7);
         assertThat(listing.height()).isEqualTo(200);
         assertThat(listing.txids()).isEqualTo(txids.stream().sorted().toList());
@@ -37,6 +38,7 @@ class WalletListingRecordTest {
 
     @Test
     void rejectsOneTransactionTooMany() {
-        assertThatIllegalArgumentException().isThrownBy(() -> WalletListingRecord.of(9, 7, 200, txids(MAX_TXIDS + 1)));
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> WalletListingRecord.of(9, 8, 7, 200, txids(MAX_TXIDS + 1)));
     }
 }

@@ -20,6 +20,7 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Function;
+import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 
 /**
@@ -64,6 +65,9 @@ public final class FakeNode implements CoinNode, TemplateSource, BlockSubmitter,
     /** If true, the node starts without pushing a template. */
     public volatile boolean noInitialTemplate;
 
+    /** The node's clock, in epoch milliseconds. */
+    public volatile LongSupplier now = () -> 1_700_000_100_000L;
+
     private volatile BlockTemplate firstTemplate;
 
     public FakeNode(int bits) {
@@ -77,7 +81,7 @@ public final class FakeNode implements CoinNode, TemplateSource, BlockSubmitter,
                 .previousBlock(previous)
                 .bits(bits)
                 .minTime(1_700_000_000)
-                .curTime(1_700_000_100)
+                .curTime(now.getAsLong() / 1_000)
                 .coinbaseValue(5_000_000_000L)
                 .transactions(transactions)
                 .build();

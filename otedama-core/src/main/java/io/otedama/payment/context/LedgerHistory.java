@@ -124,6 +124,11 @@ public final class LedgerHistory {
                 .orElse(send.epochMillis() < startMillis);
     }
 
+    /** See {@link PaymentJournal#lastClockSetback}. Scans the journal. */
+    public long lastClockSetback(long toleranceMillis) {
+        return journal().lastClockSetback(ledger.clock()::epochMillis, toleranceMillis);
+    }
+
     /** Returns the newest block of the chain that the ledger or the journal mentions, excluding orphans. */
     public KnownBlock newestBlock() {
         KnownBlock found = blocks().filter(block ->

@@ -31,6 +31,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -114,6 +115,25 @@ public final class PaymentJournal {
                     ? Optional.of(cursor.record().type())
                     : Optional.empty();
         }
+    }
+
+    /**
+     * Returns the sequence of the last start or job that is dated before the previous one.
+     *
+     * @return 0 if there is none; {@link Long#MAX_VALUE} if the clock has been set back since the last one
+     */
+    long lastClockSetback(LongSupplier nowMillis, long toleranceMillis) {
+        long sequence = 0;
+        long previousMillis = 0;
+        try (JournalCursor cursor = journal.readWithoutShares(journal.firstSequence())) {
+            while (seek(cursor, record -> record.type() == RecordType.BOOT || record.type() == RecordType.JOB)) {
+                if (cursor.record().epochMillis() < previousMillis - toleranceMillis) {
+                    sequence = cursor.record().sequence();
+                }
+                previousMillis = cursor.record().epochMillis();
+            }
+        }
+        return nowMillis.getAsLong() < previousMillis - toleranceMillis ? Long.MAX_VALUE : sequence;
     }
 
     /**

@@ -40,6 +40,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -111,13 +112,14 @@ public final class SendsNotInJournal {
         this.classifier = new SendClassifier(context, maxFee, coldStorage);
         this.tracker = new OutsideSendTracker(context.wallet(), classifier);
         this.withdrawals = new WithdrawalNotes(ledger, context.wallet(), classifier);
-        this.unmarkedRestore = new UnmarkedRestoreDetector(new PayoutRestoreAdapter(context), maxFee);
         this.listings = new StartupListings(context);
+        this.unmarkedRestore =
+                new UnmarkedRestoreDetector(new PayoutRestoreAdapter(context), maxFee, listings::isMisdated);
     }
 
     /** Has the first comparison journal what the wallet lists. Call it when a pool starts. */
-    public void recordStartupListing() {
-        listings.enableRecording();
+    public void recordStartupListing(LongSupplier nodeMillis) {
+        listings.enableRecording(nodeMillis);
     }
 
     /** Takes over what another instance has seen, so that a dry run judges each transaction as that one would. */
@@ -234,7 +236,7 @@ public final class SendsNotInJournal {
                     .map(RestoreGap::boundaryMillis)
                     .orElse(Long.MIN_VALUE));
             if (find().stream()
-                    .filter(send -> send.epochMillis() >= sheetEndMillis)
+                    .filter(send -> send.epochMillis() >= sheetEndMillis || listings.mayBeAfterRestore(send))
                     .anyMatch(send -> context.wallet().origin(send.txid()) != Wallet.Origin.OTHER)) {
                 ledger.markOldCopy();
             }

@@ -6,6 +6,7 @@ import io.otedama.chain.Hash256;
 import io.otedama.error.JournalException;
 import io.otedama.error.NodeException;
 import io.otedama.internal.Log;
+import io.otedama.internal.RecentMap;
 import io.otedama.payment.context.PaymentContext;
 import io.otedama.payment.context.PaymentLedger;
 import io.otedama.recovery.frozen.payment.Sighting;
@@ -15,9 +16,11 @@ import io.otedama.spi.WalletSend;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.IntSupplier;
+import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -29,10 +32,17 @@ import org.jspecify.annotations.Nullable;
 final class StartupListings {
     private static final Log LOG = Log.of(StartupListings.class);
 
+    /** By how much two clocks that are right may differ. */
+    private static final long CLOCK_TOLERANCE_MS = 30_000;
+
     private final PaymentContext context;
     private final PaymentLedger ledger;
 
+    /** The journal's last clock setback when each send was first judged. A later one cannot have affected its timestamp. */
+    private final Map<Hash256, Long> setbacks = RecentMap.byUse(WalletListingRecord.MAX_TXIDS);
+
     private boolean isEnabled;
+    private LongSupplier nodeMillis = () -> 0;
 
     /** This process's listing, which the journal lacks if it is pruned or has an older format, or if the listing is too long. */
     private @Nullable WalletListing own;
@@ -46,13 +56,15 @@ final class StartupListings {
     }
 
     /** Commands on a stopped pool and dry runs only read the listings. */
-    void enableRecording() {
+    void enableRecording(LongSupplier nodeTime) {
+        nodeMillis = nodeTime;
         isEnabled = true;
     }
 
     void continueFrom(StartupListings other) {
         own = other.own;
         journaled = other.journaled;
+        setbacks.putAll(other.setbacks);
     }
 
     /** Whether to {@link #record} the next reading of the wallet. A running pool can open a restore too. */
@@ -69,6 +81,7 @@ final class StartupListings {
             WalletListing listing = new WalletListing(
                     ledger.lastSequence(),
                     context.clock().epochMillis(),
+                    nodeMillis.getAsLong(),
                     restore(),
                     chainHeight.getAsInt(),
                     withDormant(unrecorded));
@@ -122,6 +135,18 @@ final class StartupListings {
         return isConfirmedBy(send, height) || before(send).noneMatch(listing -> listing.restore() == boundaryMillis);
     }
 
+    /** Whether a listing of the latest restore lacks the send, and nothing shows that the wallet found it late. */
+    boolean mayBeAfterRestore(WalletSend send) {
+        long restore = restore();
+        return without(send).anyMatch(listing -> listing.restore() == restore && !isFoundLate(send, listing));
+    }
+
+    /** Whether a start has found the send, or is finding it now, although the clocks claim that the send is later. */
+    boolean isMisdated(WalletSend send) {
+        return (send.epochMillis() > context.clock().epochMillis() && isDue())
+                || misdatedAt(send).isPresent();
+    }
+
     /** Whether no pool was running when the wallet made a send that {@link #mayBeFromLostHost}. Scans the journal. */
     boolean wasDown(WalletSend send) {
         return misdatedAt(send).isPresent() || ledger.history().wasDown(send, Long.MAX_VALUE);
@@ -153,8 +178,13 @@ final class StartupListings {
         if (mayBeFromLostHost(send)) {
             return Stream.empty();
         }
+        return without(send).filter(listing -> !mayHaveMissed(listing, send));
+    }
+
+    /** Returns the listings before the first that has the send. */
+    private Stream<WalletListing> without(WalletSend send) {
         long listedAt = firstWith(send).map(WalletListing::sequence).orElse(Long.MAX_VALUE);
-        return all().filter(listing -> listing.sequence() < listedAt && !mayHaveMissed(listing, send));
+        return all().filter(listing -> listing.sequence() < listedAt);
     }
 
     /** A pool journals its payments before it sends them, and a wallet knows the payees of whatever it has sent since its own restore. */
@@ -162,9 +192,23 @@ final class StartupListings {
         return send.payeesUnknown() || context.wallet().origin(send.txid()) != Wallet.Origin.OTHER;
     }
 
-    /** Only its height can show that a manual payment was found late. */
-    private static boolean mayHaveMissed(WalletListing listing, WalletSend send) {
-        return send.height() == WalletSend.UNTOLD ? listing.restore() != 0 : isConfirmedBy(send, listing.height());
+    private boolean mayHaveMissed(WalletListing listing, WalletSend send) {
+        return (send.height() == WalletSend.UNTOLD && listing.restore() != 0) || isFoundLate(send, listing);
+    }
+
+    /**
+     * Whether a send is older than a listing that lacks it. A lagging node lacked its block too, and then only the node's clock shows
+     * that. The node may share the pool's clock, so its time does not count once that has been set back.
+     */
+    private boolean isFoundLate(WalletSend send, WalletListing listing) {
+        return isConfirmedBy(send, listing.height())
+                || (send.height() != WalletSend.WAITS
+                        && send.epochMillis() < listing.nodeMillis() - CLOCK_TOLERANCE_MS
+                        && lastSetback(send) <= listing.sequence());
+    }
+
+    private long lastSetback(WalletSend send) {
+        return setbacks.computeIfAbsent(send.txid(), txid -> ledger.history().lastClockSetback(CLOCK_TOLERANCE_MS));
     }
 
     private Stream<WalletListing> all() {

@@ -14,12 +14,13 @@ import java.util.Set;
  *
  * @param sequence its position in the journal
  * @param epochMillis the pool's time
+ * @param nodeMillis the time that the node had last reported; 0 if it is unknown
  * @param restore identifies the ledger's latest restore by its boundary; 0 if there was none
  * @param height the height of the chain
  */
-record WalletListing(long sequence, long epochMillis, long restore, int height, Set<Hash256> txids) {
+record WalletListing(long sequence, long epochMillis, long nodeMillis, long restore, int height, Set<Hash256> txids) {
     WalletListingRecord toRecord() {
-        return WalletListingRecord.of(epochMillis, restore, height, txids);
+        return WalletListingRecord.of(epochMillis, nodeMillis, restore, height, txids);
     }
 
     /** Scans the journal. */
@@ -39,6 +40,7 @@ record WalletListing(long sequence, long epochMillis, long restore, int height, 
         return new WalletListing(
                 record.sequence(),
                 record.epochMillis(),
+                record.nodeMillis(),
                 record.restoreMillis(),
                 record.height(),
                 Set.copyOf(record.txids()));

@@ -25,6 +25,7 @@ import org.jspecify.annotations.Nullable;
 public final class UnmarkedRestoreDetector {
     private final PayoutAccess payouts;
     private final long maxFee;
+    private final Predicate<WalletSend> isMisdated;
     private final Map<Hash256, Boolean> isLostByTxid = new HashMap<>();
 
     private long startMillis;
@@ -35,10 +36,14 @@ public final class UnmarkedRestoreDetector {
     /** Those of them that the operator has booked as withdrawals; null until it is needed. */
     private @Nullable Set<Hash256> bookedWithdrawals;
 
-    /** @param maxFee the highest fee that the payout policy allows, in base units */
-    public UnmarkedRestoreDetector(PayoutAccess payouts, long maxFee) {
+    /**
+     * @param maxFee the highest fee that the payout policy allows, in base units
+     * @param isMisdated matches a send that a starting pool found in the wallet, although its timestamp is later
+     */
+    public UnmarkedRestoreDetector(PayoutAccess payouts, long maxFee, Predicate<WalletSend> isMisdated) {
         this.payouts = payouts;
         this.maxFee = maxFee;
+        this.isMisdated = isMisdated;
         this.startMillis = payouts.clock().epochMillis();
     }
 
@@ -80,7 +85,8 @@ public final class UnmarkedRestoreDetector {
 
     private boolean isLost(WalletSend send) {
         return (isFromBeforeStartup(send) && !isBookedWithdrawal(send))
-                || (payouts.origin(send.txid()) == Origin.POOL && payouts.wasDown(send, startMillis));
+                || (payouts.origin(send.txid()) == Origin.POOL
+                        && (payouts.wasDown(send, startMillis) || isMisdated.test(send)));
     }
 
     private boolean isBookedWithdrawal(WalletSend send) {

@@ -425,6 +425,7 @@ public final class RecordFields {
     }
 
     private static void walletListing(Map<String, Object> fields, WalletListingRecord listing) {
+        fields.put("nodeMillis", listing.nodeMillis());
         fields.put("restoreMillis", listing.restoreMillis());
         fields.put("height", listing.height());
         fields.put(
