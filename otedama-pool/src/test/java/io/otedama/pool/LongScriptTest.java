@@ -55,6 +55,7 @@ class LongScriptTest {
                 cp "$SCRIPTS"/{long,long-parts,leaves-nothing} .ci
                 echo 'parts=(other monero)' >>.ci/long-parts
                 echo 'need "${PROGRAM:-bash}" "install it"' >.ci/prepare
+                echo ': ${OTEDAMA_BITCOIND=true} ${OTEDAMA_WEED=true} ${OTEDAMA_XMRIG=true}' >>.ci/prepare
                 echo '@Tag(Tags.LONG)' | tee module/src/test/java/{An,Monero}IT.java
                 echo target >.gitignore
                 git init -q
@@ -69,6 +70,9 @@ class LongScriptTest {
             BUILD=skip           | 1 | no-tests
             ./mvnw; BUILD=true   | 1 | no-tests
             PROGRAM=absent       | 1 | missing
+            OTEDAMA_BITCOIND=    | 1 | missing
+            OTEDAMA_WEED=false   | 1 | missing
+            OTEDAMA_XMRIG=absent | 1 | missing
             """)
     void partPassesOnlyIfItsOwnTestsRanAndPassed(String prefix, int exitCode, String row) throws Exception {
         assertThat(shell(exitCode, prefix + " .ci/long other")).containsPattern("other +\\p{XDigit}{12} " + row);
