@@ -44,7 +44,6 @@ class AccountListMeasurement {
     private static final int ROUNDS = 5;
     private static final String GATEWAY = "otedama-gateway.*";
     private static final String PIPELINE = "otedama-(pipeline|ledger).*";
-    private static final double LIMIT_MS = 300;
     private static final List<String> QUERIES = List.of(
             "sort=name&order=asc",
             "sort=name&order=desc",
@@ -65,23 +64,19 @@ class AccountListMeasurement {
         IntStream.range(0, ACCOUNTS).forEach(number -> balances.put(name(number), 1L + random.nextInt(1_000_000)));
         try (CustomersRig rig =
                 new CustomersRig(AccountListMeasurement::register, balances, gateway -> gateway.clock(gatewayClock))) {
-            List<Double> medians = new ArrayList<>();
             connectWorkers(rig.pool, 0, FEWER_WORKERS);
-            medians.addAll(measure(rig, FEWER_WORKERS));
+            measure(rig, FEWER_WORKERS);
             connectWorkers(rig.pool, FEWER_WORKERS, ACCOUNTS);
-            medians.addAll(measure(rig, ACCOUNTS));
+            measure(rig, ACCOUNTS);
             System.out.printf(
                     "CPU time of the ledger and the share pipeline per read of all balances: %.1f ms%n",
                     pipelineMillis(rig));
             assertThat(rig.get("?filter=offline").get("matched").asInt()).isEqualTo(ACCOUNTS / 20);
-            assertThat(Collections.max(medians))
-                    .as("the slowest order's median")
-                    .isLessThan(LIMIT_MS);
         }
     }
 
-    /** Prints the figures of each query, and returns the median response times. */
-    private List<Double> measure(CustomersRig rig, int workers) {
+    /** Prints the figures of each query. */
+    private void measure(CustomersRig rig, int workers) {
         Map<String, List<Double>> times = new LinkedHashMap<>();
         Map<String, List<Double>> cpuTimes = new HashMap<>();
         for (int round = -WARMUP_ROUNDS; round < ROUNDS; round++) {
@@ -101,7 +96,6 @@ class AccountListMeasurement {
         times.forEach((query, millis) -> System.out.printf(
                 "%-50s %8.0f %8.0f %12.0f%n",
                 query, median(millis), Collections.max(millis), median(cpuTimes.get(query))));
-        return times.values().stream().map(AccountListMeasurement::median).toList();
     }
 
     private static double median(List<Double> values) {

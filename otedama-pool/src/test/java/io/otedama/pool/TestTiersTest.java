@@ -67,7 +67,7 @@ class TestTiersTest {
     }
 
     @Test
-    void everyCheckIsInAPartAndEveryLongTestInOneWeeklyPart() throws Exception {
+    void everyManualTestIsInAPartAndEveryLongTestInOneWeeklyPart() throws Exception {
         Process script = new ProcessBuilder(
                         "bash", TREE.root().resolve(".ci/long").toString(), "--list")
                 .redirectErrorStream(true)
@@ -85,8 +85,8 @@ class TestTiersTest {
         assertThat(parts.values().stream().flatMap(List::stream))
                 .as("the tests of .ci/long-parts; CI runs the checks of the release")
                 .containsAll(paths(testClasses()
-                        .filter(file ->
-                                file.name().endsWith("Check") && !file.path().startsWith("release"))));
+                        .filter(file -> file.name().matches(".*(Check|Measurement)")
+                                && !file.path().startsWith("release"))));
 
         List<String> weekly = words(".github/workflows/verify.yml", "'schedule' && '\\[\"([^]]*)");
         assertThat(parts.keySet()).containsAll(weekly);
