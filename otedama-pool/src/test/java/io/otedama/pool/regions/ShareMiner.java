@@ -8,6 +8,7 @@ import io.otedama.chain.Hash256;
 import io.otedama.chain.Target;
 import io.otedama.internal.SafeClose;
 import io.otedama.pow.PowHasher;
+import io.otedama.pow.ProofOfWork;
 import io.otedama.pow.ScryptProofOfWork;
 import io.otedama.stratum.client.ClientListener;
 import io.otedama.stratum.client.DisconnectReason;
@@ -20,29 +21,31 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 
-/** A Stratum connection that solves scrypt shares on request, with a few hashes each. Not thread-safe. */
+/** A Stratum connection that solves shares on request, with a few hashes each, by default of scrypt. Not thread-safe. */
 public final class ShareMiner implements AutoCloseable {
-    private final PowHasher hasher = new ScryptProofOfWork().newHasher();
+    private final PowHasher hasher;
     private final AtomicInteger disconnects = new AtomicInteger();
     private final StratumClient client;
     private final Consumer<Hash256> acknowledged;
     private long extranonce2;
 
     public ShareMiner(int port, String account) {
-        this(port, account, "x", hash -> {});
+        this(port, account, "x", new ScryptProofOfWork(), hash -> {});
     }
 
     ShareMiner(Site site, Customer customer, Consumer<Hash256> acknowledged) {
-        this(site.port(), customer.account(), customer.password(), acknowledged);
+        this(site.port(), customer.account(), customer.password(), new ScryptProofOfWork(), acknowledged);
     }
 
-    private ShareMiner(int port, String account, String password, Consumer<Hash256> acknowledged) {
+    public ShareMiner(
+            int port, String account, String password, ProofOfWork algorithm, Consumer<Hash256> acknowledged) {
+        this.hasher = algorithm.newHasher();
         this.acknowledged = acknowledged;
         this.client = StratumClient.builder()
                 .server("127.0.0.1", port)
                 .user(account + ".rig")
                 .password(password)
-                .proofOfWork(new ScryptProofOfWork())
+                .proofOfWork(algorithm)
                 .listener(new ClientListener() {
                     @Override
                     public void onDisconnected(DisconnectReason reason, String detail) {
@@ -104,7 +107,7 @@ public final class ShareMiner implements AutoCloseable {
     }
 
     /** Submits a share if the miner has a job, and tolerates a lost connection. */
-    void tryShare() {
+    public void tryShare() {
         StratumJob job = client.currentJob();
         try {
             if (job != null) {
