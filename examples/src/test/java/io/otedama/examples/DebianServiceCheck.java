@@ -216,7 +216,7 @@ class DebianServiceCheck {
         String before = host.run(MAIN_PID + "; " + CHECKSUMS);
         host.run(INSTALL + " --reinstall");
         assertThat(host.run(MAIN_PID + "; " + CHECKSUMS)).isEqualTo(before);
-        assertThat(host.run("dpkg-query -W otedama-pool")).containsPattern("\\+\\d{14}$");
+        assertThat(host.run("dpkg-query -W otedama-pool")).containsPattern("\\+\\d{14}\\.g\\p{XDigit}{12}");
     }
 
     private void theSignerRunsAsAService() throws Exception {
