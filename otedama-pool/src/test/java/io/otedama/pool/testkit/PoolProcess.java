@@ -22,6 +22,8 @@ public final class PoolProcess extends RunningCommand {
     /** The build sets this property so that the chain definitions do not expire in tests. */
     private static final String LAST_DAY_PROPERTY = "otedama.lastDay";
 
+    private static final int PRINTED_LINES = 100;
+
     private final Process process;
     private final List<CompletableFuture<Void>> readers;
 
@@ -30,6 +32,14 @@ public final class PoolProcess extends RunningCommand {
         this.readers = List.of(
                 startReader(() -> read(process.inputReader(StandardCharsets.UTF_8), out)),
                 startReader(() -> read(process.errorReader(StandardCharsets.UTF_8), err)));
+        var unused = readers.get(1).whenComplete((ended, failure) -> printEndOfLog());
+    }
+
+    /** A test that fails on a closed port or a timeout would otherwise leave no trace of what its processes did. */
+    private void printEndOfLog() {
+        List<String> lines = err().lines().toList();
+        List<String> end = lines.subList(Math.max(0, lines.size() - PRINTED_LINES), lines.size());
+        System.out.println("Process " + pid() + " has ended. Its log ends with:\n" + String.join("\n", end));
     }
 
     /** Runs the reader on its own thread, because it blocks constantly and the common pool has few threads. */
