@@ -3,6 +3,7 @@ package io.otedama.payment;
 import io.otedama.chain.CoinUnit;
 import io.otedama.chain.Network;
 import io.otedama.error.ErrorHandler;
+import io.otedama.error.NodeException;
 import io.otedama.error.PoolException;
 import io.otedama.internal.FailureStreak;
 import io.otedama.internal.Log;
@@ -144,20 +145,26 @@ final class PayoutRounds {
                     ? Stream.concat(conflict.stream(), stuck.stream()).reduce(Occurrence::and)
                     : pay(approval).or(() -> stuck);
             problem.ifPresentOrElse(found -> reports.report(new PoolException(found.detail())), reports::onRecovered);
-        } catch (PaymentsWaitException e) {
-            retry(e, paymentProblems);
-            if (paymentProblems.isPresent()) {
-                reports.report(new PoolException(status.reason()));
-            } else if (reports.noteWait(e.getMessage())) {
-                LOG.info("{}: {}", PayoutRun.NAME, e.getMessage());
-            }
         } catch (RuntimeException | Error e) {
             // An uncaught exception or error would kill the thread and stop all payouts.
-            if (!closed) {
+            if (isWait(e)) {
+                retry(e, paymentProblems);
+                if (paymentProblems.isPresent()) {
+                    reports.report(new PoolException(status.reason()));
+                } else if (reports.noteWait(e.getMessage())) {
+                    LOG.info("{}: {}", PayoutRun.NAME, e.getMessage());
+                }
+            } else if (!closed) {
                 retry(e, paymentProblems);
                 reports.report(paymentProblems.isEmpty() ? e : new PoolException(status.reason(), e));
             }
         }
+    }
+
+    /** A wait ends by itself, so it shows in the status and in health but does not reach the error handler. */
+    private static boolean isWait(Throwable failure) {
+        return failure instanceof PaymentsWaitException
+                || (failure instanceof NodeException node && node.isTransient());
     }
 
     /** Logs the operator's hold at startup, and each change of it. */

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.otedama.chain.Hash256;
 import io.otedama.chain.Sha256d;
 import io.otedama.error.NodeException;
+import io.otedama.internal.NotReadyException;
 import io.otedama.ledger.Bucket;
 import io.otedama.ledger.PaymentBook.Payment;
 import io.otedama.payment.PayoutStatus.State;
@@ -78,6 +79,22 @@ class PayoutChainSplitTest {
         rig.chain = HAS_BLOCK;
         rig.round();
         rig.assertSettled(1);
+    }
+
+    @Test
+    void aNodeThatOnlyNeedsTimeDelaysARunWithoutAnError() throws Exception {
+        rig.wallet.block = BLOCK;
+        rig.chain = block -> {
+            throw new NotReadyException("the template is outdated");
+        };
+        rig.credit(1, 50_000);
+        assertThat(rig.dueRound().state()).isEqualTo(State.RETRYING);
+        assertThat(rig.run.health().status()).isEqualTo(ComponentHealth.Status.DEGRADED);
+        assertThat(rig.wallet.transactions()).isEmpty();
+        assertThat(rig.errors).isEmpty();
+
+        rig.chain = HAS_BLOCK;
+        assertThat(rig.round().completedRuns()).isEqualTo(1);
     }
 
     @Test

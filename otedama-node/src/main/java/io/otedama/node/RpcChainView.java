@@ -2,6 +2,7 @@ package io.otedama.node;
 
 import io.otedama.chain.Hash256;
 import io.otedama.error.NodeException;
+import io.otedama.internal.NotReadyException;
 import io.otedama.node.rpc.ChainState;
 import io.otedama.node.rpc.CoinRpc;
 import io.otedama.node.rpc.HeaderState;
@@ -34,6 +35,7 @@ final class RpcChainView implements ChainView {
     public BlockPosition find(Hash256 blockHash) {
         List<String> outages = new ArrayList<>();
         boolean knownToADaemon = false;
+        boolean readySoon = false;
         for (CoinDaemon daemon : daemons.startingWith(feed.get().active())) {
             try {
                 Optional<HeaderState> header = daemon.call(rpc -> rpc.header(blockHash));
@@ -45,11 +47,12 @@ final class RpcChainView implements ChainView {
                 requireSynchronized(daemon);
             } catch (NodeException e) {
                 outages.add(e.getMessage());
+                readySoon |= e.isTransient();
             }
         }
         if (knownToADaemon || outages.size() == daemons.all().size()) {
-            throw new NodeException(
-                    "no node can report the status of block " + blockHash + ": " + String.join("; ", outages));
+            String outage = "no node can report the status of block " + blockHash + ": " + String.join("; ", outages);
+            throw readySoon ? new NotReadyException(outage) : new NodeException(outage);
         }
         return BlockPosition.UNKNOWN;
     }
@@ -94,14 +97,14 @@ final class RpcChainView implements ChainView {
     private ChainState requireSynchronized(CoinDaemon daemon) {
         ChainState state = daemon.call(rpc -> rpc.chainState());
         if (state.initialDownload() || state.height() < feed.get().height() - 1) {
-            throw new NodeException(daemon.name() + " is not synchronized yet, it is at height " + state.height());
+            throw new NotReadyException(daemon.name() + " is not synchronized yet, it is at height " + state.height());
         }
         return state;
     }
 
     /**
      * Throws if the daemon's best chain lacks the current template's parent, since the daemon is then behind or on
-     * another branch.
+     * another branch. After every reorg, this holds until the feed has fetched the next template.
      */
     private void requireSameBranch(CoinDaemon daemon, Hash256 hash) {
         Hash256 tip = feed.get().tip();
@@ -110,7 +113,7 @@ final class RpcChainView implements ChainView {
                         .filter(HeaderState::inBestChain)
                         .isPresent();
         if (!sameBranch) {
-            throw new NodeException(daemon.name() + " cannot report the status of block " + hash
+            throw new NotReadyException(daemon.name() + " cannot report the status of block " + hash
                     + ": its chain lacks block " + tip + ", which the current template builds on");
         }
     }
@@ -126,7 +129,7 @@ final class RpcChainView implements ChainView {
         }
         int height = daemon.call(rpc -> rpc.chainState()).height();
         if (height < Math.max(header.height(), feed.get().height() - 1)) {
-            throw new NodeException(daemon.name() + " cannot report the status of block " + hash + " of height "
+            throw new NotReadyException(daemon.name() + " cannot report the status of block " + hash + " of height "
                     + header.height() + " yet, it is at height " + height);
         }
         return BlockPosition.STALE;

@@ -3,6 +3,8 @@ package io.otedama.test;
 import io.otedama.OfflineLedger.Balance;
 import io.otedama.PoolCoin;
 import io.otedama.chain.Address;
+import io.otedama.event.PoolEvent;
+import io.otedama.health.HealthCode;
 import io.otedama.node.regtest.RegtestBlock;
 import io.otedama.node.regtest.RegtestChain;
 import io.otedama.node.regtest.RegtestServer;
@@ -14,6 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicLong;
 
 /** The regtest node's wallet as a pool uses it. Drives a payout until it is confirmed. */
 final class TestPayments {
@@ -22,6 +25,8 @@ final class TestPayments {
 
     private final RegtestServer node;
     private final RegtestChain chain;
+    private final AtomicLong tips = new AtomicLong();
+    private final Arrivals tipArrivals = new Arrivals();
 
     TestPayments(RegtestServer node) {
         this.node = node;
@@ -49,7 +54,7 @@ final class TestPayments {
                 .orElseThrow(() -> new IllegalStateException(
                         "This pool has no wallet. Call payout(\"pplns\") before the pool starts"));
         Map<String, Long> received = new TreeMap<>();
-        PayoutStatus status = await(run.runNow());
+        PayoutStatus status = runOnCurrentBranch(run);
         for (int blocks = 0; status.openPayments() > 0 && blocks < MAX_BLOCKS; blocks++) {
             addOutputsToMiners(chain.mineBlock(), coin, received);
             status = await(run.refresh());
@@ -58,6 +63,27 @@ final class TestPayments {
             throw new AssertionError("The payout did not complete: " + status);
         }
         return Collections.unmodifiableMap(received);
+    }
+
+    void onEvent(PoolEvent event) {
+        if (event instanceof PoolEvent.JobIssued job && job.newBlock()) {
+            tips.incrementAndGet();
+            tipArrivals.signal();
+        }
+    }
+
+    /** After a reorg, the pool cannot verify the wallet's chain until it has a template on the new branch. */
+    private PayoutStatus runOnCurrentBranch(PayoutRun run) {
+        while (true) {
+            long tipsBefore = tips.get();
+            PayoutStatus status = await(run.runNow());
+            if (!run.health().code().equals(HealthCode.WALLET_CHAIN_UNVERIFIED.name())) {
+                return run.status();
+            }
+            tipArrivals.await(
+                    "a job on the node's branch: " + status,
+                    () -> Optional.of(tips.get()).filter(seen -> seen > tipsBefore));
+        }
     }
 
     private static PayoutStatus await(CompletableFuture<PayoutStatus> round) {

@@ -185,6 +185,7 @@ public final class TestPool implements AutoCloseable {
 
     private void record(PoolEvent event) {
         events.add(event);
+        payments.onEvent(event);
         arrivals.signal();
     }
 

@@ -14,6 +14,7 @@ import io.otedama.ledger.Bucket;
 import io.otedama.payout.PayoutTerms;
 import io.otedama.spi.Admission;
 import io.otedama.spi.Owner;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
@@ -67,6 +68,19 @@ class TestPoolTest {
             assertThat(pool.pay()).containsOnlyKeys(alice).containsValue(5_000_000_000L);
             assertThat(pool.pay()).isEmpty();
             assertThat(pool.balance(pool.address("nobody")).payable()).isZero();
+        }
+    }
+
+    @Test
+    void paysWithoutAnErrorWhileThePoolIsStillCatchingUpWithAReorg() {
+        try (TestPool pool = new TestPool().payout("prop")) {
+            pool.mineBlock();
+            pool.matureBlocks();
+            pool.mineBlock();
+            pool.daemon().delayCalls("getblocktemplate", 2, Duration.ofSeconds(1));
+            pool.chain().reorg(1);
+
+            assertThat(pool.pay()).containsOnlyKeys(pool.address("miner"));
         }
     }
 
