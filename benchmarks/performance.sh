@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Measures everything in the tables of docs/project/performance.md and writes one JSON file per measurement, the saturation curve as
-# a picture, and the tables. About 80 minutes; keep the host otherwise idle.
+# a picture, and the tables. About two hours; keep the host otherwise idle.
 #
 #   benchmarks/performance.sh [--quick] [OUTPUT_DIRECTORY] [STEP ...]
 #
@@ -476,8 +476,11 @@ for step in "${steps[@]}"; do
       ;;
     growth) # ledger verify reads the whole journal, so it runs on the first day only
       ./mvnw -q -B -Pgrowth-test test -pl otedama-pool -am -Dtest=GrowthMeasurement -Dgrowth.verified=1 \
-        -Dgrowth.days="$($quick && echo 1 || echo "${GROWTH_DAYS:-1,30}")" -Dgrowth.directory="$work" |
-        grep -E '^[=a-z].* [0-9]+\.[0-9]$' | tee "$out/growth.txt"
+        -Dgrowth.days="$($quick && echo 1 || echo "${GROWTH_DAYS:-1,30}")" -Dgrowth.directory="$work" >"$work/growth.out" || {
+        cat "$work/growth.out" >&2
+        exit 1
+      }
+      grep -E '^[=a-z].* [0-9]+\.[0-9]$' "$work/growth.out" | tee "$out/growth.txt"
       ;;
   esac
 done

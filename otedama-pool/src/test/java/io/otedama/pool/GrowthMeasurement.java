@@ -71,6 +71,7 @@ class GrowthMeasurement {
                 report("== days", days);
                 long since = System.nanoTime();
                 written.growTo(days);
+                written.shutDown();
                 report("written, s", (System.nanoTime() - since) / 1e9);
                 link(pool, data);
                 link(pool, backups.resolve("backup-1"));

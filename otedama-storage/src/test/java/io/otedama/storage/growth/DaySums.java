@@ -1,9 +1,11 @@
 package io.otedama.storage.growth;
 
 import io.otedama.chain.Work;
+import io.otedama.ledger.AccountTable;
 import io.otedama.ledger.CreditBook;
 import io.otedama.ledger.StateReader;
 import io.otedama.ledger.StateWriter;
+import io.otedama.registry.Registry;
 import io.otedama.spi.JournalCursor;
 import io.otedama.spi.RecordType;
 import io.otedama.spi.ShareRecord;
@@ -18,6 +20,7 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.LongStream;
 
 /**
  * The share counts of each miner in each five-minute bucket of a {@link SteadyJournal} day; all days are identical. Not
@@ -34,6 +37,9 @@ final class DaySums {
     private final List<String> names = new ArrayList<>();
     private final BigInteger work;
 
+    /** Has seen the shares of one day. */
+    private final Registry oneDay = new Registry();
+
     DaySums(SteadyJournal journal, int miners) {
         this.journal = journal;
         this.work = SteadyJournal.SHARE.work().toBigInteger();
@@ -49,6 +55,7 @@ final class DaySums {
                     share.wrap(records.record());
                     long bucket = (share.epochMillis() - journal.millisOf(0, 0)) / StoredWork.BUCKET_MILLIS;
                     shares[(int) bucket][share.workerId() - 1]++;
+                    oneDay.onShare(share, account(share.workerId()));
                 }
             }
         }
@@ -163,20 +170,43 @@ final class DaySums {
         }
     }
 
+    /** Adds the blocks that are expected from one day's shares to the open gap of each worker and account. */
+    void addDayToGaps(Registry registry) {
+        for (int worker = 1; worker <= names.size(); worker++) {
+            long expected = LongStream.of(oneDay.workerGaps().of(worker)).sum();
+            registry.workerGaps().read(openGap(worker, expected));
+            registry.accountGaps().read(openGap(account(worker), expected));
+        }
+    }
+
+    /** Returns a state with one row and no closed gap. Reading it adds to the existing row. */
+    private static StateReader openGap(int id, long expected) {
+        return new StateReader(new StateWriter()
+                .putInt(1)
+                .putInt(id)
+                .putInt(0)
+                .putLong(expected)
+                .toBytes());
+    }
+
+    private static int account(int worker) {
+        return AccountTable.FIRST_MINER + worker - 1;
+    }
+
     /**
      * Credits the shares of the given number of days. The ledger already has the blocks of those days, as shares
      * without work.
      */
     void creditTo(CreditBook credits, int days) {
-        StateWriter out = new StateWriter();
-        int[] workers = credits.workers();
-        out.putInt(workers.length);
-        for (int worker : workers) {
-            long addedShares = days * shares(worker);
-            long alreadyCredited = worker == DayEvents.FINDER_ID ? days : 0;
-            out.putInt(worker).putWork(credits.work(worker).plus(work(addedShares)));
-            out.putLong(credits.shares(worker) + addedShares - alreadyCredited);
+        Work each = SteadyJournal.SHARE.work();
+        for (int worker : credits.workers()) {
+            long total = days * shares(worker);
+            long missing = worker == DayEvents.FINDER_ID ? total - days : total;
+            for (long share = 1; share < missing; share++) {
+                credits.credit(worker, each.hi(), each.lo());
+            }
+            Work rest = work(total - missing + 1);
+            credits.credit(worker, rest.hi(), rest.lo());
         }
-        credits.read(new StateReader(out.toBytes()));
     }
 }

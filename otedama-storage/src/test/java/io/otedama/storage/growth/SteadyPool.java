@@ -3,13 +3,17 @@ package io.otedama.storage.growth;
 import io.otedama.StoreProjector;
 import io.otedama.accounting.Accounting;
 import io.otedama.chain.Hash256;
+import io.otedama.internal.LittleEndian;
 import io.otedama.ledger.StateReader;
 import io.otedama.spi.LedgerSnapshot;
 import io.otedama.spi.PoolQuery;
+import io.otedama.spi.SnapshotRecord;
 import io.otedama.spi.StoreBatch;
 import io.otedama.spi.StorePosition;
 import io.otedama.spi.StoredRound;
 import io.otedama.storage.jdbc.SqliteStore;
+import io.otedama.storage.journal.FileJournal;
+import io.otedama.storage.journal.JournalConfig;
 import io.otedama.storage.journal.SteadyArchives;
 import io.otedama.storage.snapshot.FileLedgerStore;
 import java.io.IOException;
@@ -21,6 +25,7 @@ import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Consumer;
 
 /**
  * Builds the data directory that a pool leaves after a given number of days of {@link SteadyJournal}. Not thread-safe.
@@ -79,6 +84,21 @@ public final class SteadyPool {
         days = end;
     }
 
+    /** Journals the newest snapshot's digest, as a clean shutdown does. Without it, a start recomputes the snapshot. */
+    public void shutDown() {
+        try (SqliteStore store = SqliteStore.open(file);
+                FileJournal written = FileJournal.open(data.resolve("journal"), JournalConfig.defaults())) {
+            LedgerSnapshot newest = snapshot(store, days - 1, SteadyJournal.SLOTS);
+            written.append(new SnapshotRecord()
+                    .encode(
+                            LittleEndian.bytes(SnapshotRecord.BYTES),
+                            journal.millisOf(days, 0),
+                            newest.sequence(),
+                            newest.digest()));
+            written.flush();
+        }
+    }
+
     /** Returns the height of the block that the pool finds on a day. */
     public static int blockHeightOf(int day) {
         return DayEvents.height(day);
@@ -90,9 +110,12 @@ public final class SteadyPool {
             journal.endAt(from, DayEvents.FOUND_SLOT);
             project(store);
             DaySums.clearHistory(file);
-            journal.endAt(to, DayEvents.FOUND_SLOT);
-            project(store);
-            credit(store, to - from);
+            for (int day = from + 1; day <= to; day++) {
+                amend(store, accounting -> sums.addDayToGaps(accounting.registry()));
+                journal.endAt(day, DayEvents.FOUND_SLOT);
+                project(store);
+            }
+            amend(store, accounting -> sums.creditTo(accounting.credits(), to - from));
         }
         sums.writeHistory(file, end);
     }
@@ -103,12 +126,12 @@ public final class SteadyPool {
         }
     }
 
-    /** Credits the shares of the given number of days to the ledger state saved in the store. */
-    private void credit(SqliteStore store, int extraDays) {
+    /** Changes the ledger state saved in the store, which must keep its length. */
+    private void amend(SqliteStore store, Consumer<Accounting> change) {
         byte[] savedState = store.kept().orElseThrow();
         try (Accounting accounting = restoreAccounting(savedState)) {
             int length = accounting.state().length;
-            sums.creditTo(accounting.credits(), extraDays);
+            change.accept(accounting);
             ByteBuffer changed = ByteBuffer.wrap(savedState.clone());
             changed.put(STATE_HEAD_BYTES + Integer.BYTES, accounting.state(), 0, length);
             store.keep(changed.array());
