@@ -57,6 +57,7 @@ final class PayoutRounds {
     private final PaymentMaker maker;
     private final UpstreamReceipts receipts;
     private final FailureStreak unverifiedReceipts = new FailureStreak();
+    private final FailureStreak nodeWaits = new FailureStreak();
     private final OperatorHold operatorHold;
     private final OwnAddresses ownAddresses;
     private final RunSchedule schedule;
@@ -145,9 +146,10 @@ final class PayoutRounds {
                     ? Stream.concat(conflict.stream(), stuck.stream()).reduce(Occurrence::and)
                     : pay(approval).or(() -> stuck);
             problem.ifPresentOrElse(found -> reports.report(new PoolException(found.detail())), reports::onRecovered);
+            nodeWaits.onSuccess();
         } catch (RuntimeException | Error e) {
             // An uncaught exception or error would kill the thread and stop all payouts.
-            if (isWait(e)) {
+            if (countsAsWait(e)) {
                 retry(e, paymentProblems);
                 if (paymentProblems.isPresent()) {
                     reports.report(new PoolException(status.reason()));
@@ -161,10 +163,17 @@ final class PayoutRounds {
         }
     }
 
-    /** A wait ends by itself, so it shows in the status and in health but does not reach the error handler. */
-    private static boolean isWait(Throwable failure) {
-        return failure instanceof PaymentsWaitException
-                || (failure instanceof NodeException node && node.isTransient());
+    /**
+     * A wait shows in the status and in health, but does not reach the error handler. A node that is not ready counts as
+     * one only at first, because it may be stuck.
+     */
+    private boolean countsAsWait(Throwable failure) {
+        if (failure instanceof NodeException node && node.isTransient()) {
+            nodeWaits.onFailure(context.clock().nanoTime(), node.problem());
+            return nodeWaits.lasting().isEmpty();
+        }
+        nodeWaits.onSuccess();
+        return failure instanceof PaymentsWaitException;
     }
 
     /** Logs the operator's hold at startup, and each change of it. */

@@ -14,6 +14,7 @@ import io.otedama.payment.context.PaymentTransactions;
 import io.otedama.spi.ChainView;
 import io.otedama.spi.ChainView.BlockPosition;
 import io.otedama.spi.ComponentHealth;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
@@ -82,7 +83,7 @@ class PayoutChainSplitTest {
     }
 
     @Test
-    void aNodeThatOnlyNeedsTimeDelaysARunWithoutAnError() throws Exception {
+    void aNodeThatIsNotReadyDelaysARunAndIsAnErrorOnlyIfThatLasts() throws Exception {
         rig.wallet.block = BLOCK;
         rig.chain = block -> {
             throw new NotReadyException("the template is outdated");
@@ -92,6 +93,10 @@ class PayoutChainSplitTest {
         assertThat(rig.run.health().status()).isEqualTo(ComponentHealth.Status.DEGRADED);
         assertThat(rig.wallet.transactions()).isEmpty();
         assertThat(rig.errors).isEmpty();
+
+        rig.clock.advance(Duration.ofMinutes(10));
+        rig.round();
+        assertThat(rig.errors).singleElement().isInstanceOf(NotReadyException.class);
 
         rig.chain = HAS_BLOCK;
         assertThat(rig.round().completedRuns()).isEqualTo(1);

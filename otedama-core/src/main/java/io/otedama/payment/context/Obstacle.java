@@ -144,7 +144,8 @@ public enum Obstacle {
     FEE_LIMIT(
             HealthCode.PAYMENT_FEE_TOO_HIGH,
             "Wait for lower fees, or raise payments.maxFeeRate or payments.maxFee, whichever the detail names."),
-    NODE_UNREACHABLE(HealthCode.WALLET_CHAIN_UNVERIFIED, "Restore the connection to a node of that chain."),
+    NODE_UNREACHABLE(
+            HealthCode.WALLET_CHAIN_UNVERIFIED, "Make sure that a node of that chain is reachable and synchronized."),
     JOURNAL(HealthCode.PAYMENT_JOURNAL_FAILING, "See the journal's health check."),
     BACKUP(
             HealthCode.PAYMENTS_AWAIT_BACKUP,

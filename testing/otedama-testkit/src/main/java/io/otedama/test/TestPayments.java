@@ -23,6 +23,9 @@ final class TestPayments {
     /** Far more than the confirmations that any sensible payment policy requires. */
     private static final int MAX_BLOCKS = 1_000;
 
+    /** Bounds the wait if tips keep arriving while the node fails for another reason. */
+    private static final int MAX_ATTEMPTS = 5;
+
     private final RegtestServer node;
     private final RegtestChain chain;
     private final AtomicLong tips = new AtomicLong();
@@ -74,10 +77,10 @@ final class TestPayments {
 
     /** After a reorg, the pool cannot verify the wallet's chain until it has a template on the new branch. */
     private PayoutStatus runOnCurrentBranch(PayoutRun run) {
-        while (true) {
+        for (int attempt = 1; ; attempt++) {
             long tipsBefore = tips.get();
             PayoutStatus status = await(run.runNow());
-            if (!run.health().code().equals(HealthCode.WALLET_CHAIN_UNVERIFIED.name())) {
+            if (attempt == MAX_ATTEMPTS || !run.health().code().equals(HealthCode.WALLET_CHAIN_UNVERIFIED.name())) {
                 return run.status();
             }
             tipArrivals.await(
