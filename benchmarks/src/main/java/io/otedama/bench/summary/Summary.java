@@ -97,7 +97,7 @@ final class Summary {
             });
         }
         withResults("load-half-otedama", "load-half-bare", (ours, bare) -> {
-            String description = "response time at half of the peak throughput, 1 in flight";
+            String description = "response time at half of the rate that 1 in flight reaches";
             row("load", description, latency(ours), "`bare` at that rate: " + latency(bare));
         });
     }

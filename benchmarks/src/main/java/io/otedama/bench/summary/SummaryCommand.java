@@ -35,6 +35,9 @@ public final class SummaryCommand implements Callable<Integer> {
         results.find("bandwidth").map(Tables::bandwidth).ifPresent(out::println);
         results.find("upstream").map(Tables::upstream).ifPresent(out::println);
         results.find("drill").map(Tables::drill).ifPresent(out::println);
+        GrowthTable.SIZES.of(results).ifPresent(out::println);
+        GrowthTable.COMMANDS.of(results).ifPresent(out::println);
+        GrowthTable.BACKUP.of(results).ifPresent(out::println);
         RegressionTable.of(results).ifPresent(out::println);
         results.find("replica-leader").ifPresent(leader -> out.print(Tables.replica(results)));
         out.flush();

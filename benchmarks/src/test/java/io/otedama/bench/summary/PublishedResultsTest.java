@@ -41,7 +41,29 @@ class PublishedResultsTest {
                 .contains(Tables.bandwidth(results.get("bandwidth")))
                 .contains(Tables.upstream(results.get("upstream")))
                 .contains(Tables.drill(results.get("drill")))
-                .contains(Tables.replica(results));
+                .contains(Tables.replica(results))
+                .contains(GrowthTable.SIZES.of(results).orElseThrow())
+                .contains(GrowthTable.COMMANDS.of(results).orElseThrow())
+                .contains(GrowthTable.BACKUP.of(results).orElseThrow())
+                .contains(RegressionTable.of(results).orElseThrow());
+    }
+
+    @Test
+    void allTimingsComeFromOneHostAndFromTheCommitThatThePageNames() throws IOException {
+        Results results = new Results(ROOT.resolve("benchmarks/results"));
+        Results.Result first = results.get("load-50x1-otedama");
+        List<Results.Result> timings = results.names().stream()
+                .filter(name -> !name.equals("withholding")) // a simulation, which gives the same result on any host
+                .map(results::get)
+                .filter(result -> result.json().has("machine"))
+                .toList();
+
+        assertThat(timings).hasSizeGreaterThan(50).allSatisfy(result -> {
+            assertThat(result.text("commit")).isEqualTo(first.text("commit"));
+            assertThat(result.json().get("machine")).isEqualTo(first.json().get("machine"));
+            assertThat(result.json().has("failed")).isFalse();
+        });
+        assertThat(Files.readString(PAGE)).contains(first.text("commit").substring(0, 9));
     }
 
     @Test
