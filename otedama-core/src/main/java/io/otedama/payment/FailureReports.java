@@ -17,6 +17,7 @@ final class FailureReports {
     private final PoolClock clock;
     private final ErrorHandler errors;
     private @Nullable String lastMessage;
+    private boolean wasWait;
     private long reportedNs;
 
     FailureReports(PoolClock clock, ErrorHandler errors) {
@@ -27,8 +28,9 @@ final class FailureReports {
     void report(Throwable failure) {
         String message = String.valueOf(failure.getMessage());
         long now = clock.nanoTime();
-        if (!message.equals(lastMessage) || now - reportedNs >= REPEAT_INTERVAL.toNanos()) {
+        if (wasWait || !message.equals(lastMessage) || now - reportedNs >= REPEAT_INTERVAL.toNanos()) {
             lastMessage = message;
+            wasWait = false;
             reportedNs = now;
             errors.onError(PayoutRun.NAME, failure, false);
         }
@@ -38,6 +40,7 @@ final class FailureReports {
     boolean noteWait(@Nullable String message) {
         boolean isNew = !Objects.equals(message, lastMessage);
         lastMessage = message;
+        wasWait = true;
         return isNew;
     }
 

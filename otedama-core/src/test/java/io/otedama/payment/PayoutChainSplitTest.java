@@ -94,12 +94,23 @@ class PayoutChainSplitTest {
         assertThat(rig.wallet.transactions()).isEmpty();
         assertThat(rig.errors).isEmpty();
 
-        rig.clock.advance(Duration.ofMinutes(10));
+        rig.clock.advance(Duration.ofMinutes(5));
         rig.round();
         assertThat(rig.errors).singleElement().isInstanceOf(NotReadyException.class);
 
         rig.chain = HAS_BLOCK;
         assertThat(rig.round().completedRuns()).isEqualTo(1);
+    }
+
+    @Test
+    void theFirstReportOfALastingWaitIsNotARepeat() {
+        FailureReports reports = new FailureReports(rig.clock, (where, error, isFatal) -> rig.errors.add(error));
+        reports.report(new NodeException("down"));
+        assertThat(reports.noteWait("syncing")).isTrue();
+        reports.report(new NotReadyException("syncing"));
+        reports.report(new NotReadyException("syncing"));
+
+        assertThat(rig.errors).extracting(Throwable::getMessage).containsExactly("down", "syncing");
     }
 
     @Test
