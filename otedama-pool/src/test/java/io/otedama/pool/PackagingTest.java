@@ -27,6 +27,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -297,9 +298,9 @@ class PackagingTest {
 
     /** A stand-in for the pool: it records its PID, and the second instance terminates the first. */
     private static final String FAKE_POOL_SCRIPT = """
-            echo $$ >> pools; trap 'exit 7' TERM
-            if [ $(wc -l < pools) = 2 ]; then kill $(head -1 pools); fi
-            if [ $(wc -l < pools) = 3 ]; then exit 2; fi
+            trap 'exit 7' TERM; touch pools; earlier=$(wc -l < pools); echo $$ >> pools
+            if [ $earlier = 1 ]; then kill $(head -1 pools); fi
+            if [ $earlier = 2 ]; then exit 2; fi
             while :; do sleep 0.05; done
             """;
 
@@ -327,6 +328,22 @@ class PackagingTest {
 
             signal(service, "TERM");
             assertThat(service.waitFor()).as("exit code of the second").isEqualTo(7);
+        } finally {
+            service.descendants().forEach(ProcessHandle::destroyForcibly);
+            service.destroyForcibly();
+        }
+    }
+
+    /** The scheduler decides whether the pool exits before the service has handled the signal. */
+    @RepeatedTest(20)
+    void stoppedServiceExitsWithTheCodeOfAPoolThatStopsAtOnce(@TempDir Path directory) throws Exception {
+        Process service = serve("sleep 600 & trap 'kill -9 $!; exit 7' TERM; : >started; wait", directory);
+        try {
+            await().atMost(Duration.ofMinutes(5)).until(() -> Files.exists(directory.resolve("started")));
+
+            service.destroy();
+
+            assertThat(service.waitFor()).isEqualTo(7);
         } finally {
             service.descendants().forEach(ProcessHandle::destroyForcibly);
             service.destroyForcibly();
