@@ -27,6 +27,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Base64;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.FutureTask;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -139,13 +140,19 @@ class OpeningBalancesIT {
             key = pool.err().replaceFirst("(?s).*(otk_\\S+).*", "$1");
             rows = Integer.parseInt(
                     upload("name\n" + "a\n".repeat(100_001), key).replaceFirst("(?s).*more than (\\d+) rows.*", "$1"));
-            FutureTask<String> request = new FutureTask<>(() -> upload(sheet(rows), key));
-            new Thread(request).start();
-            await().pollInterval(Duration.ofMillis(5)).until(() -> parts() > 0 || request.isDone());
+            // On a busy host the server closes the connection after a minute, and the import continues.
+            CompletableFuture<String> response = new CompletableFuture<>();
+            new Thread(new FutureTask<>(() -> response.complete(upload(sheet(rows), key)))).start();
+            await().pollInterval(Duration.ofMillis(5))
+                    .until(() -> parts() > 0
+                            || response.isDone()
+                            || ProcessHandle.of(pool.pid()).isEmpty());
             pool.kill();
+            assertThat(parts())
+                    .as(() -> response.getNow("no response") + "\n" + pool.err())
+                    .isPositive();
         }
         System.out.println(rows + " rows, killed after " + parts() + " parts");
-        assertThat(parts()).isPositive();
 
         try (PoolProcess pool = start(settings)) {
             assertThat(succeed("account", "import", save(sheet(rows))))
