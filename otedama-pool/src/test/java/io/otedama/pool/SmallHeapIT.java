@@ -85,6 +85,7 @@ class SmallHeapIT {
         for (AutoCloseable client : clients) {
             client.close();
         }
+        System.out.println(pool.out() + "\n" + pool.err()); // An exhausted heap looks like a timeout to the client.
         pool.close();
         node.close();
     }
