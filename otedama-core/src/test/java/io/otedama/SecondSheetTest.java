@@ -228,6 +228,27 @@ class SecondSheetTest {
         assertThat(List.of(rig.payable(ALICE), rig.payable(BOB))).containsExactly(13 * COIN / 2, 23 * COIN / 2);
     }
 
+    /** After an earlier approval, the block's credits would pass for late work that replaces the edit. */
+    @Test
+    void editedPartsWaitForTheBackupsBlocksAndNeedNoSecondSheet() {
+        Hash256 block = hash(1);
+        rig.recordBlock(block, BOUNDARY - 20, 1, 10 * COIN, BlockRecord.Status.FOUND, BlockRecord.Status.IN_CHAIN);
+        rig.setConfirmations(block, 5);
+        rig.backUp();
+        rig.loseBlock(10 * COIN, Map.of());
+        Object[] parts = {new AccountEdit(ALICE, 0, 2 * COIN), new AccountEdit(BOB, 0, 7 * COIN)};
+
+        assertThat(rig.sheet().waitsFor()).isEmpty();
+        assertThat(rig.sheet(parts).waitsFor()).singleElement().asString().contains("yet to mature");
+        assertThat(rig.sheet(new AccountEdit(ALICE, -COIN, null)).waitsFor()).hasSize(1);
+
+        rig.recordBlock(block, BOUNDARY - 20, 1, 10 * COIN, BlockRecord.Status.MATURE);
+        rig.approve(rig.sheet(parts));
+
+        assertThat(rig.treasury().reconciliation(Reconciliation.Edits.NONE)).isEmpty();
+        assertThat(List.of(rig.payable(ALICE), rig.payable(BOB))).containsExactly(13 * COIN / 2, 23 * COIN / 2);
+    }
+
     @Test
     void anotherRestoreKeepsAnOpenSecondSheet() {
         rig.backUp();

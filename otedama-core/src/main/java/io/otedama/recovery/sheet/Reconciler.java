@@ -155,7 +155,10 @@ public final class Reconciler {
         boolean mayHaveBeenPaid = ledger.approvals > 0
                 || !period.sends().isEmpty()
                 || !edits.payments().isEmpty();
-        if (ledger.immatureBlocks > 0 && mayHaveBeenPaid) {
+        // A block that matures after the approval counts as late work, which reopens the sheet and replaces such edits.
+        boolean hasRevocableEdits =
+                edits.accounts().stream().anyMatch(edit -> edit.part() != null || edit.correction() < 0);
+        if (ledger.immatureBlocks > 0 && (mayHaveBeenPaid || hasRevocableEdits)) {
             findings.waitFor(Plurals.count(
                             ledger.immatureBlocks,
                             "block from before the restore has",
