@@ -239,6 +239,10 @@ class SecondSheetTest {
         Object[] parts = {new AccountEdit(ALICE, 0, 2 * COIN), new AccountEdit(BOB, 0, 7 * COIN)};
 
         assertThat(rig.sheet().waitsFor()).isEmpty();
+        assertThat(rig.sheet(new AccountEdit(ALICE, 0, 9 * COIN / 2), new AccountEdit(FEE, 0, COIN))
+                        .waitsFor())
+                .as("the proposed parts")
+                .isEmpty();
         assertThat(rig.sheet(parts).waitsFor()).singleElement().asString().contains("yet to mature");
         assertThat(rig.sheet(new AccountEdit(ALICE, -COIN, null)).waitsFor()).hasSize(1);
 

@@ -155,15 +155,8 @@ public final class Reconciler {
         boolean mayHaveBeenPaid = ledger.approvals > 0
                 || !period.sends().isEmpty()
                 || !edits.payments().isEmpty();
-        // A block that matures after the approval counts as late work, which reopens the sheet and replaces such edits.
-        boolean hasRevocableEdits =
-                edits.accounts().stream().anyMatch(edit -> edit.part() != null || edit.correction() < 0);
-        if (ledger.immatureBlocks > 0 && (mayHaveBeenPaid || hasRevocableEdits)) {
-            findings.waitFor(Plurals.count(
-                            ledger.immatureBlocks,
-                            "block from before the restore has",
-                            "blocks from before the restore have")
-                    + " yet to mature.");
+        if (ledger.immatureBlocks > 0 && mayHaveBeenPaid) {
+            findings.waitFor(ledger.describeImmatureBlocks());
         }
         addWaits(ledger, findings);
         if (!period.income().rewards().isEmpty()) {

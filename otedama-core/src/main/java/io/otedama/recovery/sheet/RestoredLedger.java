@@ -5,6 +5,7 @@ import io.otedama.accounting.Customers;
 import io.otedama.accounting.RestoreGap;
 import io.otedama.accounting.WaitingTransfer;
 import io.otedama.chain.Hash256;
+import io.otedama.internal.Plurals;
 import io.otedama.ledger.AccountTable;
 import io.otedama.ledger.Bucket;
 import io.otedama.ledger.HistoryGap;
@@ -115,6 +116,11 @@ final class RestoredLedger {
                 .filter(block -> block.status() == Status.FOUND || block.status() == Status.IN_CHAIN)
                 .filter(gap::includes)
                 .count();
+    }
+
+    String describeImmatureBlocks() {
+        return Plurals.count(immatureBlocks, "block from before the restore has", "blocks from before the restore have")
+                + " yet to mature.";
     }
 
     private static Map<String, Long> byName(Map<Integer, Long> amounts, Accounting accounting) {

@@ -67,10 +67,22 @@ final class Sheet {
         wallet = period.wallet == null
                 ? null
                 : new WalletBalance(period.wallet.funds(), period.wallet.difference() + Proposal.sum(payments.paid));
+        waitForBlocksThatWouldReopen();
         checkParts();
         checkFunds();
         addNotes();
         addNotesOnEarlierRestores();
+    }
+
+    /** Their credits would count as late work, which holds payouts for a second sheet that takes the edited parts back. */
+    private void waitForBlocksThatWouldReopen() {
+        boolean wouldReopen = rows.lines.stream()
+                .filter(line -> !PoolAccounts.contains(line.account()))
+                .anyMatch(line -> line.edited() != 0 || line.position() < 0);
+        if (ledger.immatureBlocks > 0 && wouldReopen && !findings.isWaiting()) {
+            findings.waitFor(ledger.describeImmatureBlocks()
+                    + " Edited parts and overdrawn balances can be approved only after that, so save your edits.");
+        }
     }
 
     private void checkParts() {
