@@ -304,7 +304,8 @@ class MisdatedSendsTest {
         rig.pool.journal.append(FundsRecord.runCut(rig.now()));
         rig.pool.journal.flush();
 
-        start();
+        rig.startWithoutAwaitingBoundary();
+        awaitComparison();
         OutcomeRig.awaitThat(() -> rig.gate()
                 .ask(ledger -> ledger.registry().backupStatus().uncheckedRuns().isEmpty()));
 

@@ -85,6 +85,12 @@ final class RestoreRig implements AutoCloseable {
     }
 
     void start() {
+        startWithoutAwaitingBoundary();
+        OutcomeRig.awaitThat(() -> !coin().accounting().reconciliations().lacksHeight());
+    }
+
+    /** A restore that the running pool discovers gets its boundary only from the next tip, which this chain never has. */
+    void startWithoutAwaitingBoundary() {
         pool.start(builder -> {
             if (nodeHasWalletClock) {
                 pool.node.now = wallet.now;
@@ -98,7 +104,6 @@ final class RestoreRig implements AutoCloseable {
                     .errorHandler((where, error, fatal) -> {});
             return hasWallet ? builder.payments(wallet, policy) : builder;
         });
-        OutcomeRig.awaitThat(() -> !coin().accounting().reconciliations().lacksHeight());
     }
 
     void mine(String login, int shares) {
