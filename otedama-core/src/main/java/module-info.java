@@ -59,7 +59,8 @@ module io.otedama.core {
             io.otedama.p2p,
             io.otedama.pool,
             io.otedama.storage,
-            io.otedama.stratum;
+            io.otedama.stratum,
+            io.otedama.test;
     exports io.otedama.host to
             io.otedama.pool;
     exports io.otedama.traits to
