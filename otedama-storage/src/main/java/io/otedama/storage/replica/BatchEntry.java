@@ -112,6 +112,11 @@ final class BatchEntry {
         return bytes.limit() == HEADER_BYTES;
     }
 
+    /** Returns whether a record of any size would still fit, which shows that none was left out for lack of space. */
+    boolean hasRoomForAnyRecord() {
+        return MAX_BYTES - bytes.limit() >= RecordView.MAX_BYTES;
+    }
+
     /** Passes the records from the given sequence onwards to the consumer. */
     void readFrom(long sequence, Consumer<RecordView> consumer) {
         RecordView record = new RecordView();

@@ -270,7 +270,8 @@ final class JournalStateMachine extends BaseStateMachine {
                     fetched.entry().requireMatchingRecord(journal, last);
                     entryWriter.write(fetched.entry());
                 }
-                if (journal == null || journal.durableSequence() == last) {
+                // A busy node has new records in every response. Those after the mark arrive through the Raft log.
+                if (journal == null || fetched.entry().hasRoomForAnyRecord() || journal.durableSequence() == last) {
                     return fetched.mark();
                 }
             }

@@ -23,6 +23,7 @@ import io.otedama.spi.WorkerRecord;
 import io.otedama.storage.journal.BackedUpMark;
 import io.otedama.storage.journal.FileJournal;
 import io.otedama.storage.journal.JournalConfig;
+import io.otedama.storage.journal.WatchedDisk;
 import io.otedama.storage.journal.JournalReader;
 import io.otedama.storage.journal.NioDisk;
 import io.otedama.storage.replica.Membership.MemberState;
@@ -45,6 +46,7 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.apache.ratis.util.CodeInjectionForTesting;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -126,6 +128,35 @@ class ReplicaGroupTest {
         assertThat(new Membership(config("a", 1)).readinessOf(members.get(1))).isEqualTo(failed);
         leader.close();
         await().until(() -> standby.role() == Role.WAITS);
+    }
+
+    @Test
+    void nodeCatchesUpWithLeaderThatCommitsDuringEveryFetch() throws Exception {
+        Replica leader = Replica.found(config("a", 1), journal("a"));
+        resources.add(0, leader);
+        ReplicatedJournal pool = leader.awaitLeadership();
+        write(pool, 50_000); // more than one response holds
+        AtomicBoolean busy = new AtomicBoolean();
+        FileJournal copy =
+                WatchedDisk.openJournal(directory.resolve("b/journal"), JournalConfig.defaults(), operation -> {
+                    synchronized (this) {
+                        if (busy.get()) {
+                            write(pool, 1);
+                        }
+                    }
+                });
+        resources.add(0, copy);
+
+        busy.set(true);
+        CompletableFuture<Replica> joining = CompletableFuture.supplyAsync(() -> Replica.join(config("b", 2), copy));
+        try {
+            await().until(joining::isDone);
+        } finally {
+            busy.set(false);
+            resources.add(0, joining.get());
+        }
+
+        await().until(() -> copy.durableSequence() == pool.durableSequence());
     }
 
     @Test

@@ -119,9 +119,12 @@ class ReplicaIT {
         }
     }
 
-    /** Waits until all nodes know which record format the named node supports. */
+    /** Waits until the other nodes know which record format the named node supports. */
     private static void awaitFormatAnnounced(ProcessGroup group, String name, int format) {
         for (String node : List.of("a", "b", "c")) {
+            if (node.equals(name)) {
+                continue; // It needs no announcement of its own format, and skips it if it catches up by copying.
+            }
             Path formatsFile = ReplicaProcess.raftLog(group.directoryOf(node)).resolve("formats");
             await().atMost(Duration.ofMinutes(2))
                     .until(() -> Files.exists(formatsFile)
