@@ -246,6 +246,9 @@ final class JournalStateMachine extends BaseStateMachine {
         }
         try {
             copied = copyFrom(leader);
+            if (journal != null) {
+                journal.force(); // Ratis purges its log and acknowledges the copy without waiting for reinitialize().
+            }
             copiedAtNs = System.nanoTime();
             copyProblem = null;
             return TermIndex.valueOf(copied.term(), copied.index());

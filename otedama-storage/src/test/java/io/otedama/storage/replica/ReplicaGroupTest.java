@@ -23,9 +23,9 @@ import io.otedama.spi.WorkerRecord;
 import io.otedama.storage.journal.BackedUpMark;
 import io.otedama.storage.journal.FileJournal;
 import io.otedama.storage.journal.JournalConfig;
-import io.otedama.storage.journal.WatchedDisk;
 import io.otedama.storage.journal.JournalReader;
 import io.otedama.storage.journal.NioDisk;
+import io.otedama.storage.journal.WatchedDisk;
 import io.otedama.storage.replica.Membership.MemberState;
 import io.otedama.storage.replica.Membership.Role;
 import io.otedama.storage.replica.ReplicaConfig.Kind;
@@ -140,7 +140,7 @@ class ReplicaGroupTest {
         FileJournal copy =
                 WatchedDisk.openJournal(directory.resolve("b/journal"), JournalConfig.defaults(), operation -> {
                     synchronized (this) {
-                        if (busy.get()) {
+                        if (busy.get() && operation.equals("after-write")) {
                             write(pool, 1);
                         }
                     }
@@ -153,8 +153,8 @@ class ReplicaGroupTest {
             await().until(joining::isDone);
         } finally {
             busy.set(false);
-            resources.add(0, joining.get());
         }
+        resources.add(0, joining.get());
 
         await().until(() -> copy.durableSequence() == pool.durableSequence());
     }
