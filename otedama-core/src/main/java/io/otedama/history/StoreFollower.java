@@ -18,6 +18,7 @@ import io.otedama.spi.StoreBatch;
 import io.otedama.spi.StorePosition;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
@@ -102,9 +103,13 @@ public final class StoreFollower implements AutoCloseable {
 
     /** @param includeShareTotals false to keep a batch in memory while it has only shares, and room for more */
     void catchUp(boolean includeShareTotals, LongConsumer progress) {
+        catchUpWhile(() -> stop.getCount() > 0, includeShareTotals, progress);
+    }
+
+    private void catchUpWhile(BooleanSupplier condition, boolean includeShareTotals, LongConsumer progress) {
         // A busy pool appends shares during every transaction, so this stops when it has reached the end once.
         boolean isDone = false;
-        while (!isDone && stop.getCount() > 0) {
+        while (!isDone && condition.getAsBoolean()) {
             StoreBatch applied;
             synchronized (this) {
                 reachedEnd = false;
@@ -177,9 +182,7 @@ public final class StoreFollower implements AutoCloseable {
     /** Applies the journal's last records at shutdown, if the store was up to date and accepts them without a retry. */
     private void finish() {
         try {
-            while (health.status() == ComponentHealth.Status.UP && step(true) != null) {
-                LOG.trace("a last batch");
-            }
+            catchUpWhile(() -> health.status() == ComponentHealth.Status.UP, true, sequence -> {});
         } catch (RuntimeException e) {
             logFailure(e);
         }

@@ -1,13 +1,16 @@
 package io.otedama.history;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.otedama.StoreAudit;
 import io.otedama.chain.Difficulty;
 import io.otedama.chain.Hash256;
 import io.otedama.chain.ShareTarget;
+import io.otedama.internal.BackgroundPause;
 import io.otedama.internal.LittleEndian;
 import io.otedama.spi.BootRecord;
+import io.otedama.spi.ComponentHealth;
 import io.otedama.spi.CorrectionRecord;
 import io.otedama.spi.InMemoryJournal;
 import io.otedama.spi.PoolQuery;
@@ -19,6 +22,8 @@ import io.otedama.testkit.Tags;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.LongSupplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -88,6 +93,26 @@ class StoreFollowerTest {
         });
 
         assertThat(ends).containsExactly(3L);
+    }
+
+    /** On a cluster's follower, the store closes while replication continues. */
+    @Test
+    void closesWhileSharesKeepArriving() {
+        CompletableFuture<Thread> thread = new CompletableFuture<>();
+        LongSupplier alwaysOneMore = () -> {
+            thread.complete(Thread.currentThread());
+            appendShares(1, 0);
+            journal.flush();
+            return journal.durableSequence();
+        };
+
+        try (StoreFollower busy = new StoreFollower(journal, store, alwaysOneMore)) {
+            busy.start(new BackgroundPause(() -> {}));
+            await().until(() -> busy.health().status() == ComponentHealth.Status.UP);
+        }
+
+        assertThat(thread.join().isAlive()).isFalse();
+        assertThat(store.position().sequence()).isEqualTo(journal.durableSequence());
     }
 
     @Test
