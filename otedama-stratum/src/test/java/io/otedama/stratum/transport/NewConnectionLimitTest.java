@@ -2,6 +2,7 @@ package io.otedama.stratum.transport;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.byLessThan;
 
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.buffer.ByteBuf;
@@ -113,9 +114,7 @@ class NewConnectionLimitTest {
 
         List<Integer> order = loop.submit(() -> List.copyOf(recorder.readOrder)).get();
         assertThat(longestRunOfNewcomers(order)).as("%s", order).isLessThanOrEqualTo(2 * NewConnectionLimit.PER_TURN);
-        assertThat(order.stream().filter(connection -> connection != ESTABLISHED))
-                .as("first come, first served")
-                .isSorted();
+        assertFirstComeFirstServed(order);
     }
 
     /** Registering a connection takes a millisecond here, and all of them are already accepted. */
@@ -154,6 +153,17 @@ class NewConnectionLimitTest {
         allQueued.countDown();
 
         assertThat(registeredBeforeRead.poll(60, TimeUnit.SECONDS)).isLessThan(CROWD);
+    }
+
+    /** Within one turn the order is the selector's, and Java 25's NIO selector returns its keys in a hash set. */
+    private static void assertFirstComeFirstServed(List<Integer> order) {
+        List<Integer> newcomers =
+                order.stream().filter(connection -> connection != ESTABLISHED).toList();
+        for (int position = 0; position < newcomers.size(); position++) {
+            assertThat(newcomers.get(position))
+                    .as("connection at position %d of %s", position, newcomers)
+                    .isCloseTo(position, byLessThan(NewConnectionLimit.PER_TURN));
+        }
     }
 
     private static int longestRunOfNewcomers(List<Integer> order) {
