@@ -14,12 +14,17 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.otedama.Reconciliation.Edits;
 import io.otedama.account.Payout;
 import io.otedama.chain.Hash256;
+import io.otedama.chain.ShareTarget;
+import io.otedama.internal.LittleEndian;
 import io.otedama.operator.CloseRestoreAction;
 import io.otedama.payment.PayoutStatus.State;
 import io.otedama.spi.BlockRecord;
 import io.otedama.spi.FundsRecord;
 import io.otedama.spi.RegionBatchRecord;
 import io.otedama.spi.RegionBatchRecord.Origin;
+import io.otedama.spi.RegionBatchRecord.Reward;
+import io.otedama.spi.ShareJournal;
+import io.otedama.spi.ShareRecord;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -223,9 +228,7 @@ class EarlierRestoreTest {
         rig.approve(rig.sheet());
         List<Long> before = List.of(rig.payable(ALICE), rig.payable(RESERVE), rig.payable(FEE));
 
-        bookBatch(LOST_HEIGHT);
-        rig.mine(ALICE, 8);
-        bookBatch(0);
+        bookResentShare(ALICE);
         assertThat(rig.pay().state()).isEqualTo(State.HELD);
         rig.matureBlock(block, LOST_HEIGHT, BlockRecord.REMOTE_JOB, REWARD);
         Reconciliation sheet = rig.sheet();
@@ -237,9 +240,26 @@ class EarlierRestoreTest {
         rig.assertReplays();
     }
 
-    private void bookBatch(int backlogHeight) {
+    /** Appends the batch while the pool is stopped, because a job between its records would end the backlog. */
+    private void bookResentShare(String login) {
         Origin origin = new Origin("eu", 1, rig.now(), rig.now());
-        rig.gate().write(RegionBatchRecord.of(rig.now(), origin, 1, backlogHeight, List.of()));
+        ShareRecord share = new ShareRecord()
+                .encode(
+                        LittleEndian.bytes(ShareRecord.BYTES),
+                        rig.now(),
+                        1,
+                        rig.pool.miner(login).worker.id(),
+                        ShareRecord.remoteFlags(0, false),
+                        new byte[Hash256.BYTES],
+                        ShareTarget.of(OutcomeRig.SHARE, 1),
+                        OutcomeRig.NETWORK_BITS);
+        rig.pool.close();
+        ShareJournal journal = rig.pool.journal;
+        journal.append(RegionBatchRecord.of(rig.now(), origin, 0, LOST_HEIGHT, List.of(new Reward(REWARD, 0))));
+        journal.append(share);
+        journal.append(RegionBatchRecord.of(rig.now(), origin, 1, 0, List.of()));
+        journal.flush();
+        rig.start();
     }
 
     @Test
