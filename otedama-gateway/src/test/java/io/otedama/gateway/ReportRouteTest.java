@@ -6,11 +6,13 @@ import static org.awaitility.Awaitility.await;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.otedama.account.Account;
 import io.otedama.gateway.auth.Watchers;
+import io.otedama.testkit.Tags;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -72,6 +74,25 @@ class ReportRouteTest {
                 .contains(
                         "CUSTOMER,acme,BTC,0.00000000,50.00000000,1.75000000,48.25000000,0.00000000,0.00000000,48.25000000,,")
                 .anyMatch(line -> line.startsWith("CUSTOMER,'=1+1"));
+    }
+
+    @Test
+    @Tag(Tags.SLOW)
+    void reportIsMarkedIncompleteWhileTheStoreHangs() {
+        try (CustomersRig stalled = new CustomersRig(
+                accounts -> accounts.put(Account.named("acme")).join(), Map.of(), gateway -> gateway)) {
+            await().until(() -> !reportOf(stalled).toString().contains("Incomplete"));
+
+            synchronized (stalled.pool.store) { // blocks its writes, but not its queries
+                stalled.pool.mineMature("acme.rig");
+
+                assertThat(reportOf(stalled).toString()).contains("Incomplete: the query store is behind");
+            }
+        }
+    }
+
+    private static JsonNode reportOf(CustomersRig customers) {
+        return CustomersRig.ok(customers.http.admin("GET", REPORT, null));
     }
 
     @Test

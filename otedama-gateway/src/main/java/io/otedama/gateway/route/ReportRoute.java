@@ -21,6 +21,7 @@ import io.otedama.gateway.view.ReportView;
 import io.otedama.spi.ComponentHealth;
 import io.otedama.spi.PeriodReport;
 import io.otedama.spi.PoolClock;
+import io.otedama.spi.PoolQuery;
 import java.lang.ref.SoftReference;
 import java.util.List;
 import java.util.Locale;
@@ -150,6 +151,8 @@ public final class ReportRoute {
     }
 
     private boolean isStoreBehind(ApiRequest request) {
+        // This query waits for the store. Health reports one that hangs only after such a wait has timed out.
+        LedgerRoutes.findCoin(pool, request).flatMap(PoolCoin::query).ifPresent(PoolQuery::position);
         CoinViews coin = request.coin();
         String store = coin.equals(request.coins().own())
                 ? "store"
