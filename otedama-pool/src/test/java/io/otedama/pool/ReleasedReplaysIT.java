@@ -3,8 +3,11 @@ package io.otedama.pool;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.otedama.OfflineStatements;
+import io.otedama.accounting.Accounting;
 import io.otedama.history.StoreFollower;
+import io.otedama.history.StoreProjection;
 import io.otedama.pool.testkit.ReplaySummary;
+import io.otedama.spi.JournalCursor;
 import io.otedama.spi.PaidDays;
 import io.otedama.spi.Statement;
 import io.otedama.storage.jdbc.SqliteStore;
@@ -18,6 +21,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Journals store the ledger's digests, and applications store feed positions, so no version may compute other ones. */
 class ReleasedReplaysIT extends ReleasedDirectories {
@@ -39,6 +43,43 @@ class ReleasedReplaysIT extends ReleasedDirectories {
                 .toList();
 
         assertThat(ReplaySummary.of(unpack(name))).isNotEmpty().containsExactlyElementsOf(released);
+    }
+
+    /** A follower that cannot read this state replays the whole journal instead, which {@code journal.days} rules out. */
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                ARCHIVE,
+                KILLED,
+                MONERO,
+                UPSTREAM,
+                ACCOUNTS,
+                REGIONS,
+                RESTORED,
+                TIDES,
+                UPGRADED,
+                FUNDS,
+                CONTINUOUS,
+                TRIALS,
+                SHEET,
+                SIGNER
+            })
+    void queryStoreResumesFromItsReleasedState(String name) throws IOException {
+        Path root = unpack(name);
+        Path data = Files.exists(root.resolve("pool")) ? root.resolve("pool") : root;
+        try (JournalReader journal = JournalReader.open(data.resolve("journal"));
+                SqliteStore store = SqliteStore.open(data.resolve("store.db"))) {
+            StoreProjection projection = new StoreProjection(journal);
+
+            projection.restore(store.kept().orElseThrow());
+
+            try (Accounting unused = projection.accounting();
+                    JournalCursor records =
+                            journal.readFrom(projection.position().sequence())) {
+                assertThat(records.next()).isTrue();
+                assertThat(projection.isAfter(records.record())).isTrue();
+            }
+        }
     }
 
     @Test
