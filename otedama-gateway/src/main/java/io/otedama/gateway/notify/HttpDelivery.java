@@ -11,6 +11,7 @@ import io.otedama.gateway.notify.NotifyTarget.Form;
 import io.otedama.gateway.view.PoolCard;
 import io.otedama.internal.Log;
 import io.otedama.internal.Sha256;
+import io.otedama.internal.Threads;
 import io.otedama.security.RepeatLog;
 import io.otedama.spi.PoolClock;
 import java.io.ByteArrayOutputStream;
@@ -34,8 +35,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -112,10 +113,12 @@ final class HttpDelivery implements Delivery {
     private Optional<HttpRejection> post(HttpRequest request) throws IOException, InterruptedException {
         // The status line decides, because the body may be cut off or never end.
         AtomicBoolean accepted = new AtomicBoolean();
-        CompletableFuture<HttpResponse<String>> future = client.sendAsync(request, info -> {
+        FutureTask<HttpResponse<String>> future = new FutureTask<>(() -> client.send(request, info -> {
             accepted.set(isSuccess(info.statusCode()));
             return accepted.get() ? discardBody() : bodyPrefix(MAX_RESPONSE_BYTES);
-        });
+        }));
+        // sendAsync would complete in the common ForkJoinPool, whose threads the application may occupy.
+        Threads.expendable("otedama-notify-request", future).start();
         try {
             HttpResponse<String> response = future.get(TIMEOUT_MS, TimeUnit.MILLISECONDS);
             return accepted.get() ? Optional.empty() : Optional.of(new HttpRejection(target.form(), response));

@@ -32,6 +32,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLException;
@@ -393,6 +394,29 @@ class DeliveryTest {
             }
             assertThat(served).succeedsWithin(Duration.ofMinutes(1));
         }
+    }
+
+    @Test
+    void deliversWhileTheApplicationOccupiesTheCommonPool() throws Exception {
+        int threads = ForkJoinPool.getCommonPoolParallelism();
+        CountDownLatch occupied = new CountDownLatch(threads);
+        CountDownLatch end = new CountDownLatch(1);
+        try {
+            for (int i = 0; i < threads; i++) {
+                var unused = ForkJoinPool.commonPool().submit(() -> {
+                    occupied.countDown();
+                    end.await();
+                    return null;
+                });
+            }
+            occupied.await();
+
+            deliver(Form.WEBHOOK, receiver.url() + "/hook", "");
+        } finally {
+            end.countDown();
+        }
+
+        assertThat(receiver.posts()).hasSize(1);
     }
 
     @Test
