@@ -119,6 +119,7 @@
     <!-- JVM arguments of the tests: a JVM that lives for a minute is done sooner without C2, with the serial collector, and without bytecode verification; a module adds its own through test.jvm.args -->
     <test.jvm.quick>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xmx2g -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote</test.jvm.quick>
     <test.jvm.args />
+    <test.jvm.unsafe />
     <test.day>-Dotedama.lastDay=2026-12-22</test.day> <!-- pins the date, so that ageing chain definitions cannot break the tests -->
     <!-- The tiers of tests are JUnit tag expressions; io.otedama.testkit.Tags defines the tags. A tier lists what it
          leaves out, so a test with no tag or an unknown one runs in every tier. -->
@@ -721,7 +722,7 @@
         <version>${surefire.plugin.version}</version>
         <configuration>
           <useModulePath>false</useModulePath>
-          <argLine>${test.jvm.quick} ${test.day} ${test.jvm.args}</argLine>
+          <argLine>${test.jvm.quick} ${test.day} ${test.jvm.args} ${test.jvm.unsafe}</argLine>
           <forkCount>${test.forks}</forkCount>
           <environmentVariables>
             <XDG_CACHE_HOME>${test.cache}</XDG_CACHE_HOME>
@@ -785,6 +786,17 @@
       <properties>
         <warnings.fail>true</warnings.fail>
         <lint.comments>-Xdoclint:reference</lint.comments>
+      </properties>
+    </profile>
+    <!-- Without this option, Netty allocates for each share. The integration tests get it, as the bundled runtime does;
+         the unit tests run without it, as an application may. -->
+    <profile>
+      <id>jdk-25</id>
+      <activation>
+        <jdk>[25,)</jdk>
+      </activation>
+      <properties>
+        <test.jvm.unsafe>--sun-misc-unsafe-memory-access=allow</test.jvm.unsafe>
       </properties>
     </profile>
     <!-- The runnable pool: part of every build except -Dpool-only=libraries. -->
