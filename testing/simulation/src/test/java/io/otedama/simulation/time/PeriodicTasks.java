@@ -98,8 +98,15 @@ final class PeriodicTasks {
             if (nanoTime.getAsLong() - dueNs < 0) {
                 return;
             }
-            run(body);
+            run(this::runUnlessEnded);
             dueNs = nanoTime.getAsLong() + delayNs;
+        }
+
+        /** A scheduler still runs a submitted task after its shutdown, but never a periodic one. */
+        private void runUnlessEnded() {
+            if (!scheduler.isShutdown() && !handle.isCancelled()) {
+                body.run();
+            }
         }
 
         void run(Runnable action) {
