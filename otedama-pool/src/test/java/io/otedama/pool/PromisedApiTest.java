@@ -338,8 +338,9 @@ class PromisedApiTest {
 
     private static String[] arguments(Module module, Path file, String... options) throws IOException {
         List<String> all = new ArrayList<>(List.of(options));
-        String classes = Stream.concat(Stream.of(module), Stream.of(Module.values()))
-                .flatMap(Module::classes)
+        Stream<Path> modules =
+                Stream.concat(Stream.of(module), Stream.of(Module.values())).flatMap(Module::classes);
+        String classes = Stream.concat(modules, libraries())
                 .distinct()
                 .map(Path::toString)
                 .collect(Collectors.joining(File.pathSeparator));
@@ -350,6 +351,16 @@ class PromisedApiTest {
             all.addAll(List.of(isType ? "-Package" : "-PackageWithoutSubpackages", name));
         }
         return all.toArray(String[]::new);
+    }
+
+    /** SigTest finds the libraries' classes by itself only if it runs on {@link #JDK}. Indexing their jars is slow. */
+    private static Stream<Path> libraries() {
+        if (JDK.equals(System.getProperty("java.specification.version"))) {
+            return Stream.empty();
+        }
+        return Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
+                .map(Path::of)
+                .filter(entry -> entry.getFileName().toString().matches("(?!otedama-).*\\.jar"));
     }
 
     private static List<String> exports() throws IOException {
