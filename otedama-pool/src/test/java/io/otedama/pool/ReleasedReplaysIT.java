@@ -73,9 +73,8 @@ class ReleasedReplaysIT extends ReleasedDirectories {
 
             projection.restore(store.kept().orElseThrow());
 
-            try (Accounting unused = projection.accounting();
-                    JournalCursor records =
-                            journal.readFrom(projection.position().sequence())) {
+            try (Accounting ledger = projection.accounting();
+                    JournalCursor records = journal.readFrom(ledger.lastSequence())) {
                 assertThat(records.next()).isTrue();
                 assertThat(projection.isAfter(records.record())).isTrue();
             }
