@@ -126,9 +126,10 @@ class PomsTest {
         while (!pending.isEmpty()) {
             String module = pending.remove(0);
             if (before.add(module)) {
-                pending.addAll(Modules.named(module)
-                        .all("parent/artifactId | (. | profiles/profile)/dependencies/" + OTEDAMA_DEPENDENCY
-                                + "/artifactId"));
+                Pom pom = Modules.named(module);
+                pending.addAll(pom.all("parent/artifactId"));
+                pending.addAll(pom.all("dependencies/" + OTEDAMA_DEPENDENCY + "/artifactId"));
+                pending.addAll(pom.all("profiles/profile/dependencies/" + OTEDAMA_DEPENDENCY + "/artifactId"));
             }
         }
 
