@@ -102,6 +102,7 @@ public final class ContinuousBackup implements JournalBackup {
     private volatile CompletableFuture<@Nullable LogLink> currentUpload = CompletableFuture.completedFuture(null);
     private volatile long uploadStartNs;
     private final AtomicBoolean isFullCheckRequested = new AtomicBoolean();
+    private final AtomicBoolean isTailCheckRequested = new AtomicBoolean();
 
     /** Completes when the run of the upkeep that is queued has finished; null if none is queued. Guarded by this. */
     private @Nullable CompletableFuture<Void> queuedUpkeep;
@@ -231,6 +232,9 @@ public final class ContinuousBackup implements JournalBackup {
             if (isFullCheckRequested.getAndSet(false)) {
                 inventory.requestFullCheck();
             }
+            if (isTailCheckRequested.getAndSet(false)) {
+                inventory.requestTailCheck();
+            }
             LogLink end = log.upload(inventory::onRecord);
             if (end != null) {
                 inventory.check(end);
@@ -353,6 +357,7 @@ public final class ContinuousBackup implements JournalBackup {
 
     @Override
     public CompletableFuture<?> backUp() {
+        isTailCheckRequested.set(true); // The caller may have changed only a key file, which no record shows.
         return requestUpload().thenCompose(end -> awaitBase()).thenRun(this::updateMark);
     }
 
@@ -374,7 +379,8 @@ public final class ContinuousBackup implements JournalBackup {
         return currentUpload.isDone() ? Duration.ZERO : Duration.ofNanos(clock.nanoTime() - uploadStartNs);
     }
 
-    private CompletableFuture<@Nullable LogLink> requestUpload() {
+    /** Starts an upload, as the end of an interval does. */
+    CompletableFuture<@Nullable LogLink> requestUpload() {
         CompletableFuture<@Nullable LogLink> upload = nextUpload;
         PoolException reason = ending;
         if (reason != null) {

@@ -59,6 +59,10 @@ final class Inventory {
         full.setNow();
     }
 
+    void requestTailCheck() {
+        tail.setNow();
+    }
+
     /** Makes the check that is due, and reports whether the base is complete. After a failure, that check stays due. */
     void check(LogLink end) throws IOException {
         LogName previousEnd = checkedEnd;

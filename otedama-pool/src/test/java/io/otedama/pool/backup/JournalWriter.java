@@ -90,8 +90,9 @@ final class JournalWriter implements AutoCloseable {
 
     /** Does what the backup does at the end of an interval, and waits for it, whether or not it succeeds. */
     void uploadAndMaintain() {
-        backup.backUp().handle((done, failure) -> true).join();
-        ((ContinuousBackup) backup).queueUpkeep().join();
+        ContinuousBackup continuous = (ContinuousBackup) backup;
+        continuous.requestUpload().handle((done, failure) -> true).join();
+        continuous.queueUpkeep().join();
     }
 
     /** Cuts this writer off, as the death of its host would. */

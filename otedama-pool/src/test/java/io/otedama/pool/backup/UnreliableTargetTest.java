@@ -115,6 +115,18 @@ class UnreliableTargetTest {
         assertBecomesRestorable();
     }
 
+    /** The revocation of an API key is such a request: it changes only a key file. */
+    @Test
+    void requestWithoutJournalRecordIsNotConfirmedAfterRollback() throws IOException {
+        startWithHistory();
+        preventRepair();
+        for (String name : writer.target.list("log/", 2)) {
+            writer.target.delete(name);
+        }
+
+        assertThatThrownBy(() -> writer.backup.backUp().join()).hasMessageContaining("cannot be restored");
+    }
+
     private void assertBecomesRestorable() throws IOException {
         await().ignoreExceptions().until(() -> writer.appendAndBackUp(1) > 0);
         assertThat(JournalWriter.restore(target, KEY, directory.resolve("copy"), false)
