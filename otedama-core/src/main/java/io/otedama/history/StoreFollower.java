@@ -142,9 +142,14 @@ public final class StoreFollower implements AutoCloseable {
      * record.
      */
     public ComponentHealth health() {
-        ComponentHealth current = health.status() == ComponentHealth.Status.UP && storeProgress.isOverdue()
-                ? catchingUp("query results are stale: a query has timed out waiting for the store")
-                : health;
+        ComponentHealth current = health;
+        if (current.status() == ComponentHealth.Status.UP) {
+            if (storeProgress.isOverdue()) {
+                current = catchingUp("query results are stale: a query has timed out waiting for the store");
+            } else if (storeProgress.isStalled(FutureResults.DEFAULT_TIMEOUT_MS)) {
+                current = catchingUp("query results are stale: the store's database or disk is slow or not responding");
+            }
+        }
         return current.with("appliedSequence", storeProgress.applied());
     }
 
@@ -169,6 +174,7 @@ public final class StoreFollower implements AutoCloseable {
                 // A store that is starting or has failed is reported as healthy only once it has everything.
                 boolean includeShareTotals =
                         schedule.takeTurn(System.nanoTime()) || !isInSync || storeProgress.isAwaited();
+                storeProgress.beforeAttempt();
                 isInSync = tryCatchUp(includeShareTotals);
                 storeProgress.onAttempt(isInSync);
                 waitMillis = isInSync ? schedule.pollMillis(System.nanoTime()) : Math.min(MAX_RETRY_MS, waitMillis * 2);

@@ -10,6 +10,8 @@ final class StoreProgress {
     private volatile long applied;
     private long wanted;
     private long timedOut;
+    private long lastProgressNs;
+    private boolean isAttempting;
     private boolean isWakeUpDue;
     private boolean isFailing;
     private boolean isStopped;
@@ -20,10 +22,17 @@ final class StoreProgress {
 
     synchronized void onApplied(long sequence) {
         applied = sequence;
+        lastProgressNs = System.nanoTime();
         notifyAll();
     }
 
+    synchronized void beforeAttempt() {
+        isAttempting = true;
+        lastProgressNs = System.nanoTime();
+    }
+
     synchronized void onAttempt(boolean hasSucceeded) {
+        isAttempting = false;
         isFailing = !hasSucceeded;
         notifyAll();
     }
@@ -41,6 +50,11 @@ final class StoreProgress {
     /** Returns whether a reader has given up on a record that the store still lacks. */
     synchronized boolean isOverdue() {
         return applied < timedOut;
+    }
+
+    /** Returns whether the follower's current attempt has applied nothing for this long. */
+    synchronized boolean isStalled(long millis) {
+        return isAttempting && System.nanoTime() - lastProgressNs >= TimeUnit.MILLISECONDS.toNanos(millis);
     }
 
     /** Returns whether a reader of this record would wait. */

@@ -7,6 +7,7 @@ import io.otedama.StoreAudit;
 import io.otedama.chain.Difficulty;
 import io.otedama.chain.Hash256;
 import io.otedama.chain.ShareTarget;
+import io.otedama.health.HealthCode;
 import io.otedama.internal.BackgroundPause;
 import io.otedama.internal.LittleEndian;
 import io.otedama.spi.BootRecord;
@@ -113,6 +114,22 @@ class StoreFollowerTest {
 
         assertThat(thread.join().isAlive()).isFalse();
         assertThat(store.position().sequence()).isEqualTo(journal.durableSequence());
+    }
+
+    @Test
+    @Tag(Tags.SLOW)
+    void storeThatHangsIsReportedThoughNobodyQueriesIt() {
+        follower.start(new BackgroundPause(() -> {}));
+        await().until(() -> follower.health().status() == ComponentHealth.Status.UP);
+
+        synchronized (store) { // blocks its writes
+            appendShares(3, 0);
+            journal.flush();
+
+            await().until(() -> follower.health().code().equals(HealthCode.STORE_CATCHING_UP.name()));
+        }
+
+        await().until(() -> follower.health().status() == ComponentHealth.Status.UP && sharesInOpenRound() == 3);
     }
 
     @Test

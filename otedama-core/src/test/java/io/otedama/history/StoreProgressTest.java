@@ -37,6 +37,18 @@ class StoreProgressTest {
     }
 
     @Test
+    void onlyAnUnfinishedAttemptCanStall() {
+        assertThat(progress.isStalled(0)).isFalse();
+
+        progress.beforeAttempt();
+        assertThat(progress.isStalled(0)).isTrue();
+        assertThat(progress.isStalled(DAY_MS)).isFalse();
+
+        progress.onAttempt(true);
+        assertThat(progress.isStalled(0)).isFalse();
+    }
+
+    @Test
     void aHungStoreDelaysOnlyOneReader() throws Exception {
         progress.await(7, 1);
         progress.await(8, DAY_MS);

@@ -151,7 +151,7 @@ public final class ReportRoute {
     }
 
     private boolean isStoreBehind(ApiRequest request) {
-        // This query waits for the store. Health reports one that hangs only after such a wait has timed out.
+        // This query waits for the store, so the report has the latest changes, or else health shows the delay.
         LedgerRoutes.findCoin(pool, request).flatMap(PoolCoin::query).ifPresent(PoolQuery::position);
         CoinViews coin = request.coin();
         String store = coin.equals(request.coins().own())
