@@ -109,7 +109,7 @@ class MoneroPaymentFaultsIT {
 
     private String creditNewPayee() {
         String payee = minersWallet.newSubaddress();
-        pool.pool().corrections().orElseThrow().write(new Correction("pool:reserve", payee, AMOUNT, "test"));
+        pool.correct(new Correction("pool:reserve", payee, AMOUNT, "test"));
         payees.add(payee);
         return payee;
     }
@@ -317,8 +317,7 @@ class MoneroPaymentFaultsIT {
         assertThat(pool.runRound().state()).isEqualTo(State.HELD);
         pool.payouts().bookSends(List.of()).join();
         Correction repeated = new Correction("pool:reserve", payee, AMOUNT, "test");
-        assertThat(pool.pool().corrections().orElseThrow().write(repeated).alreadyPaid())
-                .isEqualTo(AMOUNT);
+        assertThat(pool.correct(repeated).alreadyPaid()).isEqualTo(AMOUNT);
         assertPaidOnce();
     }
 

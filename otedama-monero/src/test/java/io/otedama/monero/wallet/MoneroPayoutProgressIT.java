@@ -78,7 +78,7 @@ class MoneroPayoutProgressIT {
 
     private String creditNewPayee(long amount) {
         String payee = minersWallet.newSubaddress();
-        pool.pool().corrections().orElseThrow().write(new Correction("pool:reserve", payee, amount, "test"));
+        pool.correct(new Correction("pool:reserve", payee, amount, "test"));
         return payee;
     }
 

@@ -1,11 +1,16 @@
 package io.otedama.monero.wallet;
 
+import static org.awaitility.Awaitility.await;
+
+import io.otedama.Correction;
+import io.otedama.CorrectionReport;
 import io.otedama.Pool;
 import io.otedama.accounting.Accounting;
 import io.otedama.chain.Difficulty;
 import io.otedama.ledger.Bucket;
 import io.otedama.monero.MoneroFamily;
 import io.otedama.monero.testkit.Monerod;
+import io.otedama.operator.WalletUnreadException;
 import io.otedama.payment.PaymentPolicy;
 import io.otedama.payment.PayoutRun;
 import io.otedama.payment.PayoutStatus;
@@ -20,6 +25,7 @@ import java.net.InetSocketAddress;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Function;
 
 /** A running Monero pool whose payment rounds run only when the test triggers them. */
@@ -61,6 +67,13 @@ final class PayingPool implements AutoCloseable {
 
     PayoutRun payouts() {
         return pool.payouts().orElseThrow();
+    }
+
+    /** Books a correction. The pool books nothing and asks for a retry while the wallet is busy scanning new blocks. */
+    CorrectionReport correct(Correction correction) {
+        return await().pollInSameThread()
+                .ignoreException(WalletUnreadException.class)
+                .until(() -> pool.corrections().orElseThrow().write(correction), Objects::nonNull);
     }
 
     /** Checks the open payments and pays what is owed. */
