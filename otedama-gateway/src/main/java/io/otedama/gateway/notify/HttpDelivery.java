@@ -33,13 +33,14 @@ import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import javax.crypto.spec.SecretKeySpec;
@@ -112,23 +113,36 @@ final class HttpDelivery implements Delivery {
     /** Returns the rejection, or empty if the message was accepted. */
     private Optional<HttpRejection> post(HttpRequest request) throws IOException, InterruptedException {
         // The status line decides, because the body may be cut off or never end.
-        AtomicBoolean accepted = new AtomicBoolean();
-        FutureTask<HttpResponse<String>> future = new FutureTask<>(() -> client.send(request, info -> {
-            accepted.set(isSuccess(info.statusCode()));
-            return accepted.get() ? discardBody() : bodyPrefix(MAX_RESPONSE_BYTES);
-        }));
+        AtomicReference<HttpResponse.ResponseInfo> received = new AtomicReference<>();
+        ByteArrayOutputStream body = new ByteArrayOutputStream();
+        try {
+            exchange(request, info -> {
+                received.set(info);
+                return isSuccess(info.statusCode()) ? discardBody() : copyPrefixTo(body);
+            });
+        } catch (IOException e) {
+            if (received.get() == null) {
+                throw e;
+            }
+        }
+        HttpResponse.ResponseInfo response = Objects.requireNonNull(received.get());
+        return isSuccess(response.statusCode())
+                ? Optional.empty()
+                : Optional.of(new HttpRejection(target.form(), response, body.toString(StandardCharsets.UTF_8)));
+    }
+
+    /** Sends a request, with a timeout that also covers the response's body. */
+    private void exchange(HttpRequest request, HttpResponse.BodyHandler<Void> handler)
+            throws IOException, InterruptedException {
+        FutureTask<?> future = new FutureTask<>(() -> client.send(request, handler));
         // sendAsync would complete in the common ForkJoinPool, whose threads the application may occupy.
         Threads.expendable("otedama-notify-request", future).start();
         try {
-            HttpResponse<String> response = future.get(TIMEOUT_MS, TimeUnit.MILLISECONDS);
-            return accepted.get() ? Optional.empty() : Optional.of(new HttpRejection(target.form(), response));
+            future.get(TIMEOUT_MS, TimeUnit.MILLISECONDS);
         } catch (ExecutionException e) {
-            if (!accepted.get()) {
-                boolean connectFailed = e.getCause() instanceof ConnectException; // A ConnectException has no message.
-                String reason = connectFailed ? "cannot be reached; check its address" : String.valueOf(e.getCause());
-                throw new IOException(reason, e.getCause());
-            }
-            return Optional.empty();
+            boolean connectFailed = e.getCause() instanceof ConnectException; // A ConnectException has no message.
+            String reason = connectFailed ? "cannot be reached; check its address" : String.valueOf(e.getCause());
+            throw new IOException(reason, e.getCause());
         } catch (TimeoutException e) {
             throw new IOException("did not respond within " + TIMEOUT_MS / 1_000 + " s", e);
         } finally {
@@ -141,24 +155,21 @@ final class HttpDelivery implements Delivery {
     }
 
     /** Discards the body of a successful response without waiting for it, because it may never end. */
-    private static HttpResponse.BodySubscriber<String> discardBody() {
+    private static HttpResponse.BodySubscriber<Void> discardBody() {
         return BodySubscribers.mapping(BodySubscribers.ofInputStream(), body -> {
             try {
                 body.close();
             } catch (IOException e) {
                 // The message was accepted anyway.
             }
-            return "";
+            return null;
         });
     }
 
     /** Keeps the first bytes of a response body, and reads and discards the rest. */
-    private static HttpResponse.BodySubscriber<String> bodyPrefix(int bytes) {
-        ByteArrayOutputStream prefix = new ByteArrayOutputStream();
-        return BodySubscribers.mapping(
-                BodySubscribers.ofByteArrayConsumer(part ->
-                        part.ifPresent(chunk -> prefix.write(chunk, 0, Math.min(chunk.length, bytes - prefix.size())))),
-                end -> prefix.toString(StandardCharsets.UTF_8));
+    private static HttpResponse.BodySubscriber<Void> copyPrefixTo(ByteArrayOutputStream prefix) {
+        return BodySubscribers.ofByteArrayConsumer(part -> part.ifPresent(
+                chunk -> prefix.write(chunk, 0, Math.min(chunk.length, MAX_RESPONSE_BYTES - prefix.size()))));
     }
 
     private HttpRequest request(Digest digest) throws IOException {
@@ -276,7 +287,7 @@ final class HttpDelivery implements Delivery {
     }
 
     /** Interprets an unsuccessful HTTP response: whether to retry, and when. */
-    private record HttpRejection(Form form, HttpResponse<String> response) {
+    private record HttpRejection(Form form, HttpResponse.ResponseInfo response, String bodyPrefix) {
         /** The cap on a retry delay that a server requests. */
         private static final Duration MAX_RETRY_AFTER = Duration.ofDays(1);
 
@@ -317,7 +328,7 @@ final class HttpDelivery implements Delivery {
             int status = response.statusCode();
             String reason = "responded with " + status + " "
                     + RepeatLog.clean(
-                            response.body().replaceAll("/bot\\d[\\w:%-]+", "/botTOKEN")); // A proxy may quote the path.
+                            bodyPrefix.replaceAll("/bot\\d[\\w:%-]+", "/botTOKEN")); // A proxy may quote the path.
             // Discord blocks an IP address that keeps calling a deleted webhook.
             if (form == Form.DISCORD && status == 404) {
                 return new DeliveryRejectedException(
@@ -362,7 +373,7 @@ final class HttpDelivery implements Delivery {
 
         private JsonNode body() {
             try {
-                return JSON.readTree(response.body());
+                return JSON.readTree(bodyPrefix);
             } catch (JsonProcessingException e) {
                 return MissingNode.getInstance();
             }

@@ -16,6 +16,7 @@ import io.otedama.spi.PoolClock;
 import io.otedama.testkit.HttpReceiver;
 import io.otedama.testkit.HttpReceiver.Post;
 import io.otedama.testkit.HttpReceiver.Response;
+import io.otedama.testkit.Tags;
 import io.otedama.testkit.VirtualClock;
 import jakarta.mail.internet.InternetAddress;
 import jakarta.mail.internet.MimeMessage;
@@ -39,6 +40,7 @@ import javax.net.ssl.SSLException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -368,6 +370,35 @@ class DeliveryTest {
         } finally {
             end.countDown();
             streamingServer.stop(0);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    @Tag(Tags.SLOW)
+    void rejectionKeepsItsStatusAndDelayIfTheBodyIsCutOffOrStalls(boolean isCutOff) throws Exception {
+        HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        server.createContext("/", exchange -> {
+            exchange.getRequestBody().readAllBytes();
+            exchange.getResponseHeaders().add("Retry-After", "600");
+            exchange.sendResponseHeaders(429, 100);
+            exchange.getResponseBody().write('{');
+            exchange.getResponseBody().flush();
+            if (isCutOff) {
+                exchange.close();
+            }
+        });
+        server.start();
+        try {
+            String url = "http://127.0.0.1:" + server.getAddress().getPort();
+
+            assertThatThrownBy(() -> deliver(Form.WEBHOOK, url, ""))
+                    .hasMessageStartingWith("responded with 429")
+                    .isInstanceOfSatisfying(
+                            Delivery.DeliveryRejectedException.class,
+                            rejected -> assertThat(rejected.retryAfter()).hasMinutes(10));
+        } finally {
+            server.stop(0);
         }
     }
 
