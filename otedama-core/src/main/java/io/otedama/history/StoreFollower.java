@@ -218,7 +218,9 @@ public final class StoreFollower implements AutoCloseable {
 
     private static ComponentHealth catchingUp(String detail) {
         return ComponentHealth.degraded(NAME, detail)
-                .dueTo(HealthCode.STORE_CATCHING_UP, "Wait for it to finish; mining is not affected.");
+                .dueTo(
+                        HealthCode.STORE_CATCHING_UP,
+                        "Wait for it to finish; mining is not affected. If it makes no progress, check the store's database or disk.");
     }
 
     private static ComponentHealth failed(Throwable e) {

@@ -127,6 +127,7 @@ class StoreFollowerTest {
             journal.flush();
 
             await().until(() -> follower.health().code().equals(HealthCode.STORE_CATCHING_UP.name()));
+            assertThat(follower.health().remedy()).contains("database or disk");
         }
 
         await().until(() -> follower.health().status() == ComponentHealth.Status.UP && sharesInOpenRound() == 3);
