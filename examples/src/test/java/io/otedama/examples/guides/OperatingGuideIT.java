@@ -2,6 +2,7 @@ package io.otedama.examples.guides;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.otedama.testkit.Tags;
 import java.io.BufferedReader;
@@ -63,16 +64,21 @@ class OperatingGuideIT extends GuideRunner {
                 + Host.OTEDAMA + " run --config /" + SERVICE_SETTINGS);
         host.export("POOL_PID", Long.toString(service.command().program().pid()));
         Command recording = host.start(profile.text());
-        service.mineBlock(node, MINER);
-        assertThat(node.balance(MINER))
-                .as("the coinbase pays for work from before the move")
-                .isPositive();
+        mineUntilTheCoinbasePaysEarlierWork(service, node);
         host.run(Host.OTEDAMA + " mine --pool stratum+ssl://pool.example:3335 --shares 1 --user " + MINER);
         host.run(Host.OTEDAMA + " mine --pool pool.example:3334 --shares 1 --user " + MINER);
         host.run("curl --fail --cacert '" + certificate.chain() + "' https://pool.example:8080/health/ready");
         assertThat(subscribeThroughLoadBalancer(host)).contains("mining.notify");
         assertThat(recording.awaitSuccess().output()).contains(".jfr");
         assertThat(host.path("logs/pool.log")).content().contains("found block", "worker=\"" + MINER);
+    }
+
+    /** The first jobs after a start may pay only the pool, because they wait just briefly for the node to check an address type. */
+    private static void mineUntilTheCoinbasePaysEarlierWork(RunningPool pool, Daemon node) {
+        await("a coinbase that pays for work from before the move").until(() -> {
+            pool.mineBlock(node, Substitutions.REGTEST_ADDRESS);
+            return node.balance(MINER).signum() > 0;
+        });
     }
 
     private static String subscribeThroughLoadBalancer(Host host) throws IOException {
