@@ -3,6 +3,7 @@ package io.otedama.storage.jdbc;
 import io.otedama.error.ConfigurationException;
 import io.otedama.error.StoreException;
 import io.otedama.internal.StoreFailure;
+import java.net.SocketTimeoutException;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
@@ -28,6 +29,9 @@ record PostgresAddress(String url, String schema) {
 
     /** How long a response may take before the connection is considered dead. */
     private static final int SOCKET_TIMEOUT_SECONDS = 60;
+
+    /** The SQLSTATE of an I/O error on an established connection. */
+    private static final String CONNECTION_FAILURE = "08006";
 
     private static final String KEY = "store";
     private static final String DRIVER = "jdbc:postgresql://";
@@ -129,6 +133,11 @@ record PostgresAddress(String url, String schema) {
         String state = reason.getSQLState() == null ? "" : reason.getSQLState();
         BiFunction<String, String, StoreException> failure =
                 (problem, remedy) -> new StoreFailure(this, problem, remedy, String.valueOf(reason.getMessage()), e);
+        if (state.equals(CONNECTION_FAILURE) && reason.getCause() instanceof SocketTimeoutException) {
+            return failure.apply(
+                    StoreFailure.UNREACHABLE,
+                    "check the network, and look for locks and slow statements in the server's pg_stat_activity");
+        }
         return switch (state.length() < 2 ? "" : state.substring(0, 2)) {
             case "", "08", "57" -> // A timeout, no connection, or a server that is stopping or starting.
                 failure.apply(

@@ -117,6 +117,20 @@ class PostgresStoreIT extends QueryStoreContract {
     }
 
     @Test
+    void errorNamesLocksIfAResponseIsOverdue() throws Exception {
+        assertThat(store.position()).isEqualTo(StorePosition.NONE);
+        try (Connection other = server.getPostgresDatabase().getConnection();
+                Statement lock = other.createStatement();
+                PostgresStore reader = PostgresStore.readOnly(url() + "&socketTimeout=2")) {
+            other.setAutoCommit(false);
+            lock.execute("LOCK TABLE " + schema + ".position");
+
+            // On a busy host, the connection itself can time out first.
+            await().untilAsserted(() -> assertThatThrownBy(reader::position).hasMessageContaining("pg_stat_activity"));
+        }
+    }
+
+    @Test
     void writeProbeCreatesNoTables() {
         PostgresStore untouched = (PostgresStore) store;
         untouched.tryToWrite();
