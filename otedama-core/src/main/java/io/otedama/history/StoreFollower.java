@@ -147,7 +147,8 @@ public final class StoreFollower implements AutoCloseable {
             if (storeProgress.isOverdue()) {
                 current = catchingUp("query results are stale: a query has timed out waiting for the store");
             } else if (storeProgress.isStalled(FutureResults.DEFAULT_TIMEOUT_MS)) {
-                current = catchingUp("query results are stale: the store's database or disk is slow or not responding");
+                current = catchingUp("query results are stale: a large update is in progress, or the store's database"
+                        + " or disk is slow or not responding");
             }
         }
         return current.with("appliedSequence", storeProgress.applied());
