@@ -4,7 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.otedama.chain.Hash256;
 import io.otedama.payment.PayoutStatus.State;
+import io.otedama.pipeline.BooksGate;
+import io.otedama.spi.EarningsRecord;
+import io.otedama.spi.ReceiptRecord;
 import io.otedama.spi.TransactionPlan.FeePayer;
+import io.otedama.spi.WalletReceipt;
+import io.otedama.testkit.FakeAddresses;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -69,6 +74,58 @@ class FeeOverdraftTest extends WalletFixture {
         consolidate(1);
 
         assertThat(issuesIn(6)).containsExactly("FUNDS_SHORTFALL");
+    }
+
+    @Test
+    void anUnassignedPaymentIsNotWithdrawable() {
+        open();
+        long before = treasury().withdrawable().join();
+
+        receiveUnassigned(COIN);
+
+        assertThat(treasury().withdrawable().join()).isEqualTo(before);
+    }
+
+    @Test
+    void anUnassignedPaymentCoversAnOverdraftOnlyUpToItsAmount() {
+        policy = policy.withThreshold(2 * FEE);
+        open(0, 0);
+        consolidate(3 * FEE);
+        wallet.mine(1);
+        assertThat(issuesIn(6)).containsExactly("FUNDS_SHORTFALL");
+
+        receiveUnassigned(FEE);
+        assertThat(issuesIn(6)).containsExactly("FUNDS_SHORTFALL");
+
+        receiveUnassigned(COIN);
+        assertThat(issuesIn(12)).isEmpty();
+        assertThat(rig.pool.health().troubles()).anyMatch(issue -> issue.code().equals("UNPAYABLE_UNASSIGNED"));
+        assertThat(fees()).isEqualTo(-3 * FEE);
+        assertThat(treasury().withdrawable().join()).isZero();
+    }
+
+    @Test
+    void anUnassignedPaymentHidesNoMissingSatoshi() {
+        open(0, 0);
+        consolidate(FEE);
+        wallet.mine(1);
+        receiveUnassigned(COIN);
+        assertQuiet();
+        wallet.sweep();
+        wallet.fund(7 * COIN - FEE - 1);
+
+        assertThat(issuesIn(6)).containsExactly(OUTFLOW);
+    }
+
+    /** An upstream pays an amount that matches no work. */
+    private void receiveUnassigned(long amount) {
+        String paysTo = FakeAddresses.of(8);
+        Hash256 txid = RestoreRig.hash((int) amount);
+        long now = rig.clock.epochMillis();
+        BooksGate gate = rig.pool.coins().get(0).accounting().gate();
+        wallet.fund(amount);
+        gate.write(EarningsRecord.of(now, 1, paysTo, "daily", 100));
+        gate.write(ReceiptRecord.of(now, new WalletReceipt(txid, paysTo, amount, txid, 1, now, false, 100)));
     }
 
     @Test
