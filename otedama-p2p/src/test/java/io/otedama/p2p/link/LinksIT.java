@@ -82,6 +82,13 @@ class LinksIT {
             return identity.key();
         }
 
+        /** Each end records a failure on its own event loop, so either can be the first. */
+        private void awaitFailure(Member peer, String reason) {
+            await().atMost(TIMEOUT)
+                    .untilAsserted(
+                            () -> assertThat(links.failures().lastFailure(peer)).contains(reason));
+        }
+
         @Override
         public void onOpen(Link link) {}
 
@@ -197,8 +204,7 @@ class LinksIT {
                 .until(() -> listedPeer.links.openLinks().size() == 1
                         && pool.links.openLinks().size() == 1);
         assertThat(pool.links.openLinks()).extracting(Link::peerKey).containsExactly(listedPeer.key());
-        await().atMost(TIMEOUT)
-                .until(() -> stranger.links.failures().lastFailure(target).contains("rejects the link"));
+        stranger.awaitFailure(target, "rejects the link");
         for (Endpoint rejected : List.of(stranger, otherChain, otherFederation)) {
             assertThat(rejected.links.openLinks()).isEmpty();
             assertThat(rejected.received).isEmpty();
@@ -255,9 +261,7 @@ class LinksIT {
         int port = impostor.listen(REGTEST, withoutAddress(client));
         Member expected = withAddress(real, port);
         client.listen(REGTEST, expected);
-        await().atMost(TIMEOUT)
-                .until(() ->
-                        client.links.failures().lastFailure(expected).contains("a different pool is at that address"));
+        client.awaitFailure(expected, "a different pool is at that address");
         assertThat(client.links.openLinks()).isEmpty();
     }
 
@@ -268,12 +272,8 @@ class LinksIT {
         int port = real.listen(REGTEST, withoutAddress(client));
         Member mistyped = withAddress(new Endpoint(), port);
         client.listen(REGTEST, mistyped);
-        await().atMost(TIMEOUT)
-                .until(() -> real.links
-                        .failures()
-                        .lastFailure(withoutAddress(client))
-                        .contains("not " + mistyped.key()));
-        assertThat(client.links.failures().lastFailure(mistyped)).contains("with the key " + real.key());
+        real.awaitFailure(withoutAddress(client), "not " + mistyped.key());
+        client.awaitFailure(mistyped, "with the key " + real.key());
     }
 
     @Test
@@ -282,11 +282,7 @@ class LinksIT {
         Endpoint other = new Endpoint();
         Member target = withAddress(pool, pool.listen(REGTEST));
         other.listen(REGTEST, target);
-        await().atMost(TIMEOUT)
-                .until(() -> other.links
-                        .failures()
-                        .lastFailure(target)
-                        .contains("its key " + other.key() + " is not in federation.members"));
+        other.awaitFailure(target, "its key " + other.key() + " is not in federation.members");
     }
 
     /** The service closes the connection at once, responds in another protocol, or stays silent. */
@@ -307,9 +303,7 @@ class LinksIT {
             Endpoint client = new Endpoint();
             Member member = withAddress(new Endpoint(), service.getLocalPort());
             client.listen(REGTEST, member);
-            await().atMost(TIMEOUT)
-                    .until(() ->
-                            client.links.failures().lastFailure(member).contains("not a pool's federation.listen"));
+            client.awaitFailure(member, "not a pool's federation.listen");
         }
     }
 
