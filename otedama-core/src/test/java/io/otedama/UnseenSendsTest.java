@@ -2,12 +2,15 @@ package io.otedama;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.otedama.Reconciliation.Edits;
 import io.otedama.account.Payout;
 import io.otedama.chain.Hash256;
+import io.otedama.payment.Charge;
 import io.otedama.spi.PreparedTransaction;
 import io.otedama.spi.TransactionPlan;
 import io.otedama.spi.TransactionPlan.FeePayer;
 import io.otedama.testkit.FakeBackup;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -24,10 +27,21 @@ class UnseenSendsTest extends WalletFixture {
         return txid;
     }
 
-    private void openWithBackup() {
+    private void changeAlicesAddress() {
+        rig.pool
+                .accounts()
+                .put(rig.pool.accounts().find("alice").orElseThrow().withPayout("BTC", Payout.to(OUTSIDE)))
+                .join();
+    }
+
+    private void enableBackup() {
         FakeBackup backup = new FakeBackup(rig.journal);
         backup.provenSinceMillis = rig.clock.epochMillis();
         rig.journal.backup = backup;
+    }
+
+    private void openWithBackup() {
+        enableBackup();
         open();
     }
 
@@ -35,10 +49,7 @@ class UnseenSendsTest extends WalletFixture {
     void anUnmarkedOldCopyDoesNotRepeatAManualPaymentToANewerAddress() {
         open();
         long copied = rig.journal.durableSequence();
-        rig.pool
-                .accounts()
-                .put(rig.pool.accounts().find("alice").orElseThrow().withPayout("BTC", Payout.to(OUTSIDE)))
-                .join();
+        changeAlicesAddress();
         treasury().bookPayment(send(COIN), Map.of("alice", COIN), 0);
         wallet.mine(1);
         rig.truncateJournal(copied);
@@ -48,6 +59,77 @@ class UnseenSendsTest extends WalletFixture {
 
         assertThat(received()).isZero();
         assertThat(issuesIn(6)).contains("PAYMENTS_UNBOOKED");
+    }
+
+    /** Replaces the journal by a marked copy, which gets a new continuous backup. */
+    private void restoreOldCopy(long sequence) {
+        rig.truncateJournal(sequence);
+        rig.journal.restoredSequence = sequence;
+        rig.clock.advance(Duration.ofHours(1));
+        enableBackup();
+        start();
+    }
+
+    private void approveSheet() {
+        Reconciliation sheet = treasury().reconciliation(Edits.NONE).orElseThrow();
+        treasury().reconcile(sheet.id(), sheet.edits());
+        assertThat(rig.pool.accounts().resumeTransfers().join()).isTrue();
+    }
+
+    /** A Monero wallet dates a transaction by its block, once it has one. */
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void anOldCopyDoesNotRepeatAManualPaymentThatTheWalletDatesAfterTheRestore(boolean restarts) {
+        open();
+        long copied = rig.journal.durableSequence();
+        Hash256 txid = send(COIN);
+        wallet.lag = "syncing";
+        restoreOldCopy(copied);
+        rig.clock.advance(Duration.ofMinutes(2));
+        wallet.mine(1);
+        wallet.rescan();
+        wallet.lag = null;
+        approveSheet();
+        if (restarts) {
+            start();
+        }
+
+        payouts().runNow().join();
+
+        assertThat(received()).isZero();
+        assertThat(issuesIn(6)).contains("PAYMENTS_UNBOOKED");
+        assertThat(payouts().status().reason()).contains("payout book " + txid);
+
+        changeAlicesAddress();
+        payouts()
+                .bookSends(List.of(txid), List.of(new Charge(OUTSIDE, "alice")))
+                .join();
+
+        assertQuiet();
+        assertThat(fees()).isEqualTo(4 * COIN);
+    }
+
+    @Test
+    void aWithdrawalLongAfterARestoreNeedsNoListing() {
+        rig.journal.bootFormat = 15;
+        open();
+        restoreOldCopy(rig.journal.durableSequence());
+        approveSheet();
+        rig.clock.advance(Duration.ofDays(4));
+
+        assertReported(sendWhileStopped(COIN));
+        assertPays();
+    }
+
+    @Test
+    void aWithdrawalAfterTheRestoredPoolHasReadItsWalletHoldsNothing() {
+        open();
+        restoreOldCopy(rig.journal.durableSequence());
+        rig.clock.advance(Duration.ofMinutes(2));
+        approveSheet();
+
+        assertReported(sendWhileStopped(COIN));
+        assertPays();
     }
 
     @Test

@@ -61,7 +61,7 @@ import org.jspecify.annotations.Nullable;
  * looks like a payout: a pool has built it, or it has lock time 0 and signals RBF. The third, once a named account has
  * had a payout address, is any that the pool first sees at startup or after a change of leader. A continuous backup on
  * another device proves the journal current, and then the third kind counts only if it exceeds {@code pool:fee}, or
- * predates the last restore, takeover or change of target.
+ * may predate the last restore, takeover or change of target.
  */
 public final class SendsNotInJournal {
     private static final String OLD_COPY_ADVICE =
@@ -307,8 +307,8 @@ public final class SendsNotInJournal {
 
     private boolean isProvenSince(List<WalletSend> sends) {
         return sends.stream()
-                .map(WalletSend::epochMillis)
-                .allMatch(ledger.journal().backup()::provesJournalSince);
+                .allMatch(send -> ledger.journal().backup().provesJournalSince(send.epochMillis())
+                        && !listings.mayHaveBeenPendingAtRestore(send));
     }
 
     /** See {@link SendClassifier#classifySweep}. */

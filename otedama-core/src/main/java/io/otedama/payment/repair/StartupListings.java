@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import java.util.function.IntSupplier;
 import java.util.function.LongSupplier;
 import java.util.stream.Stream;
@@ -34,6 +35,9 @@ final class StartupListings {
 
     /** By how much two clocks that are right may differ. */
     private static final long CLOCK_TOLERANCE_MS = 30_000;
+
+    /** How long Monero's mempool keeps a transaction. */
+    private static final long MEMPOOL_EXPIRY_MS = TimeUnit.DAYS.toMillis(3);
 
     private final PaymentContext context;
     private final PaymentLedger ledger;
@@ -139,6 +143,15 @@ final class StartupListings {
     boolean mayBeAfterRestore(WalletSend send) {
         long restore = restore();
         return without(send).anyMatch(listing -> listing.restore() == restore && !isFoundLate(send, listing));
+    }
+
+    /**
+     * Whether the send may have been unconfirmed at the latest restore, although it is dated later. A Monero wallet dates a mined
+     * transaction by its block, so only a listing that lacks it shows that it is new.
+     */
+    boolean mayHaveBeenPendingAtRestore(WalletSend send) {
+        long restore = restore();
+        return restore != 0 && send.epochMillis() < restore + MEMPOOL_EXPIRY_MS && !mayBeAfterRestore(send);
     }
 
     /** Whether a start has found the send, or is finding it now, although the clocks claim that the send is later. */
