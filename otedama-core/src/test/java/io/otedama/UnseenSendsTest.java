@@ -3,6 +3,7 @@ package io.otedama;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.otedama.Reconciliation.Edits;
+import io.otedama.account.Account;
 import io.otedama.account.Payout;
 import io.otedama.chain.Hash256;
 import io.otedama.payment.Charge;
@@ -73,14 +74,11 @@ class UnseenSendsTest extends WalletFixture {
     private void approveSheet() {
         Reconciliation sheet = treasury().reconciliation(Edits.NONE).orElseThrow();
         treasury().reconcile(sheet.id(), sheet.edits());
-        assertThat(rig.pool.accounts().resumeTransfers().join()).isTrue();
+        rig.pool.accounts().resumeTransfers().join();
     }
 
     /** A Monero wallet dates a transaction by its block, once it has one. */
-    @ParameterizedTest
-    @ValueSource(booleans = {true, false})
-    void anOldCopyDoesNotRepeatAManualPaymentThatTheWalletDatesAfterTheRestore(boolean restarts) {
-        open();
+    private Hash256 loseAPaymentThatConfirmsAfterTheRestore() {
         long copied = rig.journal.durableSequence();
         Hash256 txid = send(COIN);
         wallet.lag = "syncing";
@@ -89,6 +87,14 @@ class UnseenSendsTest extends WalletFixture {
         wallet.mine(1);
         wallet.rescan();
         wallet.lag = null;
+        return txid;
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void anOldCopyDoesNotRepeatAManualPaymentThatTheWalletDatesAfterTheRestore(boolean restarts) {
+        open();
+        Hash256 txid = loseAPaymentThatConfirmsAfterTheRestore();
         approveSheet();
         if (restarts) {
             start();
@@ -107,6 +113,31 @@ class UnseenSendsTest extends WalletFixture {
 
         assertQuiet();
         assertThat(fees()).isEqualTo(4 * COIN);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aCopyWithoutPayoutAddressesDoesNotRepeatItEither(boolean isAddressSetFirst) {
+        wallet.fund(10 * COIN);
+        start();
+        rig.pool.accounts().put(Account.named("alice")).join();
+        rig.credit("alice", 6 * COIN);
+        rig.credit("pool:fee", 4 * COIN);
+        loseAPaymentThatConfirmsAfterTheRestore();
+        rig.clock.advance(Duration.ofMinutes(2));
+        if (isAddressSetFirst) {
+            changeAlicesAddress();
+        }
+        approveSheet();
+        payouts().runNow().join();
+        changeAlicesAddress();
+        rig.clock.advance(rig.pool.accounts().policy().addressDelay());
+        wallet.mine(1);
+
+        payouts().runNow().join();
+
+        assertThat(wallet.received(to(OUTSIDE, 1).script())).isEqualTo(COIN);
+        assertThat(issuesIn(6)).contains("PAYMENTS_UNBOOKED");
     }
 
     @Test

@@ -61,7 +61,10 @@ import org.jspecify.annotations.Nullable;
  * looks like a payout: a pool has built it, or it has lock time 0 and signals RBF. The third, once a named account has
  * had a payout address, is any that the pool first sees at startup or after a change of leader. A continuous backup on
  * another device proves the journal current, and then the third kind counts only if it exceeds {@code pool:fee}, or
- * may predate the last restore, takeover or change of target.
+ * predates the last restore, takeover or change of target.
+ *
+ * <p>A sheet omits a transaction that is dated after the restore. If it
+ * {@linkplain StartupListings#mayHaveBeenPendingAtRestore may have been pending} then, it also holds payouts until it is booked.
  */
 public final class SendsNotInJournal {
     private static final String OLD_COPY_ADVICE =
@@ -166,7 +169,7 @@ public final class SendsNotInJournal {
             if (!isRestored) {
                 recordWithdrawals(
                         sends,
-                        unmarkedRestore.excludeLost(sends.stream()
+                        excludeLost(sends.stream()
                                 .filter(send -> paysNoMiner(send, miners))
                                 .toList()));
             }
@@ -179,7 +182,7 @@ public final class SendsNotInJournal {
             sends.removeIf(ledger.history().isNewerThanBackup().negate().and(this::isOlderThanDebts));
         } else {
             sends.removeIf(this::isOlderThanDebts);
-            recordWithdrawals(sends, withdrawals.olderThanTheirPayees(unmarkedRestore.excludeLost(sends)));
+            recordWithdrawals(sends, withdrawals.olderThanTheirPayees(excludeLost(sends)));
             recordBookedWithdrawals(sends);
             recordUnseenWithdrawals(sends);
             sends.stream().filter(send -> !firstSeen.containsKey(send.txid())).forEach(withdrawals::recordAncestorsOf);
@@ -251,6 +254,13 @@ public final class SendsNotInJournal {
     /** See {@link UnmarkedRestoreDetector#isFromBeforeStartup}. */
     boolean isFromBeforeStartup(WalletSend send) {
         return unmarkedRestore.isFromBeforeStartup(send);
+    }
+
+    /** Returns the sends that no restore, marked or not, can have lost. */
+    private List<WalletSend> excludeLost(List<WalletSend> sends) {
+        return unmarkedRestore.excludeLost(sends).stream()
+                .filter(send -> !listings.mayHaveBeenPendingAtRestore(send))
+                .toList();
     }
 
     private boolean isWithdrawal(WalletSend send, MinerScripts miners) {

@@ -151,7 +151,8 @@ final class StartupListings {
      */
     boolean mayHaveBeenPendingAtRestore(WalletSend send) {
         long restore = restore();
-        return restore != 0 && send.epochMillis() < restore + MEMPOOL_EXPIRY_MS && !mayBeAfterRestore(send);
+        long delay = send.epochMillis() - restore;
+        return restore != 0 && delay >= 0 && delay < MEMPOOL_EXPIRY_MS && !mayBeAfterRestore(send);
     }
 
     /** Whether a start has found the send, or is finding it now, although the clocks claim that the send is later. */
