@@ -29,7 +29,9 @@ class EmbeddingGuideIT extends GuideRunner {
         project.save("pom.xml", pom);
         project.save(page.inline("src/main/java/"), program);
         project.build(build);
-        assertThat(host.run(MavenProject.inside(run.text())).output()).contains(output.text());
+        // The simulated mempool grows with time, so on a slow host the block has more fees.
+        String withAnyFees = output.text().strip().replaceFirst("\\d{5} ", "\\\\d{5} ");
+        assertThat(host.run(MavenProject.inside(run.text())).output()).containsPattern(withAnyFees);
 
         Daemon node = Daemon.bitcoind(host, "rpcauth=user:SALT$HASH\n");
         host.fillIn("user:password", "user:secret");
