@@ -22,6 +22,8 @@ class BackupUpstreamReceiptsIT extends BackupOnLitecoin {
     void receiptIsSharedOnceWhetherOrNotItsRecordWasUploaded() throws Exception {
         String paysTo = chain.callPoolWallet("getnewaddress").asText();
         startPool(paysTo);
+        // The first job may precede the node's template, and its work would then count for a later block.
+        chain.generate(1);
         chain.mineShares(pool, alice, 3);
         chain.mineShares(pool, bob, 1);
         long first = chain.reward(chain.generateTo(paysTo));

@@ -213,6 +213,10 @@ class ReconciliationIT {
                 register(customer);
             }
         }
+        if (income == Income.UPSTREAM) {
+            // The first job may precede the node's template, and its work would then count for a later block.
+            chain.generate(1);
+        }
         mineRound();
         matureAndPay();
         mineRound();

@@ -221,6 +221,8 @@ class UpstreamCrashIT {
 
     private void distributeReceiptsThroughCrashes() throws Exception {
         Host leader = awaitLeader();
+        // The first job may precede the node's template, and its work would then count for a later block.
+        chain.mineBlocks(1);
         mine(leader, ALICE, 3);
         mine(leader, BOB, 1);
         List<Hash256> receipts = mineImmatureReceipts(); // A coinbase pays only for work up to its height.

@@ -136,6 +136,8 @@ class HonestPoolIT extends SignerFixture {
                 upstreams:
                 - {name: hub, url: "stratum+tcp://127.0.0.1:%d", user: %s, paysTo: %s, pays: blocks}
                 """.formatted(hub.stratumAddress().getPort(), chain.newAddress(), incomeAddress));
+        // The first job may precede the node's template, and its work would then count for a later block.
+        chain.generate(1);
         String alice = chain.newAddress();
         long earned = mine(alice);
         mature(alice);
