@@ -296,9 +296,20 @@ final class PayoutRig implements AutoCloseable {
     }
 
     void bootWithNewestRules() throws Exception {
+        bootWithNewestRules(1);
+    }
+
+    private void bootWithNewestRules(long bootNumber) throws Exception {
         publish(new BootRecord()
-                .encode(bytes(), clock.epochMillis(), 1, Hash256.ZERO, "test")
+                .encode(bytes(), clock.epochMillis(), bootNumber, Hash256.ZERO, "test")
                 .withNewestRules());
+    }
+
+    /** Like {@link #reboot}, but journals the start and the wallet's first listing, as a restarted pool does. */
+    void rebootAsPool(long bootNumber) throws Exception {
+        reboot();
+        bootWithNewestRules(bootNumber);
+        run.recordStartupListing(() -> 0);
     }
 
     /** Runs an operator command as the CLI does: starts the payout run, applies the command, and restarts. */

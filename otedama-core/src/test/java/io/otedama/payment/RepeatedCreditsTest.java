@@ -323,7 +323,7 @@ class RepeatedCreditsTest {
         restore(true);
         rig.publish(PaymentNoteRecord.restored(now()));
         rig.journal.restoredSequence = 0; // Another cluster node has taken over.
-        rig.reboot();
+        rig.rebootAsPool(2); // Its listing shows that the second withdrawal is newer than the restore.
 
         assertThat(rig.dueRound().reason()).contains("restored", withdrawal.toString(), "ledger reconcile");
         rig.runCommand(run -> run.ignoreSends(List.of(withdrawal), "mine"));
