@@ -32,6 +32,10 @@ class EmbeddingGuideIT extends GuideRunner {
         // The simulated mempool grows with time, so on a slow host the block has more fees.
         String withAnyFees = output.text().strip().replaceFirst("\\d{5} ", "\\\\d{5} ");
         assertThat(host.run(MavenProject.inside(run.text())).output()).containsPattern(withAnyFees);
+        host.save(MavenProject.DIRECTORY + "MyPool.java", programWithFixedMempool());
+        assertThat(host.run(MavenProject.inside("java -cp 'target/dependency/*' MyPool.java"))
+                        .output())
+                .contains(output.text());
 
         Daemon node = Daemon.bitcoind(host, "rpcauth=user:SALT$HASH\n");
         host.fillIn("user:password", "user:secret");
@@ -48,6 +52,13 @@ class EmbeddingGuideIT extends GuideRunner {
 
         String adminKey = Files.readString(host.path(MavenProject.DIRECTORY + page.inline("pool/first-")));
         assertThat(pool.awaitPayment(adminKey.strip(), node, MINER)).isPositive();
+    }
+
+    private String programWithFixedMempool() {
+        return program.text()
+                .replace(
+                        "new TestPool()",
+                        "new TestPool(chain -> chain.transactionInterval(java.time.Duration.ofDays(1)))");
     }
 
     /** Returns the program, changed as the page says. It also prints {@link #STARTED}. */
