@@ -64,7 +64,9 @@ class UnseenSendsTest extends WalletFixture {
 
     /** Replaces the journal by a marked copy, which gets a new continuous backup. */
     private void restoreOldCopy(long sequence) {
+        int format = rig.journal.bootFormat;
         rig.truncateJournal(sequence);
+        rig.journal.bootFormat = format;
         rig.journal.restoredSequence = sequence;
         rig.clock.advance(Duration.ofHours(1));
         enableBackup();
@@ -140,15 +142,22 @@ class UnseenSendsTest extends WalletFixture {
         assertThat(issuesIn(6)).contains("PAYMENTS_UNBOOKED");
     }
 
-    @Test
-    void aWithdrawalLongAfterARestoreNeedsNoListing() {
-        rig.journal.bootFormat = 15;
+    @ParameterizedTest
+    @CsvSource({"2, true", "4, false"})
+    void withoutAListingAWithdrawalHoldsPayoutsOnlySoonAfterARestore(int days, boolean isHeld) {
+        rig.journal.bootFormat = 15; // The last format without listings.
         open();
         restoreOldCopy(rig.journal.durableSequence());
         approveSheet();
-        rig.clock.advance(Duration.ofDays(4));
+        rig.clock.advance(Duration.ofDays(days));
 
-        assertReported(sendWhileStopped(COIN));
+        sendWhileStopped(COIN);
+
+        assertThat(issuesIn(6).contains("PAYMENTS_UNBOOKED")).isEqualTo(isHeld);
+        if (isHeld) {
+            runPrintedBooking(payouts().status().reason());
+            assertQuiet();
+        }
         assertPays();
     }
 
