@@ -46,8 +46,13 @@ import org.junit.jupiter.api.io.TempDir;
 /** Input at its limits, in a pool with the smallest heap that the manual allows. The JVM exits if that is ever exhausted. */
 @Tag(Tags.LONG)
 class SmallHeapIT {
+    /**
+     * The usual HTTP timeouts would let a busy host close an upload, which takes seconds of CPU time, and the unfinished
+     * requests that are meant to hold memory.
+     */
     private static final Map<String, String> SMALL_HEAP =
-            Map.of("_JAVA_OPTIONS", "-Xmx128m -XX:+ExitOnOutOfMemoryError");
+            Map.of("_JAVA_OPTIONS", "-Xmx128m -XX:+ExitOnOutOfMemoryError -Dotedama.httpTimeout=600");
+
     private static final String IMPORT = "admin/accounts/import";
 
     private final ApiClient api = new ApiClient(FreePort.find());

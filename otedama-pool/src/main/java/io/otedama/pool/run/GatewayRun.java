@@ -33,6 +33,7 @@ import java.math.BigDecimal;
 import java.net.InetAddress;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.AbstractList;
 import java.util.Iterator;
 import java.util.List;
@@ -157,7 +158,7 @@ public final class GatewayRun implements AutoCloseable {
                 .proxies(httpPort.proxies())
                 .metrics(Objects.requireNonNull(exposition)::scrape)
                 .access(httpPort.access())
-                .limits(limitsForHeap())
+                .limits(withTimeoutOfTest(limitsForHeap()))
                 .requestLimit(requestLimit())
                 .oneTimeKey(key -> deliverAdminKey(key, output));
         if (data != null) {
@@ -188,6 +189,12 @@ public final class GatewayRun implements AutoCloseable {
         int total = (int) Math.min(usual.maxConnections(), MemoryBudget.SPARE_BYTES / 4 / 48_000);
         return usual.withConnections(
                 total, Math.min(usual.maxConnectionsPerAddress(), total), Math.min(usual.maxLiveClients(), total / 2));
+    }
+
+    /** A test of the largest uploads raises the timeouts, because on a busy host one takes more than a minute. */
+    private static HttpLimits withTimeoutOfTest(HttpLimits limits) {
+        Long seconds = Long.getLong("otedama.httpTimeout");
+        return seconds == null ? limits : limits.withTimeouts(Duration.ofSeconds(seconds), Duration.ofSeconds(seconds));
     }
 
     /**
