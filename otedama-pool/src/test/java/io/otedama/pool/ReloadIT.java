@@ -85,15 +85,18 @@ class ReloadIT extends HandoverTest {
         assertThat(join.exitCode()).as(join.err()).isZero();
         writeSettings(cluster.formatted("a"));
         start(leaderData, "--listen=127.0.0.1:0").awaitPort();
-        writeSettings(cluster.formatted("b"));
+        // With a vote, suspending the follower would cost the leader its quorum, and the follower could be elected.
+        String followerSettings = cluster.formatted("b, votes: false");
+        writeSettings(followerSettings);
         PoolProcess follower = start(http);
         follower.awaitErr("ready to take over");
 
         failAfterHandover(follower);
 
         awaitHealth("RELOAD_FAILED");
-        writeSettings(cluster.formatted("b"), "payuot: solo");
+        writeSettings(followerSettings, "payuot: solo");
         awaitHealth("SETTINGS_INVALID");
+        assertThat(follower.out()).contains("replica: b follows").doesNotContain("replica: b leads");
     }
 
     /** The service is not restarted after the exit code for invalid settings, but those on disk are not the old pool's. */
