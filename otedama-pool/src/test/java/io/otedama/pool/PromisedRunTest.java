@@ -170,10 +170,23 @@ class PromisedRunTest {
 
         try (ReleasedPools signer = new ReleasedPools(ReleasedDirectories.SIGNER, parent)) {
             signer.writeSignerSettings();
-            for (String command : List.of("status", "allow " + ADDRESS + "=1 --reference test")) {
+            for (String command : List.of(
+                    "status",
+                    "allow " + ADDRESS + "=1 --reference test",
+                    "move " + ADDRESS + "=1 --reference revoked")) {
                 recordLine(signer.run("signer " + command + " --config signer.yaml")
                         .get(0));
             }
+        }
+
+        for (String name : List.of(
+                ReleasedDirectories.OPEN_SHEET,
+                ReleasedDirectories.MARKED_LATE,
+                ReleasedDirectories.PLUGIN,
+                ReleasedDirectories.COLD,
+                ReleasedDirectories.EARNINGS,
+                ReleasedDirectories.FLEET)) {
+            recordJsonOf(ReleasedDirectories.unpack(name, parent), WHOLE_JOURNAL);
         }
 
         Path continuous = ReleasedDirectories.unpack(ReleasedDirectories.CONTINUOUS, parent);

@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.otedama.payout.PayoutSchemes;
 import io.otedama.pool.testkit.CommandRun;
+import io.otedama.testkit.SmppsScheme;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
@@ -24,6 +26,7 @@ import java.util.Objects;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Data directories written by released versions, with the output that those versions printed for them. */
@@ -53,6 +56,13 @@ abstract class ReleasedDirectories {
     static final String TRIALS = "trials";
     static final String SHEET = "sheet";
     static final String SIGNER = "signer";
+    static final String OPEN_SHEET = "open-sheet";
+    static final String MARKED_LATE = "marked-late";
+    static final String PLUGIN = "plugin";
+    static final String COLD = "cold";
+    static final String MOVED = "moved";
+    static final String EARNINGS = "earnings";
+    static final String FLEET = "fleet";
 
     static final String ALICE = "bcrt1qdavt4j2sd7dlhqsavtnfxvzppw6k7qy97tmnu9";
     static final String BOB = "bcrt1qw508d6qejxtdg4y5r3zarvary0c5xw7kygt080";
@@ -60,6 +70,10 @@ abstract class ReleasedDirectories {
 
     @TempDir
     Path directory;
+
+    /** The payout scheme of {@link #PLUGIN}. */
+    @AutoClose
+    final PayoutSchemes.Registration plugIn = PayoutSchemes.register(List.of(new SmppsScheme()));
 
     Path unpack(String name) throws IOException {
         return unpack(name, directory);

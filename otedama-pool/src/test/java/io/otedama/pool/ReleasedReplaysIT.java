@@ -62,7 +62,14 @@ class ReleasedReplaysIT extends ReleasedDirectories {
                 CONTINUOUS,
                 TRIALS,
                 SHEET,
-                SIGNER
+                SIGNER,
+                OPEN_SHEET,
+                MARKED_LATE,
+                PLUGIN,
+                COLD,
+                MOVED,
+                EARNINGS,
+                FLEET
             })
     void queryStoreResumesFromItsReleasedState(String name) throws IOException {
         Path root = unpack(name);

@@ -17,15 +17,33 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Commands and the ledger feed report the same about a data directory as the release that wrote it. */
 class ReleasedTranscriptsIT extends ReleasedDirectories {
     static List<String> names() {
-        return List.of(ACCOUNTS, REGIONS, RESTORED, TIDES, UPGRADED, FUNDS, CONTINUOUS, TRIALS, SHEET, SIGNER);
+        return List.of(
+                ACCOUNTS,
+                REGIONS,
+                RESTORED,
+                TIDES,
+                UPGRADED,
+                FUNDS,
+                CONTINUOUS,
+                TRIALS,
+                SHEET,
+                SIGNER,
+                OPEN_SHEET,
+                MARKED_LATE,
+                PLUGIN,
+                COLD,
+                MOVED,
+                EARNINGS);
     }
 
     @ParameterizedTest
     @MethodSource("names")
+    @ValueSource(strings = FLEET) // It has earned nothing, so its feed is empty.
     void commandsPrintWhatTheReleasePrinted(String name) throws IOException {
         Path root = unpack(name);
         ReleasedTranscript released = ReleasedTranscript.of(name);
