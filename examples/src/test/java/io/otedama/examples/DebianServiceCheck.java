@@ -13,13 +13,19 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** An operator's routine with the Debian package, under real dpkg, systemd and sudo. The profile {@code debian-test} runs it. */
 @Tag(Tags.MANUAL)
 @Tag(Tags.DEBIAN)
 @Timeout(value = 45, unit = TimeUnit.MINUTES)
 class DebianServiceCheck {
-    private static final String RELEASE = "ff3b92f57";
+    private static final String RELEASE = "57e115386";
+
+    /** The last release whose settings are conffiles, and whose unit a reload cannot bring up to date. */
+    private static final String RELEASE_WITH_CONFFILES = "ff3b92f57";
+
     private static final String INSTALL = "sudo apt-get install -y /srv/new.deb";
     private static final String OTEDAMA = "sudo -u otedama otedama ";
     private static final String HEALTH = "curl -fsS http://127.0.0.1:8080/health/ready";
@@ -59,9 +65,10 @@ class DebianServiceCheck {
                 this::aPurgeKeepsTheSettings);
     }
 
-    @Test
-    void anUpgradeFromTheRelease() throws Exception {
-        installRelease();
+    @ParameterizedTest
+    @ValueSource(strings = {RELEASE, RELEASE_WITH_CONFFILES})
+    void anUpgradeFromARelease(String release) throws Exception {
+        installRelease(release);
         startPool();
         String settings = host.run(CHECKSUMS);
 
@@ -76,7 +83,7 @@ class DebianServiceCheck {
 
     @Test
     void theLeftoversOfARemovedRelease() throws Exception {
-        installRelease();
+        installRelease(RELEASE_WITH_CONFFILES);
         host.run("""
                 echo '# mine' | sudo tee -a /etc/otedama/pool.yaml
                 sudo mkdir -p /srv/disk /mnt/backup /etc/systemd/system/otedama.service.d
@@ -98,12 +105,12 @@ class DebianServiceCheck {
                 .isEqualTo("pool.yaml\n# mine");
     }
 
-    private void installRelease() throws Exception {
-        Process build = new ProcessBuilder("../.ci/released-package", RELEASE)
+    private void installRelease(String release) throws Exception {
+        Process build = new ProcessBuilder("../.ci/released-package", release)
                 .redirectError(ProcessBuilder.Redirect.INHERIT)
                 .start();
         String file = build.inputReader(StandardCharsets.UTF_8).readLine();
-        assertThat(build.waitFor()).as("the build of " + RELEASE).isZero();
+        assertThat(build.waitFor()).as("the build of " + release).isZero();
         host.copy(Path.of(file), "/srv/released.deb");
         host.run("sudo apt-get install -y /srv/released.deb");
     }

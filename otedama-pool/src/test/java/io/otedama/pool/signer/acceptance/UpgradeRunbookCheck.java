@@ -21,7 +21,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -61,7 +60,6 @@ class UpgradeRunbookCheck extends SignerFixture {
     private String adminKey;
     private String pendingTxid;
     private long pendingAmount;
-    private Instant signerUpgraded;
 
     @BeforeEach
     void runTheReleaseUntilAPaymentIsPending() throws Exception {
@@ -180,7 +178,6 @@ class UpgradeRunbookCheck extends SignerFixture {
     private void upgradeSigner() throws Exception {
         stop(signerProcess);
         signerProcess = listening(upgraded("signer", "run"), "signer");
-        signerUpgraded = Instant.now();
     }
 
     private void startUpgradedPool(String... command) throws Exception {
@@ -250,30 +247,15 @@ class UpgradeRunbookCheck extends SignerFixture {
 
     private void assertNoFalseAlarmWasSent() throws IOException {
         List<String> kinds = new ArrayList<>();
-        boolean awaitsRecovery = false;
         for (HttpReceiver.Post post : notifications.posts()) {
             JsonNode body = JSON.readTree(post.body());
             for (JsonNode event : body.required("newest")) {
-                String kind = event.path("alarm").asText(body.required("kind").asText());
-                if (isSignerOutageUnderTheRelease(event)) {
-                    awaitsRecovery = true;
-                } else if (awaitsRecovery && kind.equals("component-up")) {
-                    awaitsRecovery = false;
-                } else {
-                    kinds.add(kind);
-                }
+                kinds.add(event.path("alarm").asText(body.required("kind").asText()));
             }
         }
         assertThat(kinds)
                 .as("%s", notifications.posts())
                 .containsOnly("block-found", "block-mature", "payment-sent", "signer-report", TRUE_ALARM);
-        assertThat(awaitsRecovery).as("%s", notifications.posts()).isFalse();
-    }
-
-    /** The earlier release reports a signer that is down for 30 seconds, and on a busy host its restart takes longer. */
-    private boolean isSignerOutageUnderTheRelease(JsonNode event) {
-        return event.path("code").asText().equals("WALLET_UNREACHABLE")
-                && Instant.parse(event.required("since").asText()).isBefore(signerUpgraded);
     }
 
     private JsonNode finances() throws Exception {
