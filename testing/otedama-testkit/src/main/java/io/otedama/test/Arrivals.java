@@ -19,13 +19,20 @@ final class Arrivals {
      * @param expected what is awaited, for the failure message
      * @throws AssertionError if there is no result within {@link #TIMEOUT}
      */
-    synchronized <T> T await(String expected, Supplier<Optional<T>> poll) {
-        long deadlineNs = System.nanoTime() + TIMEOUT.toNanos();
+    <T> T await(String expected, Supplier<Optional<T>> poll) {
+        return awaitAtMost(TIMEOUT, expected, poll)
+                .orElseThrow(() ->
+                        new AssertionError("Timed out after " + TIMEOUT.toSeconds() + " s waiting for " + expected));
+    }
+
+    /** Like {@link #await}, but returns nothing if the time has passed. */
+    synchronized <T> Optional<T> awaitAtMost(Duration time, String expected, Supplier<Optional<T>> poll) {
+        long deadlineNs = System.nanoTime() + time.toNanos();
         Optional<T> result = poll.get();
         while (result.isEmpty()) {
             long remainingNs = deadlineNs - System.nanoTime();
             if (remainingNs <= 0) {
-                throw new AssertionError("Timed out after " + TIMEOUT.toSeconds() + " s waiting for " + expected);
+                return Optional.empty();
             }
             try {
                 TimeUnit.NANOSECONDS.timedWait(this, remainingNs);
@@ -35,6 +42,6 @@ final class Arrivals {
             }
             result = poll.get();
         }
-        return result.get();
+        return result;
     }
 }

@@ -11,6 +11,7 @@ import io.otedama.node.regtest.RegtestServer;
 import io.otedama.payment.PaymentPolicy;
 import io.otedama.payment.PayoutRun;
 import io.otedama.payment.PayoutStatus;
+import java.time.Duration;
 import java.util.Collections;
 import java.util.Map;
 import java.util.Optional;
@@ -23,8 +24,7 @@ final class TestPayments {
     /** Far more than the confirmations that any sensible payment policy requires. */
     private static final int MAX_BLOCKS = 1_000;
 
-    /** Bounds the wait if tips keep arriving while the node fails for another reason. */
-    private static final int MAX_ATTEMPTS = 5;
+    private static final Duration RETRY_DELAY = Duration.ofSeconds(1);
 
     private final RegtestServer node;
     private final RegtestChain chain;
@@ -75,16 +75,22 @@ final class TestPayments {
         }
     }
 
-    /** After a reorg, the pool cannot verify the wallet's chain until it has a template on the new branch. */
+    /**
+     * The pool cannot verify the wallet's chain after a reorg, until it has a template on the new branch, or if a call to
+     * the node times out on a busy host. No event follows the latter.
+     */
     private PayoutStatus runOnCurrentBranch(PayoutRun run) {
-        for (int attempt = 1; ; attempt++) {
+        long deadlineNs = System.nanoTime() + Arrivals.TIMEOUT.toNanos();
+        while (true) {
             long tipsBefore = tips.get();
-            PayoutStatus status = await(run.runNow());
-            if (attempt == MAX_ATTEMPTS || !run.health().code().equals(HealthCode.WALLET_CHAIN_UNVERIFIED.name())) {
+            await(run.runNow());
+            if (!run.health().code().equals(HealthCode.WALLET_CHAIN_UNVERIFIED.name())
+                    || deadlineNs - System.nanoTime() <= 0) {
                 return run.status();
             }
-            tipArrivals.await(
-                    "a job on the node's branch: " + status,
+            var unused = tipArrivals.awaitAtMost(
+                    RETRY_DELAY,
+                    "a job on the node's branch",
                     () -> Optional.of(tips.get()).filter(seen -> seen > tipsBefore));
         }
     }

@@ -9,16 +9,19 @@ import io.otedama.chain.Difficulty;
 import io.otedama.chain.Hash256;
 import io.otedama.chain.Network;
 import io.otedama.event.PoolEvent.BlockStatusChanged;
+import io.otedama.event.PoolEvent.JobIssued;
 import io.otedama.event.PoolEvent.Status;
 import io.otedama.ledger.Bucket;
 import io.otedama.payout.PayoutTerms;
 import io.otedama.spi.Admission;
 import io.otedama.spi.Owner;
+import io.otedama.testkit.Tags;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -54,6 +57,7 @@ class TestPoolTest {
     }
 
     @Test
+    @Tag(Tags.SLOW)
     void paysNothingForImmatureOrOrphanedBlocksAndPaysWithoutAPoolFee() {
         try (TestPool pool = new TestPool(chain -> chain.transactionsPerBlock(0)).payout("prop:fee=0")) {
             String alice = pool.address("alice");
@@ -72,6 +76,7 @@ class TestPoolTest {
     }
 
     @Test
+    @Tag(Tags.SLOW)
     void paysWithoutAnErrorWhileThePoolIsStillCatchingUpWithAReorg() {
         try (TestPool pool = new TestPool().payout("prop")) {
             pool.mineBlock();
@@ -85,6 +90,7 @@ class TestPoolTest {
     }
 
     @Test
+    @Tag(Tags.SLOW)
     void failedPayoutReportsItsReason(TestPool pool) {
         pool.payout("prop");
         pool.mineBlock();
@@ -95,6 +101,24 @@ class TestPoolTest {
     }
 
     @Test
+    @Tag(Tags.SLOW)
+    void payoutIsRetriedAfterTheNodeHasFailedACall() {
+        try (TestPool pool = new TestPool().payout("prop")) {
+            pool.builder().errorHandler((where, error, fatal) -> {});
+            pool.mineBlock();
+            pool.matureBlocks();
+            pool.chain().mineBlocks(10); // The pool verifies a block some way below the tip.
+            pool.await(JobIssued.class, job -> job.height() > pool.chain().height());
+            // The wallet reads only the height, so just the pool's calls to its node fail.
+            String onlyHeight = "{\"height\":" + pool.chain().height() + "}";
+            pool.daemon().fakeAnswers("getblockheader", 4, onlyHeight);
+
+            assertThat(pool.pay()).containsOnlyKeys(pool.address("miner"));
+        }
+    }
+
+    @Test
+    @Tag(Tags.SLOW)
     void tracksReorgsAndBlocksOfOtherMiners(TestPool pool) {
         Hash256 orphaned = pool.mineBlock();
         pool.chain().reorg(1);
