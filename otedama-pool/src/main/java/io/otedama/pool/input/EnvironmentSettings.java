@@ -103,6 +103,9 @@ public final class EnvironmentSettings {
      * is set.
      */
     private String effectiveName(String key) {
+        if (variables.isEmpty()) { // Otherwise the other spelling takes a third of the time to read the settings.
+            return name(key);
+        }
         String withUnderscores = name(key.replaceAll("(?<=[a-z0-9])(?=[A-Z])", "_"));
         return isSet(withUnderscores) && !isSet(name(key)) ? withUnderscores : name(key);
     }
