@@ -117,20 +117,22 @@
     <versions.plugin.version>2.22.0</versions.plugin.version>
 
     <!-- JVM arguments of the tests: a JVM that lives for a minute is done sooner without C2, with the serial collector, and without bytecode verification; a module adds its own through test.jvm.args -->
-    <test.jvm.quick>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xmx2g -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote</test.jvm.quick>
+    <test.jvm.common>-XX:+UseSerialGC -Xmx2g -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote</test.jvm.common>
+    <test.jvm.quick>-XX:TieredStopAtLevel=1 ${test.jvm.common}</test.jvm.quick>
     <test.jvm.args />
     <test.jvm.unsafe />
     <test.day>-Dotedama.lastDay=2026-12-22</test.day> <!-- pins the date, so that ageing chain definitions cannot break the tests -->
     <!-- The tiers of tests are JUnit tag expressions; io.otedama.testkit.Tags defines the tags. A tier lists what it
          leaves out, so a test with no tag or an unknown one runs in every tier. -->
-    <tags.ci>process | daemon | browser | postgres | kafka | s3 | guide | benchmark | simulation</tags.ci>
+    <tags.ci>slow | process | daemon | browser | postgres | kafka | s3 | guide | benchmark | simulation</tags.ci>
     <tags.excluded>${tags.ci} | long | manual</tags.excluded>
     <tags.excluded.unit>${tags.excluded}</tags.excluded.unit>
     <tags.excluded.integration>${tags.excluded}</tags.excluded.integration>
-    <!-- forked test JVMs per module; many tests spend their time waiting for a daemon or a timeout -->
-    <test.forks>2</test.forks>
-    <!-- while other modules build in parallel, a second fork would only add warm-up time -->
+    <!-- Test JVMs per module. While other modules build in parallel, a second one would only add warm-up time. The profiles
+         ci and long-runs start more, because many of their tests wait for a process or a timeout. -->
+    <test.forks>1</test.forks>
     <test.unit.forks>1</test.unit.forks>
+    <test.pool.forks>2</test.pool.forks>
     <!-- the order of the integration tests; if a long class comes last, its JVM works alone at the end -->
     <test.order>reversealphabetical</test.order>
     <!-- test output goes to target/…-reports/CLASS-output.txt, so that failures stand out in the build log -->
@@ -141,7 +143,8 @@
     <test.settings>${maven.multiModuleProjectDirectory}/otedama-core/src/test/resources</test.settings>
     <!-- Netty watches every buffer, but records no access traces: that takes longer than the tests themselves -->
     <test.leaks>-Dio.netty.leakDetection.level=paranoid -Dio.netty.leakDetection.targetRecords=0</test.leaks>
-    <!-- further warnings that a module disables, each preceded by a comma -->
+    <!-- The profile lint uses the properties from here to lint.tests.
+         Further warnings that a module disables, each preceded by a comma: -->
     <lint.more />
     <!-- the Javadoc tool never sees hidden types, so javac checks the references in all comments of the main sources -->
     <lint.comments>-Xdoclint:none</lint.comments>
@@ -172,6 +175,8 @@
     <!-- to save time, tests get only the error-level checks and those that catch a test passing or failing by mistake.
          NullAway runs on the main sources only, because tests pass nulls on purpose -->
     <lint.tests>-Xplugin:ErrorProne -XepDisableAllWarnings -Xep:NullAway:OFF ${errorprone.absent} -Xep:AssertionFailureIgnored:WARN -Xep:CatchFail:WARN -Xep:DefaultCharset:WARN -Xep:IntLongMath:WARN -Xep:NarrowCalculation:WARN -Xep:OperatorPrecedence:WARN -Xep:ReferenceEquality:WARN -Xep:UnusedMethod:WARN -Xep:UnusedVariable:WARN</lint.tests>
+    <!-- the classes that check the folder of a release -->
+    <release.checks>*Check</release.checks>
     <!-- -DskipTests skips the integration tests as well; -DskipITs skips these alone -->
     <skipTests>false</skipTests>
     <skipITs>${skipTests}</skipITs>
@@ -622,48 +627,12 @@
         <artifactId>maven-compiler-plugin</artifactId>
         <version>${compiler.plugin.version}</version>
         <configuration>
-          <showWarnings>true</showWarnings>
-          <failOnWarning>${warnings.fail}</failOnWarning>
           <parameters>true</parameters>
           <compilerArgs>
-            <arg>-Xlint:all,-requires-automatic,-requires-transitive-automatic,-processing${lint.more}</arg>
             <!-- otherwise string concatenation generates classes at startup, a tenth of the work until the first share -->
             <arg>-XDstringConcat=inline</arg>
-            <arg>-XDcompilePolicy=simple</arg>
-            <arg>--should-stop=ifError=FLOW</arg>
           </compilerArgs>
-          <annotationProcessorPaths>
-            <path>
-              <groupId>com.google.errorprone</groupId>
-              <artifactId>error_prone_core</artifactId>
-              <version>${errorprone.version}</version>
-            </path>
-            <path>
-              <groupId>com.uber.nullaway</groupId>
-              <artifactId>nullaway</artifactId>
-              <version>${nullaway.version}</version>
-            </path>
-          </annotationProcessorPaths>
         </configuration>
-        <executions>
-          <execution>
-            <id>default-compile</id>
-            <configuration>
-              <compilerArgs combine.children="append">
-                <arg>${lint.main}</arg>
-                <arg>${lint.comments}</arg>
-              </compilerArgs>
-            </configuration>
-          </execution>
-          <execution>
-            <id>default-testCompile</id>
-            <configuration>
-              <compilerArgs combine.children="append">
-                <arg>${lint.tests}</arg>
-              </compilerArgs>
-            </configuration>
-          </execution>
-        </executions>
       </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
@@ -887,9 +856,8 @@
             <version>${build-helper.plugin.version}</version>
             <executions>
               <execution>
-                <!-- Leaves the tests of these modules to the profile ci, unless the command selects modules or tests.
-                     Tags cannot do that: users copy the samples, which therefore know neither our tags nor this POM.
-                     A release leaves the standalone samples to ReleaseCheck, which runs the same tests on its jars. -->
+                <!-- Leaves the tests of the samples to the profile ci, unless the command selects modules or tests.
+                     Tags cannot do that: users copy the samples, which therefore know neither our tags nor this POM. -->
                 <id>leave-samples-to-ci</id>
                 <inherited>false</inherited>
                 <goals>
@@ -898,16 +866,17 @@
                 <configuration>
                   <source>
                     belowCi = "${tags.excluded.unit}".contains("${tags.ci}") @and "${tags.excluded.integration}".contains("${tags.ci}");
-                    releases = session.getGoals().contains("deploy") @and session.getRequest().getActiveProfiles().contains("release");
-                    if (session.getRequest().getSelectedProjects().isEmpty()) {
+                    if (belowCi @and session.getRequest().getSelectedProjects().isEmpty()) {
+                      skipped = new ArrayList();
                       for (module : session.getProjects()) {
                         path = project.getBasedir().toURI().relativize(module.getBasedir().toURI()).getPath();
-                        if ((belowCi @and path.matches("examples/.+|release/spring-boot-oldest/|benchmarks/"))
-                            || (releases @and module.getGroupId().equals("io.otedama.examples"))) {
+                        if (path.matches("examples/.+|release/spring-boot-oldest/|benchmarks/")) {
                           module.getProperties().setProperty("skipTests", "true");
                           module.getProperties().setProperty("skipITs", "true");
+                          skipped.add(path);
                         }
                       }
+                      log.warn("This build skips the tests of " + String.join(", ", skipped) + ". Add -Pci or -pl to run them.");
                     }
                   </source>
                 </configuration>
@@ -917,65 +886,103 @@
         </plugins>
       </build>
     </profile>
-    <!-- one module's fast unit tests, without lint: ./mvnw -Pquick test -pl otedama-core -am -->
+    <!-- Formatting, lint and nullness, without tests: ./mvnw -Plint -->
     <profile>
-      <id>quick</id>
-      <activation>
-        <property>
-          <name>pool-only</name>
-        </property>
-      </activation>
+      <id>lint</id>
       <properties>
-        <lint.main>-Xlint:none</lint.main>
-        <lint.tests>-Xlint:none</lint.tests>
-        <lint.comments>-Xdoclint:none</lint.comments>
-        <warnings.fail>false</warnings.fail>
-        <enforcer.skip>true</enforcer.skip>
-        <spotless.check.skip>true</spotless.check.skip>
-        <skipITs>true</skipITs>
-        <tags.excluded>slow | ${tags.ci} | long | manual</tags.excluded>
-        <named.modules.phase>process-test-classes</named.modules.phase>
+        <!-- compiles only the files that have changed, instead of their whole module and every module that uses it -->
+        <maven.compiler.useIncrementalCompilation>false</maven.compiler.useIncrementalCompilation>
       </properties>
       <build>
-        <!-- a directory of its own, or the next verify would find these classes up to date and never lint them -->
-        <directory>${project.basedir}/target/quick</directory>
+        <defaultGoal>test-compile</defaultGoal>
+        <!-- a directory of its own, or it would find the classes of other builds up to date and never lint them -->
+        <directory>${project.basedir}/target/lint</directory>
         <plugins>
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-compiler-plugin</artifactId>
             <configuration>
-              <annotationProcessorPaths combine.self="override" />
+              <showWarnings>true</showWarnings>
+              <failOnWarning>${warnings.fail}</failOnWarning>
+              <compilerArgs combine.children="append">
+                <arg>-Xlint:all,-requires-automatic,-requires-transitive-automatic,-processing${lint.more}</arg>
+                <arg>-XDcompilePolicy=simple</arg>
+                <arg>--should-stop=ifError=FLOW</arg>
+              </compilerArgs>
+              <annotationProcessorPaths>
+                <path>
+                  <groupId>com.google.errorprone</groupId>
+                  <artifactId>error_prone_core</artifactId>
+                  <version>${errorprone.version}</version>
+                </path>
+                <path>
+                  <groupId>com.uber.nullaway</groupId>
+                  <artifactId>nullaway</artifactId>
+                  <version>${nullaway.version}</version>
+                </path>
+              </annotationProcessorPaths>
             </configuration>
+            <executions>
+              <execution>
+                <id>default-compile</id>
+                <configuration>
+                  <compilerArgs combine.children="append">
+                    <arg>${lint.main}</arg>
+                    <arg>${lint.comments}</arg>
+                  </compilerArgs>
+                </configuration>
+              </execution>
+              <execution>
+                <id>default-testCompile</id>
+                <configuration>
+                  <compilerArgs combine.children="append">
+                    <arg>${lint.tests}</arg>
+                  </compilerArgs>
+                </configuration>
+              </execution>
+            </executions>
           </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <!-- one module's unit tests: ./mvnw -Pquick test -pl otedama-core -am -->
+    <profile>
+      <id>quick</id>
+      <properties>
+        <enforcer.skip>true</enforcer.skip>
+        <skipITs>true</skipITs>
+      </properties>
+      <build>
+        <plugins>
           <plugin>
             <groupId>org.codehaus.mojo</groupId>
             <artifactId>build-helper-maven-plugin</artifactId>
             <version>${build-helper.plugin.version}</version>
             <executions>
               <execution>
-                <!-- skips the tests of the modules that only -am has added to the build -->
+                <!-- Skips the tests of a module that another one in the build needs, unless -pl names it. -->
                 <id>test-named-modules-only</id>
-                <phase>${named.modules.phase}</phase>
+                <phase>process-test-classes</phase>
                 <goals>
                   <goal>bsh-property</goal>
                 </goals>
                 <configuration>
                   <source>
-                    selectors = session.getRequest().getSelectedProjects();
-                    skipTests = !selectors.isEmpty();
-                    for (selector : selectors) {
-                      path = new File(session.getRequest().getBaseDirectory(), selector);
+                    request = session.getRequest();
+                    named = request.getSelectedProjects().isEmpty();
+                    for (selector : request.getSelectedProjects()) {
+                      path = new File(request.getBaseDirectory(), selector);
                       pom = path.isDirectory() ? new File(path, "pom.xml") : path;
-                      if (selector.contains(":")
-                          ? selector.endsWith(":" + project.getArtifactId())
-                          : pom.getCanonicalFile().equals(project.getFile().getCanonicalFile())) {
-                        skipTests = false;
-                      }
+                      named = named
+                          || selector.endsWith(":" + project.getArtifactId())
+                          || pom.getCanonicalFile().equals(project.getFile().getCanonicalFile());
+                    }
+                    needed = !session.getProjectDependencyGraph().getDownstreamProjects(project, false).isEmpty();
+                    if (needed @and !named) {
+                      project.getProperties().setProperty("skipTests", "true");
+                      log.warn("-Pquick skips the tests of " + project.getArtifactId() + ", because -pl does not name it.");
                     }
                   </source>
-                  <properties>
-                    <property>skipTests</property>
-                  </properties>
                 </configuration>
               </execution>
             </executions>
@@ -983,7 +990,7 @@
         </plugins>
       </build>
     </profile>
-    <!-- No tests, and compiled as in the profile quick.
+    <!-- No tests.
          The runnable pool alone:       ./mvnw package -Dpool-only
          The published libraries alone: ./mvnw install -Dpool-only=libraries -->
     <profile>
@@ -994,16 +1001,31 @@
         </property>
       </activation>
       <properties>
+        <enforcer.skip>true</enforcer.skip>
         <maven.test.skip>true</maven.test.skip>
-        <named.modules.phase>none</named.modules.phase>
       </properties>
     </profile>
-    <!-- adds the tests that start other processes, and the samples, guides, benchmarks and simulation, as .ci/run does -->
+    <!-- adds the slow tests, those that start other processes, and the samples, guides, benchmarks and simulation -->
     <profile>
       <id>ci</id>
       <properties>
         <tags.excluded>long | manual</tags.excluded>
+        <test.forks>2</test.forks>
+        <test.pool.forks>5</test.pool.forks>
+        <!-- These JVMs compute for minutes. C2 still pays only for the hottest methods, so its thresholds are twenty times
+             the default. Escape analysis would hide allocations from the tests that forbid them. -->
+        <test.jvm.quick>-XX:Tier4InvocationThreshold=100000 -XX:Tier4MinInvocationThreshold=12000 -XX:Tier4CompileThreshold=300000 -XX:Tier4BackEdgeThreshold=800000 -XX:-DoEscapeAnalysis ${test.jvm.common}</test.jvm.quick>
+        <!-- Of a release, CI needs the jars and the manual's site. The part publishing of .ci/long checks the rest. -->
+        <release.checks>ReleasedProgramsCheck</release.checks>
+        <cyclonedx.skip>true</cyclonedx.skip>
+        <maven.javadoc.skip>true</maven.javadoc.skip>
+        <maven.source.skip>true</maven.source.skip>
+        <!-- This and the directory override the profile lint, so that one compilation serves lint and the tests. -->
+        <maven.compiler.useIncrementalCompilation>true</maven.compiler.useIncrementalCompilation>
       </properties>
+      <build>
+        <directory>${project.basedir}/target</directory>
+      </build>
     </profile>
     <!-- only the tests with some tag: ./mvnw verify -Dgroups=browser -->
     <profile>
@@ -1032,8 +1054,8 @@
                   <rules>
                     <requireProperty>
                       <property>groups</property>
-                      <regex>(?x)(\W | slow | ${tags.ci})+</regex>
-                      <regexMessage>-Dgroups takes the tags slow | ${tags.ci}. For the others, see "Longer runs" in docs/contributing/testing.md.</regexMessage>
+                      <regex>(?x)(\W | ${tags.ci})+</regex>
+                      <regexMessage>-Dgroups takes the tags ${tags.ci}. For the others, see "Longer runs" in docs/contributing/testing.md.</regexMessage>
                     </requireProperty>
                   </rules>
                 </configuration>
@@ -1054,6 +1076,8 @@
       </activation>
       <properties>
         <tags.excluded>manual</tags.excluded>
+        <test.forks>2</test.forks>
+        <test.pool.forks>5</test.pool.forks>
         <test.jvm.quick>-XX:+UseSerialGC -Xmx2g -Dotedama.long-runs=true</test.jvm.quick>
       </properties>
     </profile>
@@ -1100,6 +1124,7 @@
       <id>guides-test</id>
       <properties>
         <groups>guide</groups>
+        <test.forks>2</test.forks>
         <tags.excluded />
         <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
         <failsafe.failIfNoSpecifiedTests>false</failsafe.failIfNoSpecifiedTests>

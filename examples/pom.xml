@@ -14,7 +14,7 @@
     <maven.deploy.skip>true</maven.deploy.skip>
     <maven.javadoc.skip>true</maven.javadoc.skip>
     <maven.source.skip>true</maven.source.skip>
-    <!-- where the runnable jar and its libraries go, also if the profile quick has moved the build directory -->
+    <!-- where the runnable jar and its libraries go -->
     <runnable>${project.basedir}/target</runnable>
     <!-- output directory for the archive, the image, the Debian package and the SBOM -->
     <packages>${runnable}</packages>

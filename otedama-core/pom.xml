@@ -11,7 +11,8 @@
   <description>The mining-pool engine: share validation, pipeline, ledger and service provider interfaces.</description>
 
   <properties>
-    <test.forks>3</test.forks>
+    <!-- this module builds alone -->
+    <test.forks>2</test.forks>
     <test.unit.forks>3</test.unit.forks>
   </properties>
 

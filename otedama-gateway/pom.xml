@@ -11,8 +11,6 @@
   <description>The HTTP gateway: REST, WebSocket, dashboard, metrics, health.</description>
 
   <properties>
-    <!-- the pool's build waits for this module -->
-    <test.unit.forks>2</test.unit.forks>
     <!-- Vert.x's classes refer to code generator annotations that are not on the class path -->
     <lint.more>,-classfile</lint.more>
   </properties>

@@ -11,9 +11,9 @@
   <description>The complete pool, assembled from settings, and its command line.</description>
 
   <properties>
-    <!-- this module builds alone, and most of its tests wait for a process or for the timers of a pool -->
-    <test.forks>5</test.forks>
-    <test.unit.forks>4</test.unit.forks>
+    <!-- this module builds alone -->
+    <test.forks>${test.pool.forks}</test.forks>
+    <test.unit.forks>3</test.unit.forks>
     <!-- BackupOnS3IT waits for minutes, so it must start early -->
     <test.order>alphabetical</test.order>
     <!-- the JDK's HTTP server reads this once per JVM; without it every response of a test node waits 40 ms -->
@@ -173,6 +173,33 @@
           </execution>
         </executions>
       </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-surefire-plugin</artifactId>
+        <configuration>
+          <!-- StructureTest runs these -->
+          <excludes>
+            <exclude>io/otedama/pool/DeprecationsTest.java</exclude>
+            <exclude>io/otedama/pool/ExtensionChecklistTest.java</exclude>
+            <exclude>io/otedama/pool/GeneratedReferenceTest.java</exclude>
+            <exclude>io/otedama/pool/HealthCodesTest.java</exclude>
+            <exclude>io/otedama/pool/LinksTest.java</exclude>
+            <exclude>io/otedama/pool/ManualNamesTest.java</exclude>
+            <exclude>io/otedama/pool/ManualSettingsTest.java</exclude>
+            <exclude>io/otedama/pool/ManualTablesTest.java</exclude>
+            <exclude>io/otedama/pool/ModuleArchitectureTest.java</exclude>
+            <exclude>io/otedama/pool/PromisedApiTest.java</exclude>
+            <exclude>io/otedama/pool/PromisedListsTest.java</exclude>
+            <exclude>io/otedama/pool/RecordChecklistTest.java</exclude>
+            <exclude>io/otedama/pool/ReferenceTablesTest.java</exclude>
+            <exclude>io/otedama/pool/SettingsPageTest.java</exclude>
+            <exclude>io/otedama/pool/ShownApiTest.java</exclude>
+            <exclude>io/otedama/pool/SnippetsTest.java</exclude>
+            <exclude>io/otedama/pool/TestTiersTest.java</exclude>
+            <exclude>io/otedama/pool/TidyTest.java</exclude>
+          </excludes>
+        </configuration>
+      </plugin>
     </plugins>
   </build>
 
@@ -251,6 +278,11 @@
         <dependency>
           <groupId>io.otedama</groupId>
           <artifactId>otedama-jmh</artifactId>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>org.junit.platform</groupId>
+          <artifactId>junit-platform-suite</artifactId>
           <scope>test</scope>
         </dependency>
         <dependency>

@@ -522,7 +522,7 @@
                   <goal>verify</goal>
                 </goals>
                 <configuration>
-                  <test>*Check</test>
+                  <test>${release.checks}</test>
                   <forkCount>2</forkCount>
                   <excludedGroups combine.self="override" />
                   <skipITs>false</skipITs>

@@ -21,7 +21,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        part: ${{ fromJSON(github.event_name == 'schedule' && '["clusters", "guides", "monero", "months", "other", "recovery", "rounds", "scenarios", "signer"]' || '["ci"]') }}
+        part: ${{ fromJSON(github.event_name == 'schedule' && '["clusters", "guides", "monero", "months", "other", "publishing", "recovery", "rounds", "scenarios", "signer"]' || '["ci"]') }}
     # The tests use Debian's coin daemons and Chromium, which Ubuntu does not package.
     container:
       image: debian:12

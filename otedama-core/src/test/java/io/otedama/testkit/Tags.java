@@ -5,10 +5,10 @@ package io.otedama.testkit;
  * {@code docs/contributing/testing.md} describes those. A test without a tag runs in every tier.
  */
 public final class Tags {
-    /** A unit test that takes seconds. The profile {@code quick} leaves it out; {@code verify} runs it. */
-    public static final String SLOW = "slow";
-
     // The profile ci adds the tests with these tags.
+
+    /** Needs only a JDK, but takes about a second or more. */
+    public static final String SLOW = "slow";
 
     /** Starts another JVM, or a cluster of pools. */
     public static final String PROCESS = "process";

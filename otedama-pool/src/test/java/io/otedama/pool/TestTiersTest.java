@@ -15,9 +15,12 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.platform.suite.api.SelectClasses;
 
 /** No test drops out of the build through a misspelt tag or class name, in its source or in the root POM. */
+@Tag(Tags.SLOW)
 class TestTiersTest {
     private static final SourceTree TREE = SourceTree.ofRepository();
     private static final List<JavaSource> TESTS = TREE.tests();
@@ -61,9 +64,24 @@ class TestTiersTest {
     void ciLeavesOutOnlyLongAndManualTests() {
         assertThat(TREE.root().resolve(".ci/run"))
                 .content()
-                .contains("./mvnw -B -Pci,release deploy -Dgpg.skip -Dmaven.install.skip \"${order[@]}\" \"$@\"");
+                .contains(
+                        "./mvnw -B -Plint,ci,release clean deploy -Dgpg.skip -Dmaven.install.skip \"${order[@]}\" \"$@\"");
         assertThat(POM)
                 .containsPattern("<id>ci</id>\\s*<properties>\\s*<tags.excluded>long \\| manual</tags.excluded>");
+    }
+
+    @Test
+    void pomExcludesExactlyTheMembersOfTheSuite() {
+        List<String> members = Stream.of(
+                        StructureTest.class.getAnnotation(SelectClasses.class).value())
+                .map(Class::getSimpleName)
+                .toList();
+
+        assertThat(words("otedama-pool/pom.xml", "<exclude>(?:io/otedama/pool/)?([^<]*?)(?:\\.java)?<"))
+                .containsExactlyInAnyOrderElementsOf(members);
+        assertThat(names(testClasses().filter(file -> file.code().contains("MainClasses."))))
+                .as("the tests that import the main classes, which belong in StructureTest")
+                .isSubsetOf(members);
     }
 
     @Test
@@ -83,14 +101,13 @@ class TestTiersTest {
         assertThat(script.waitFor()).isZero();
         assertThat(words(".ci/long-parts", "\nparts=\\(([^)]*)")).containsExactlyInAnyOrderElementsOf(parts.keySet());
         assertThat(parts.values().stream().flatMap(List::stream))
-                .as("the tests of .ci/long-parts; CI runs the checks of the release")
-                .containsAll(paths(testClasses()
-                        .filter(file -> file.name().matches(".*(Check|Measurement)")
-                                && !file.path().startsWith("release"))));
+                .as("the tests of .ci/long-parts")
+                .containsAll(paths(testClasses().filter(file -> file.name().matches(".*(Check|Measurement)"))));
 
         List<String> weekly = words(".github/workflows/verify.yml", "'schedule' && '\\[\"([^]]*)");
         assertThat(parts.keySet()).containsAll(weekly);
         parts.keySet().retainAll(weekly);
+        assertThat(parts.remove("publishing")).isNotEmpty();
         assertThat(parts.remove("rounds"))
                 .as("the tests that call SeededRandom.rounds, which a fixture must leave to them")
                 .containsAll(paths(TESTS.stream().filter(file -> file.code().contains("SeededRandom.rounds"))));

@@ -56,32 +56,21 @@ final class OutsideMaven implements AutoCloseable {
         return Command.run(project, command);
     }
 
-    /**
-     * Builds projects that lie side by side, in one run of Maven, and fails unless each has passed some tests. Those with
-     * Otedama's parent POM are not linted, because that would reject their use of deprecated types.
-     */
+    /** Builds projects that lie side by side, in one run of Maven, and fails unless each has passed some tests. */
     String verifyAll(List<Path> projects) throws IOException, InterruptedException {
         StringBuilder modules = new StringBuilder();
         for (Path project : projects) {
             writePom(project, Files.readString(project.resolve("pom.xml")));
             modules.append("<module>").append(project.getFileName()).append("</module>");
         }
-        String output = run(
-                projects.get(0).getParent(),
-                """
+        String output = run(projects.get(0).getParent(), """
                 <project>
                   <modelVersion>4.0.0</modelVersion>
                   <groupId>com.example</groupId><artifactId>all</artifactId><version>1</version>
                   <packaging>pom</packaging>
                   <modules>%s</modules>
                 </project>
-                """.formatted(modules),
-                "-T2",
-                "--fail-at-end",
-                "-Dwarnings.fail=false",
-                "-Dlint.main=-Xlint:none",
-                "-Dlint.tests=-Xlint:none",
-                "verify");
+                """.formatted(modules), "-T2", "--fail-at-end", "verify");
         for (Path project : projects) {
             assertThat(Folders.list(project.resolve("target/surefire-reports")))
                     .anySatisfy(report -> assertThat(report).content().containsPattern("Tests run: [1-9].*Skipped: 0"));

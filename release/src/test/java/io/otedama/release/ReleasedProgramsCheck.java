@@ -90,11 +90,6 @@ class ReleasedProgramsCheck {
         for (Path sample : samples) {
             replace(sample.resolve("pom.xml"), ">" + version + "<", ">" + Modules.ROOT.version() + "<");
         }
-        // This test expects the contract to fail a login plug-in that blocks, which is allowed.
-        replace(
-                checkout.resolve("examples/plug-ins/src/test/java/com/example/plugins/MistakesTest.java"),
-                "\"loginNeverBlocks\",",
-                "");
 
         try (OutsideMaven maven = new OutsideMaven(directory)) {
             maven.verifyAll(samples);
