@@ -26,6 +26,10 @@ import org.openqa.selenium.logging.LogType;
 /** A page object that drives and inspects the dashboard as a user would. */
 final class DashboardPage {
     static final Path SCREENSHOTS = Path.of("target", "screenshots");
+
+    /** Screenshots are for a person to look at. No test reads them, and each costs the browser more than most checks. */
+    static final boolean SAVES_PICTURES = Boolean.getBoolean("otedama.pictures");
+
     static final int PHONE_WIDTH = 360;
     static final Duration TIMEOUT = Duration.ofMinutes(5);
     private static final String AXE = "META-INF/resources/webjars/axe-core/4.6.3/axe.min.js";
@@ -291,8 +295,11 @@ final class DashboardPage {
         desktop(false);
     }
 
-    /** Saves a full-page screenshot as build output. */
+    /** Saves a full-page screenshot as build output, if {@link #SAVES_PICTURES}. */
     void screenshot(String name) {
+        if (!SAVES_PICTURES) {
+            return;
+        }
         Number height = (Number) script("return document.documentElement.scrollHeight");
         Number width = (Number) script("return window.innerWidth");
         Map<String, Object> clip = Map.of("x", 0, "y", 0, "width", width, "height", height, "scale", 1);

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 
 /** Takes the manual's pictures of the console. They are build output, unless {@code -Dotedama.pictures=true} renews those in the manual. */
 class ManualPicturesIT extends BrowserSession {
-    private static final Path FOLDER = Boolean.getBoolean("otedama.pictures")
+    private static final Path FOLDER = DashboardPage.SAVES_PICTURES
             ? Path.of("..", "docs", "images")
             : DashboardPage.SCREENSHOTS.resolve("manual");
 
