@@ -2,6 +2,7 @@ package io.otedama.examples.guides;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.otedama.pool.testkit.ClassArchive;
 import io.otedama.testkit.FreePort;
 import io.otedama.testkit.MissingTool;
 import java.io.File;
@@ -80,6 +81,7 @@ final class Host {
         export("LANG", "C.UTF-8");
         String day = System.getProperty("otedama.lastDay");
         export("JDK_JAVA_OPTIONS", "-XX:TieredStopAtLevel=1" + (day == null ? "" : " -Dotedama.lastDay=" + day));
+        export("JAVA_OPTS", ClassArchive.optionFor(Page.REPOSITORY.resolve(DISTRIBUTION + "/otedama-pool.jar")));
     }
 
     /** Skips the calling test if a program is not installed, or fails it if {@code CI=true}. */
