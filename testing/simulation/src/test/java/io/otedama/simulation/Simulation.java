@@ -61,6 +61,7 @@ final class Simulation {
 
     /** Repeats a run that fails after it was {@linkplain Host#wasDisturbed disturbed}, but only a few times. */
     static Result run(Scenario scenario) {
+        FastSignatures.install();
         for (int attempt = 1; ; attempt++) {
             Path directory = newDirectory();
             try {
