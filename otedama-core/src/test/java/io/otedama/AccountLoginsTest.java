@@ -22,12 +22,14 @@ import io.otedama.spi.Owner;
 import io.otedama.testkit.FakeAddresses;
 import io.otedama.testkit.FakeMiner;
 import io.otedama.testkit.InMemoryLedgerStore;
+import io.otedama.testkit.Tags;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What the workers of named accounts earn, and what ends their logins. */
@@ -179,6 +181,7 @@ class AccountLoginsTest {
     }
 
     @Test
+    @Tag(Tags.SLOW)
     void aSilentWorkerIsReportedWithItsAccountAndResumesAfterARestart() {
         Duration silence = Duration.ofSeconds(1);
         Runnable start = () -> rig.start(builder -> builder.accounts(AccountsRig.POLICY.withWorkerSilence(silence)));

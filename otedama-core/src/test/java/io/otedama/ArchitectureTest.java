@@ -27,6 +27,7 @@ import io.otedama.spi.ComponentHealth;
 import io.otedama.spi.RecordView;
 import io.otedama.spi.Wallet;
 import io.otedama.testkit.HouseRules;
+import io.otedama.testkit.Tags;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -36,6 +37,7 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -209,6 +211,7 @@ class ArchitectureTest {
     }
 
     @Test
+    @Tag(Tags.SLOW)
     void theFrozenOffsetsHaveOneCaller() {
         noClasses()
                 .that(describe(
@@ -235,6 +238,7 @@ class ArchitectureTest {
     }
 
     @Test
+    @Tag(Tags.SLOW)
     void domainLogicUsesNoClockOrRandomness() {
         noClasses()
                 .that(areIn(DOMAIN_PACKAGES))

@@ -15,11 +15,13 @@ import io.otedama.testkit.FakeFrontEnd;
 import io.otedama.testkit.FakeMiner;
 import io.otedama.testkit.FakeNode;
 import io.otedama.testkit.PlainPool;
+import io.otedama.testkit.Tags;
 import io.otedama.testkit.VirtualClock;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests that a running pool turns suspicious activity into alarms. */
@@ -51,6 +53,7 @@ class AttackAlarmsIT {
     }
 
     @Test
+    @Tag(Tags.SLOW)
     void duplicateStormRaisesAlarmEventAndCounterWithoutBan() throws Exception {
         pool.start();
         FakeMiner miner = new FakeMiner(frontEnd, "again", "x");

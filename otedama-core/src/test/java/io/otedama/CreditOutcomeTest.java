@@ -13,11 +13,13 @@ import io.otedama.spi.AccountIssue;
 import io.otedama.spi.UpstreamVerdict;
 import io.otedama.testkit.FakeAddresses;
 import io.otedama.testkit.FakeMiner;
+import io.otedama.testkit.Tags;
 import io.otedama.upstream.ScriptedUpstream;
 import io.otedama.upstream.WorkSource;
 import io.otedama.upstream.WorkSources;
 import java.math.BigDecimal;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The credit check of a whole pool, fed with real shares. */
@@ -165,6 +167,7 @@ class CreditOutcomeTest {
 
     /** Any miner can ask for a minimum difficulty above the upstream's. */
     @Test
+    @Tag(Tags.SLOW)
     void cappedCreditBelowOnePercentOfThePoolIsReportedOnlyToItsMiner() {
         startBehindUpstream();
         FakeMiner large = rig.miner(ALICE);
@@ -193,6 +196,7 @@ class CreditOutcomeTest {
 
     /** Unconfirmed shares do not count against an upstream's own health. */
     @Test
+    @Tag(Tags.SLOW)
     void anUpstreamThatConfirmsNoSharesFailsTheCheck() {
         ScriptedUpstream upstream = startBehindUpstream();
         FakeMiner alice = rig.miner(ALICE);

@@ -10,10 +10,13 @@ import io.otedama.testkit.FakeFrontEnd;
 import io.otedama.testkit.FakeNode;
 import io.otedama.testkit.InMemoryLedgerStore;
 import io.otedama.testkit.PlainPool;
+import io.otedama.testkit.Tags;
 import io.otedama.testkit.VirtualClock;
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag(Tags.SLOW)
 class DivergedLedgerTest {
     @Test
     void aLedgerThatDiffersFromItsJournalStopsPayouts() {

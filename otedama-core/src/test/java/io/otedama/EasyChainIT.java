@@ -10,6 +10,7 @@ import io.otedama.testkit.EasyChain;
 import io.otedama.testkit.FakeFrontEnd;
 import io.otedama.testkit.FakeMiner;
 import io.otedama.testkit.PlainPool;
+import io.otedama.testkit.Tags;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -20,10 +21,12 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests a miner far stronger than its chain, as is usual on a test network: every hash that it submits is a block. */
+@Tag(Tags.SLOW)
 class EasyChainIT {
     private static final int HEIGHTS = 150;
 

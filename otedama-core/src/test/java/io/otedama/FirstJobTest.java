@@ -23,8 +23,10 @@ import io.otedama.testkit.FakeMiner;
 import io.otedama.testkit.FakeNode;
 import io.otedama.testkit.ParsedCoinbase;
 import io.otedama.testkit.PlainPool;
+import io.otedama.testkit.Tags;
 import java.util.Comparator;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** On a chain whose difficulty changes at every block, each job is the first job at its difficulty. */
@@ -61,6 +63,7 @@ class FirstJobTest {
     }
 
     @Test
+    @Tag(Tags.SLOW)
     void soloFinderIsPaidAtEveryDifficulty() throws Exception {
         InMemoryJournal journal = new InMemoryJournal();
         journal.retain(1);

@@ -22,12 +22,14 @@ import io.otedama.spi.OpeningBalancesRecord.Credit;
 import io.otedama.spi.RecordType;
 import io.otedama.spi.WalletReceipt;
 import io.otedama.testkit.FaultyJournal;
+import io.otedama.testkit.Tags;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The opening balances of an account import, in a whole pool with a wallet. */
@@ -171,6 +173,7 @@ class ImportedBalancesTest {
 
     /** A journal that ends after any record is what a kill leaves. */
     @Test
+    @Tag(Tags.SLOW)
     void anImportThatIsCutOffCreditsAllOrNoneAndCanBeRepeated() {
         rig.start();
         rig.wallet.fund(COIN);

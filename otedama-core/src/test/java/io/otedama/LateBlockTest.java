@@ -21,7 +21,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A block that is reported late is distributed as it would have been when it was found. */
-@Tag(Tags.SLOW)
 class LateBlockTest extends TwoHostFixture {
     @ParameterizedTest
     @ValueSource(strings = {"prop", "pplns:fee=1000", "pps:reserve=900000000000", "solo:direct=no"})
@@ -288,6 +287,7 @@ class LateBlockTest extends TwoHostFixture {
     }
 
     @Test
+    @Tag(Tags.SLOW)
     void pruningKeepsLastSnapshotBeforeCrash() throws Exception {
         start("a", "prop");
         pruneJournal("prop");
@@ -358,6 +358,7 @@ class LateBlockTest extends TwoHostFixture {
     }
 
     @ParameterizedTest
+    @Tag(Tags.SLOW)
     @ValueSource(booleans = {false, true})
     void claimPreservesCoinbasePayoutsAfterPruning(boolean isOlder) throws Exception {
         BlockClaim late = coinbaseThatPaysAlice();
@@ -389,6 +390,7 @@ class LateBlockTest extends TwoHostFixture {
     }
 
     @Test
+    @Tag(Tags.SLOW)
     void lateMergedBlockIsDistributedAsOfWhenItWasFound() throws Exception {
         isMerged = true;
         start("a", "prop");

@@ -21,15 +21,18 @@ import io.otedama.testkit.FakeMergedNode;
 import io.otedama.testkit.FakeMiner;
 import io.otedama.testkit.FakeNode;
 import io.otedama.testkit.PlainPool;
+import io.otedama.testkit.Tags;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Callable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.slf4j.LoggerFactory;
 
 /** Tests the status reported for a merge-mined coin that has a problem. */
+@Tag(Tags.SLOW)
 class MergedStatusTest {
     private static final Network NAMECOIN = Network.named("namecoin").orElseThrow();
     private static final Target EASY = ShareTarget.of(Difficulty.MIN, 1).target();

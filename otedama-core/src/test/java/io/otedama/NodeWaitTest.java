@@ -12,6 +12,7 @@ import io.otedama.spi.ClientClass;
 import io.otedama.spi.CoinNode;
 import io.otedama.spi.JobVariant;
 import io.otedama.testkit.FakeNode;
+import io.otedama.testkit.Tags;
 import io.otedama.watch.NodeWait;
 import java.lang.reflect.Proxy;
 import java.time.Duration;
@@ -19,6 +20,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -56,6 +58,7 @@ class NodeWaitTest {
     }
 
     @Test
+    @Tag(Tags.SLOW)
     void waitsForNodeThatReportsItIsStarting() {
         assertThat(nodeWait.awaitNetwork()).isEqualTo(Network.BITCOIN_REGTEST);
         assertThat(networkCalls).hasValue(STARTING_RESPONSES + 1);
@@ -115,6 +118,7 @@ class NodeWaitTest {
 
     /** Each poll takes a minute, and another host is ready after an hour. */
     @Test
+    @Tag(Tags.SLOW)
     void theTimeoutRunsOnlyOnceItIsNoLongerSuspended() {
         AtomicLong minutes = new AtomicLong();
         CoinNode syncing = (CoinNode) Proxy.newProxyInstance(
@@ -143,6 +147,7 @@ class NodeWaitTest {
     }
 
     @Test
+    @Tag(Tags.SLOW)
     void acceptsInfiniteTimeout() {
         NodeWait endless = new NodeWait(node, ChronoUnit.FOREVER.getDuration());
         assertThat(endless.awaitNetwork()).isEqualTo(Network.BITCOIN_REGTEST);

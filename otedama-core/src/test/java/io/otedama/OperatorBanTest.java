@@ -12,9 +12,11 @@ import io.otedama.testkit.FakeFrontEnd;
 import io.otedama.testkit.FakeNode;
 import io.otedama.testkit.FaultyJournal;
 import io.otedama.testkit.PlainPool;
+import io.otedama.testkit.Tags;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Function;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The hosts of a cluster share the journal, but each has its own guard store. */
@@ -63,6 +65,7 @@ class OperatorBanTest {
     }
 
     @Test
+    @Tag(Tags.SLOW)
     void aBanAndItsLiftingFollowAFailover() {
         Ban ban = on(first, control -> control.ban(NETWORK, DAY, "Überlastung"));
         assertThat(bansOn(second)).containsExactly(ban);

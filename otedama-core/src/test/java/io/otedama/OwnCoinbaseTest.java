@@ -22,16 +22,19 @@ import io.otedama.testkit.FakeMiner;
 import io.otedama.testkit.FakeNode;
 import io.otedama.testkit.ParsedCoinbase;
 import io.otedama.testkit.PlainPool;
+import io.otedama.testkit.Tags;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Tests direct coinbase payouts through the whole engine: a miner's shares and blocks are validated against the
  * coinbase that it was sent.
  */
+@Tag(Tags.SLOW)
 class OwnCoinbaseTest {
     private static final String MINER = "2MxFajLApXpYk4VodBSZSt7rw8y4ryABkfA";
     private static final String MINER_SCRIPT = "a91436e9f191e0b75036a77f65e2eaa4752443233fbe87";

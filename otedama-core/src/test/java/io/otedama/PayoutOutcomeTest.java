@@ -21,6 +21,7 @@ import io.otedama.testkit.FakeNode;
 import io.otedama.testkit.FakeWallet;
 import io.otedama.testkit.InMemoryLedgerStore;
 import io.otedama.testkit.InMemoryQueryStore;
+import io.otedama.testkit.Tags;
 import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.util.List;
@@ -30,6 +31,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -166,6 +168,7 @@ class PayoutOutcomeTest {
 
     /** {@code monero-wallet-rpc} does not respond while it scans the chain. */
     @Test
+    @Tag(Tags.SLOW)
     void slowWalletDoesNotDelayStartAndIsStillChecked() {
         CompletableFuture<Void> scanned = new CompletableFuture<>();
         try {
@@ -247,6 +250,7 @@ class PayoutOutcomeTest {
     }
 
     @Test
+    @Tag(Tags.SLOW)
     void hungPaymentThreadDoesNotSuppressCheck() throws InterruptedException {
         CountDownLatch wedged = new CountDownLatch(1);
         wallet.before = call -> {

@@ -20,10 +20,12 @@ import io.otedama.testkit.FakeMiner;
 import io.otedama.testkit.FakeNode;
 import io.otedama.testkit.OwnThreads;
 import io.otedama.testkit.PlainPool;
+import io.otedama.testkit.Tags;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -154,6 +156,7 @@ class PoolEngineIT {
     }
 
     @Test
+    @Tag(Tags.SLOW)
     void blockIsTrackedToMaturity() throws Exception {
         pool.start();
         node.bits = FakeNode.EASY_BITS;
@@ -179,6 +182,7 @@ class PoolEngineIT {
     }
 
     @Test
+    @Tag(Tags.SLOW)
     void orphanReconnectedAfterRestartIsInChainAgain() throws Exception {
         pool.start();
         node.bits = FakeNode.EASY_BITS;
@@ -226,6 +230,7 @@ class PoolEngineIT {
     }
 
     @Test
+    @Tag(Tags.SLOW)
     void rule13_unsubmittedBlockIsSubmittedAtNextStart(@TempDir Path data) throws Exception {
         node.bits = FakeNode.EASY_BITS;
         pool = builder().dataDirectory(data).build();

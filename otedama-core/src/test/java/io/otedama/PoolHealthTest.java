@@ -265,6 +265,7 @@ class PoolHealthTest {
     }
 
     @Test
+    @Tag(Tags.SLOW)
     void rule31_exhaustedReserveShowsInHealthUntilBlockRefillsIt() throws InterruptedException {
         FakeNode easy = new FakeNode(FakeNode.EASY_BITS);
         try (Pool pool =
@@ -289,6 +290,7 @@ class PoolHealthTest {
     }
 
     @Test
+    @Tag(Tags.SLOW)
     void rule31_fullDuplicateFilterShowsInHealthUntilNextBlock() throws InterruptedException {
         PipelineConfig one = PipelineConfig.forCores(2).withDuplicates(0, 1);
         try (Pool pool = builder(journal).pipeline(one).build()) {

@@ -19,6 +19,7 @@ import io.otedama.testkit.FakeMiner;
 import io.otedama.testkit.FakeNode;
 import io.otedama.testkit.FakeSessionStore;
 import io.otedama.testkit.PlainPool;
+import io.otedama.testkit.Tags;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
 import java.time.Duration;
@@ -28,6 +29,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -73,6 +75,7 @@ class PoolShutdownTest {
 
     /** Otherwise miners would stay on old work forever while health reports UP. */
     @Test
+    @Tag(Tags.SLOW)
     void poolFailsOnOutOfMemoryError() {
         Pool pool = builder(node, frontEnd)
                 .listener(event -> {
@@ -105,6 +108,7 @@ class PoolShutdownTest {
     }
 
     @Test
+    @Tag(Tags.SLOW)
     void closeOnInterruptedThreadStillSubmitsPendingBlock() throws Exception {
         CountDownLatch attempts = new CountDownLatch(4); // The fifth attempt comes 400 ms later.
         BlockSubmitter counted = overriding(BlockSubmitter.class, node, "submit", block -> {

@@ -19,12 +19,14 @@ import io.otedama.testkit.FakeFrontEnd;
 import io.otedama.testkit.FakeMiner;
 import io.otedama.testkit.FakeNode;
 import io.otedama.testkit.PlainPool;
+import io.otedama.testkit.Tags;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -141,6 +143,7 @@ class PoolStoreIT {
     }
 
     @Test
+    @Tag(Tags.SLOW)
     void unavailableStoreDoesNotBlockMiningAndCatchesUpLater() throws Exception {
         await().until(() -> storeHealth() == ComponentHealth.Status.DEGRADED);
         mine(1);
@@ -164,6 +167,7 @@ class PoolStoreIT {
     }
 
     @ParameterizedTest
+    @Tag(Tags.SLOW)
     @ValueSource(booleans = {false, true})
     void batchWrittenDespiteErrorIsNotAppliedTwice(boolean error) throws Exception {
         store.unavailable = false;

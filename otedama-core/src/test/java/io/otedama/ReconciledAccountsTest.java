@@ -38,6 +38,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The sheet of a pool with named accounts, and its approval through crashes. */
+@Tag(Tags.SLOW)
 class ReconciledAccountsTest {
     private static final String FIRST = FakeAddresses.of(1);
     private static final String SECOND = FakeAddresses.of(2);
@@ -136,7 +137,6 @@ class ReconciledAccountsTest {
     /** A journal that ends after any record of the approval is what a crash leaves, and what a backup can have. */
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    @Tag(Tags.SLOW)
     void anApprovalThatIsCutOffAnywhereIsBookedWholeOrNotAtAll(boolean isRestoredAgain) {
         rig.backUp();
         rig.send(FakeAddresses.of(7), 500, 10);

@@ -38,12 +38,14 @@ import io.otedama.spi.TransactionPlan.FeePayer;
 import io.otedama.spi.WalletReceipt;
 import io.otedama.testkit.FakeAddresses;
 import io.otedama.testkit.FaultyJournal;
+import io.otedama.testkit.Tags;
 import java.time.Duration;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -562,6 +564,7 @@ class ReconciliationTest {
     }
 
     @Test
+    @Tag(Tags.SLOW)
     void aPaymentThatNoRecordCouldHoldIsRejectedBeforeTheApproval() {
         backUp();
         rig.restore();

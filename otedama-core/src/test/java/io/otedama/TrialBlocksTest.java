@@ -32,6 +32,7 @@ import io.otedama.spi.TrialStatus.Verdict;
 import io.otedama.testkit.FakeMiner;
 import io.otedama.testkit.FakeNode;
 import io.otedama.testkit.PlainPool;
+import io.otedama.testkit.Tags;
 import io.otedama.watch.trial.TrialFiles;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -51,6 +52,7 @@ import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -659,6 +661,7 @@ class TrialBlocksTest {
     }
 
     @Test
+    @Tag(Tags.SLOW)
     void blockFoundDuringSlowProposalIsSubmittedAtOnce() {
         start(UnaryOperator.identity());
         rig.node.bits = 0x1f7fffff;

@@ -5,15 +5,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.otedama.pool.console.ExitCode;
 import io.otedama.pool.testkit.PoolProcess;
 import io.otedama.test.ShiftedSha256d;
+import io.otedama.testkit.Tags;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.util.jar.JarEntry;
 import java.util.jar.JarFile;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The runnable jar lacks the test kit, with whose proof of work anybody could claim any work. */
+@Tag(Tags.SLOW)
 class RunnableJarIT {
     private static final Path JAR = Path.of("target", "otedama-pool.jar");
 

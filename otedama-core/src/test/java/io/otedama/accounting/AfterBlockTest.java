@@ -18,6 +18,7 @@ import io.otedama.payout.PerShareBook;
 import io.otedama.payout.SchemeContext;
 import io.otedama.payout.SchemeParameters;
 import io.otedama.spi.BlockRecord.Status;
+import io.otedama.testkit.Tags;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.time.Duration;
@@ -30,6 +31,7 @@ import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -143,6 +145,7 @@ class AfterBlockTest {
     }
 
     @ParameterizedTest
+    @Tag(Tags.SLOW)
     @ValueSource(strings = {"halving", "halving:hybrid=yes"})
     void reorganisationsRestartsAndForecastsChangeNoOtherBlock(String terms) {
         rig.changeTerms(terms);

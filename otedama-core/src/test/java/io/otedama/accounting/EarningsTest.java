@@ -226,8 +226,8 @@ class EarningsTest {
      * One miner works only on the day before each payment, and sends dust.
      */
     @ParameterizedTest
-    @ValueSource(longs = {1, 2})
     @Tag(Tags.SLOW)
+    @ValueSource(longs = {1, 2})
     void yearlyPayoutsAreWithinOnePercentOfEarnedValue(long seed) {
         Random random = new Random(seed);
         long hourly = 1_000_000;

@@ -6,9 +6,12 @@ import io.otedama.chain.Hash256;
 import io.otedama.ledger.Bucket;
 import io.otedama.spi.BlockRecord.Status;
 import io.otedama.spi.RecordView;
+import io.otedama.testkit.Tags;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag(Tags.SLOW)
 class LateWeighingTest {
     private static final int ACCOUNTS = 3_000;
     private static final long VALUE = 5_000_000_000L;

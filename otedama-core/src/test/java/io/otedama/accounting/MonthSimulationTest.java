@@ -22,7 +22,6 @@ import org.junit.jupiter.api.Test;
 /**
  * Simulates a month with a thousand miners and a changing difficulty, and compares the ledger with {@link ReferenceLedger}.
  */
-@Tag(Tags.SLOW)
 class MonthSimulationTest {
     private static final int MINERS = 1_000;
     private static final int FEE = 137;
@@ -131,6 +130,7 @@ class MonthSimulationTest {
     }
 
     @Test
+    @Tag(Tags.SLOW)
     void pplnsMatchesReferenceExactly() {
         mine("pplns:window=2.5,fee=" + FEE, (value, network) -> reference.pplns(value, 5, 2));
         assertMatchesReference();
@@ -147,6 +147,7 @@ class MonthSimulationTest {
     }
 
     @Test
+    @Tag(Tags.SLOW)
     void ppsMatchesReferenceExactly() {
         long deposit = 1_000_000_000_000L;
         mine("pps:reserve=" + deposit + ",fee=" + FEE, (value, network) -> Map.of(ReferenceLedger.RETAINED, value));

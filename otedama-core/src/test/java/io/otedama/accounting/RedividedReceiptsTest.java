@@ -10,11 +10,13 @@ import io.otedama.spi.OverpaymentRecord.Timing;
 import io.otedama.spi.PaymentIntentRecord.Input;
 import io.otedama.spi.PaymentIntentRecord.Output;
 import io.otedama.spi.WalletReceipt;
+import io.otedama.testkit.Tags;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -134,6 +136,7 @@ class RedividedReceiptsTest {
     }
 
     @Test
+    @Tag(Tags.SLOW)
     void nothingIsPaidTwiceAndNoWorkInTheCopyGoesUnpaid() {
         SplittableRandom random = new SplittableRandom(SeededRandom.seedFor(RedividedReceiptsTest.class));
         for (int pool = 0; pool < POOLS; pool++) {

@@ -13,6 +13,7 @@ import io.otedama.payout.PayoutBook.DirectPayment;
 import io.otedama.payout.PayoutTerms;
 import io.otedama.spi.BlockRecord.Status;
 import io.otedama.spi.ConfigRecord;
+import io.otedama.testkit.Tags;
 import java.math.BigInteger;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
@@ -22,6 +23,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -289,6 +291,7 @@ class TermsChangeTest {
 
     /** The ledger is the same live, replayed from the first record, and restored from any snapshot. */
     @Test
+    @Tag(Tags.SLOW)
     void replayIsDeterministicAcrossRandomChangesOfTerms() {
         SeededRandom random = SeededRandom.forTest(getClass());
         String[] all = {

@@ -16,6 +16,7 @@ import io.otedama.spi.ConfigRecord;
 import io.otedama.spi.LedgerSnapshot;
 import io.otedama.spi.MergedRecord;
 import io.otedama.spi.RecordView;
+import io.otedama.testkit.Tags;
 import java.math.BigInteger;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
@@ -25,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.PriorityQueue;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -60,6 +62,7 @@ class ThirtyDaysTest {
     };
 
     @Test
+    @Tag(Tags.SLOW)
     void everyBalanceMatchesDocumentedPayoutRules() {
         for (int month = Integer.getInteger("otedama.months", 2); month > 0; month--) {
             new Month().run();

@@ -7,6 +7,7 @@ import io.otedama.activity.ActivityEntry.Outcome;
 import io.otedama.error.PoolException;
 import io.otedama.internal.JournalEndedException;
 import io.otedama.spi.PoolClock;
+import io.otedama.testkit.Tags;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,6 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeoutException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -89,6 +91,7 @@ class ActivityLogTest {
     }
 
     @Test
+    @Tag(Tags.SLOW)
     void oldestSegmentIsDeletedAndPagesSpanSegments() throws IOException {
         Path directory = Files.createDirectory(data.resolve("activity"));
         for (int i = 1; i < ActivityLog.MAX_SEGMENTS; i++) {

@@ -8,6 +8,7 @@ import io.otedama.chain.Hash256;
 import io.otedama.internal.Threads;
 import io.otedama.security.detect.AlarmKind;
 import io.otedama.spi.BlockRecord;
+import io.otedama.testkit.Tags;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -17,6 +18,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class EventBusTest {
@@ -91,6 +93,7 @@ class EventBusTest {
 
     /** The listener needs 2.4 seconds in total, but never long for a single event. */
     @Test
+    @Tag(Tags.SLOW)
     void closingWaitsForAListenerThatMakesProgress() {
         List<PoolEvent> received = new CopyOnWriteArrayList<>();
         List<PoolEvent> published = Collections.nCopies(24, LOGIN);

@@ -170,6 +170,7 @@ class StoreFollowerTest {
     }
 
     @Test
+    @Tag(Tags.SLOW)
     void sharesOfDifferentTotalsFillATransactionAtItsRecordLimit() {
         appendShares(StoreFollower.MAX_BATCH_RECORDS + 1, StoredWork.BUCKET_MILLIS);
 

@@ -16,6 +16,7 @@ import java.util.function.Consumer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag(Tags.SLOW)
 class ChildWatchTest {
     private static final Duration TIMEOUT = Duration.ofMinutes(5);
 
@@ -69,7 +70,6 @@ class ChildWatchTest {
     }
 
     @Test
-    @Tag(Tags.SLOW)
     void daemonWhoseWorkStaysBehindItsTipIsAskedAtLimitedRate() {
         node.servesStaleWork = true;
         try (ChildWatch watch = watch("dogecoin")) {

@@ -279,6 +279,7 @@ class MergedMiningTest {
     }
 
     @Test
+    @Tag(Tags.SLOW)
     void unreachableDaemonIsOmittedFromNextJobAndGetsItsBlockLater() throws Exception {
         Job job = job();
         easy.setUnreachable(true);

@@ -3,11 +3,13 @@ package io.otedama.metrics;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
+import io.otedama.testkit.Tags;
 import java.lang.management.ManagementFactory;
 import java.util.SplittableRandom;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import org.assertj.core.data.Percentage;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -160,6 +162,7 @@ class HashrateEstimateTest {
     }
 
     @Test
+    @Tag(Tags.SLOW)
     void readersNeverSeeAHalfWrittenState() throws InterruptedException {
         AtomicBoolean running = new AtomicBoolean(true);
         AtomicReference<String> wrong = new AtomicReference<>("");

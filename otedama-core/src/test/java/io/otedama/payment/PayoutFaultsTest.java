@@ -13,13 +13,11 @@ import io.otedama.spi.JournalSource;
 import io.otedama.spi.RecordView;
 import io.otedama.spi.TransactionPlan.FeePayer;
 import io.otedama.testkit.FakeWallet;
-import io.otedama.testkit.Tags;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
 import java.util.function.LongConsumer;
 import java.util.function.LongPredicate;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -68,7 +66,6 @@ class PayoutFaultsTest {
 
     @ParameterizedTest
     @EnumSource(Fault.class)
-    @Tag(Tags.SLOW)
     void nobodyIsPaidTwiceWhicheverWalletCallFails(Fault fault) throws Exception {
         int n = FIRST - STEP;
         boolean hit = true;

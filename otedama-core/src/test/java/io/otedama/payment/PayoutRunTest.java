@@ -267,6 +267,7 @@ class PayoutRunTest {
     }
 
     @Test
+    @Tag(Tags.SLOW)
     void timedOutIntentThatWasNotJournaledUnlocksItsUtxos() throws Exception {
         rig.close();
         rig = new PayoutRig(PayoutRig.POLICY, LEDGER_TIMEOUT_MS);

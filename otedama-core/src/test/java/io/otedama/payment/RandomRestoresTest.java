@@ -9,14 +9,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.otedama.account.Payout;
 import io.otedama.payment.PayoutStatus.State;
 import io.otedama.spi.PaymentNoteRecord;
-import io.otedama.testkit.Tags;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -26,7 +24,6 @@ import org.junit.jupiter.params.provider.MethodSource;
  * changes of addresses and a lack of funds.
  */
 @Timeout(60)
-@Tag(Tags.SLOW)
 class RandomRestoresTest {
     private static final List<String> NAMES = List.of("alice", "bob");
     private static final int ADDRESSES_PER_NAME = 3;

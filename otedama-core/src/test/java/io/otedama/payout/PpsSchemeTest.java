@@ -46,6 +46,7 @@ class PpsSchemeTest extends PayoutSchemeContract {
 
     /** Each share is worth 0.200704 base units. */
     @Test
+    @Tag(Tags.SLOW)
     void sharesOfLessThanABaseUnitAddUp() {
         SchemeBench bench = bench(TWO_PERCENT);
         settle(bench, 2_048);

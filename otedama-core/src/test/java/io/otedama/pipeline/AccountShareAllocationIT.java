@@ -12,11 +12,14 @@ import io.otedama.spi.AccountRecord;
 import io.otedama.spi.BootRecord;
 import io.otedama.spi.InMemoryJournal;
 import io.otedama.spi.ShareJournal;
+import io.otedama.testkit.Tags;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.provider.Arguments;
 
 /** Allocation per share of a named account with its own fee, among 100,000 registered accounts. */
+@Tag(Tags.SLOW)
 class AccountShareAllocationIT extends ShareAllocationContract {
     private static final int ACCOUNTS = 100_000;
 

@@ -22,11 +22,13 @@ import io.otedama.spi.JobRecord;
 import io.otedama.spi.JournalCursor;
 import io.otedama.spi.RecordView;
 import io.otedama.spi.WorkerRecord;
+import io.otedama.testkit.Tags;
 import java.nio.ByteBuffer;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -97,6 +99,7 @@ class LargeLedgerTest {
     }
 
     @Test
+    @Tag(Tags.SLOW)
     void whenTheBacklogIsFullSharesWaitAndNoneIsLost() {
         start(1);
         long sequenceBefore = rig.pipeline.ask(Accounting::lastSequence);

@@ -11,6 +11,7 @@ import io.otedama.session.VardiffConfig;
 import io.otedama.share.ShareVerdict;
 import io.otedama.testkit.FakeProofOfWork;
 import io.otedama.testkit.FaultyJournal;
+import io.otedama.testkit.Tags;
 import io.otedama.testkit.VirtualClock;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -23,6 +24,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongPredicate;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Rules 13 and 16 while the journal hangs and the ring is full. */
@@ -153,6 +155,7 @@ class OverloadTest {
     }
 
     @Test
+    @Tag(Tags.SLOW)
     void sharesAndQueriesCannotTakeSlotsReservedForJobs() {
         open(
                 PipelineRig.SHA256D,

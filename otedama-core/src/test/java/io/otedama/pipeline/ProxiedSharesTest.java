@@ -17,6 +17,7 @@ import io.otedama.spi.InMemoryJournal;
 import io.otedama.spi.MergedName;
 import io.otedama.spi.Owner;
 import io.otedama.spi.PoolControl.Alarm;
+import io.otedama.testkit.Tags;
 import io.otedama.testkit.VirtualClock;
 import io.otedama.watch.WatchedWorkers;
 import java.lang.reflect.InvocationHandler;
@@ -29,6 +30,7 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -63,6 +65,7 @@ class ProxiedSharesTest {
     }
 
     @Test
+    @Tag(Tags.SLOW)
     void aMillionNamesStayWithinTheLimitAndLoseNoCredit() {
         PipelineRig.Miner proxy = start("sha256d", LOGIN);
         submitNames(proxy, 1_000_000, Duration.ofMillis(1));

@@ -5,10 +5,13 @@ import static org.junit.jupiter.params.provider.Arguments.arguments;
 import io.otedama.chain.SeededRandom;
 import io.otedama.spi.InMemoryJournal;
 import io.otedama.spi.ShareJournal;
+import io.otedama.testkit.Tags;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.provider.Arguments;
 
 /** Allocation per share with the journal in memory. */
+@Tag(Tags.SLOW)
 class ShareAllocationIT extends ShareAllocationContract {
     static Stream<Arguments> cases() {
         Stream<Arguments> all = Stream.of(

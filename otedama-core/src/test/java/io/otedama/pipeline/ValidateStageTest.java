@@ -6,6 +6,8 @@ import io.otedama.job.Job;
 import io.otedama.share.ShareVerdict;
 import io.otedama.spi.InMemoryJournal;
 import io.otedama.testkit.FakeProofOfWork;
+import io.otedama.testkit.Tags;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -13,6 +15,7 @@ class ValidateStageTest {
     private static final int BATCH_SIZE = 200;
 
     @Test
+    @Tag(Tags.SLOW)
     @Timeout(300)
     void queuedSharesAreBatchHashedOnceThatIsFaster() {
         FakeProofOfWork algorithm = FakeProofOfWork.fasterInBatches();

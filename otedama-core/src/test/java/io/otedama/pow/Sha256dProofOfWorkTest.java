@@ -8,7 +8,9 @@ import io.otedama.chain.Hex;
 import io.otedama.chain.SeededRandom;
 import io.otedama.chain.Sha256d;
 import io.otedama.chain.Vectors;
+import io.otedama.testkit.Tags;
 import java.util.Arrays;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -47,6 +49,7 @@ class Sha256dProofOfWorkTest {
     }
 
     @Test
+    @Tag(Tags.SLOW)
     void allocatesNothingPerHash() {
         byte[] header = Vectors.mainnet(227_836).bytes("header");
         byte[] out = new byte[32];

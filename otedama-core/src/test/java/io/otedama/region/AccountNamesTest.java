@@ -14,10 +14,13 @@ import io.otedama.spi.BootRecord;
 import io.otedama.spi.InMemoryJournal;
 import io.otedama.spi.RecordView;
 import io.otedama.spi.RegionTransport;
+import io.otedama.testkit.Tags;
 import java.util.Map;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag(Tags.SLOW)
 class AccountNamesTest {
     private final Accounting ledger = new Accounting(new InMemoryJournal());
 

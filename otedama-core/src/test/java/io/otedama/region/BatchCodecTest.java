@@ -12,10 +12,12 @@ import io.otedama.spi.Owner;
 import io.otedama.spi.RegionBatchRecord;
 import io.otedama.spi.RegionTransport;
 import io.otedama.spi.ShareRecord;
+import io.otedama.testkit.Tags;
 import java.util.Collections;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -89,6 +91,7 @@ class BatchCodecTest {
     }
 
     @Test
+    @Tag(Tags.SLOW)
     void aSignedBatchWithAnyByteChangedIsDecodedOrRejected() {
         SigningKey key = SigningKey.generate();
         int rejected = 0;

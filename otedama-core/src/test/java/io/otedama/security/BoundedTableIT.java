@@ -4,8 +4,10 @@ import static io.otedama.security.GuardedNetwork.numberedAddress;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.otedama.chain.SeededRandom;
+import io.otedama.testkit.Tags;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -75,6 +77,7 @@ class BoundedTableIT {
     }
 
     @Test
+    @Tag(Tags.SLOW)
     void floodOfBannedAddressesStaysWithinLimit() {
         GuardedNetwork net = new GuardedNetwork(
                 config -> config.maxAddresses(512).maxSubnets(512).maxBans(512).points(Misbehaviour.OVERSIZED, 100));

@@ -12,6 +12,7 @@ import static org.awaitility.Awaitility.await;
 import io.otedama.internal.Threads;
 import io.otedama.spi.Admission;
 import io.otedama.spi.Owner;
+import io.otedama.testkit.Tags;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -19,6 +20,7 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class LoginQueueTest {
@@ -74,6 +76,7 @@ class LoginQueueTest {
     }
 
     @Test
+    @Tag(Tags.SLOW)
     void theQueueIsBoundedAndACancelledLoginLeavesIt() {
         List<CompletableFuture<Admission>> logins = IntStream.range(0, MAX_CALLS + MAX_WAITING)
                 .mapToObj(i -> queue.submit("address " + i, "slow", ""))
@@ -102,6 +105,7 @@ class LoginQueueTest {
     }
 
     @Test
+    @Tag(Tags.SLOW)
     void aHungAuthenticatorIsNamedUntilItRespondsAgain() {
         List<CompletableFuture<Admission>> logins = slowLogins("a", MAX_CALLS_PER_ADDRESS + 1);
         await().until(() -> calls.size() == MAX_CALLS_PER_ADDRESS);
@@ -157,6 +161,7 @@ class LoginQueueTest {
     }
 
     @Test
+    @Tag(Tags.SLOW)
     void behindAResponsiveAuthenticatorALoginWaitsUntilTheLongerDeadline() {
         List<CompletableFuture<Admission>> logins = slowLogins("a", 100);
         long stepNs = LoginQueue.WAIT_TIMEOUT.toNanos() / 5;

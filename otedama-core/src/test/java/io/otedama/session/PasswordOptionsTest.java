@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.otedama.chain.Difficulty;
 import io.otedama.chain.SeededRandom;
+import io.otedama.testkit.Tags;
 import java.nio.charset.StandardCharsets;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -111,6 +113,7 @@ class PasswordOptionsTest {
     }
 
     @Test
+    @Tag(Tags.SLOW)
     void rule20_randomPasswordsNeverThrow() {
         SeededRandom random = SeededRandom.forTest(getClass());
         String alphabet = "dsm=,;0123456789.eE+-x \t\u0000\u00e9";

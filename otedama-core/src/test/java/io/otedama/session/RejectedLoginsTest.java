@@ -3,8 +3,10 @@ package io.otedama.session;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.otedama.metrics.RejectedLogin;
+import io.otedama.testkit.Tags;
 import java.util.List;
 import java.util.function.IntFunction;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class RejectedLoginsTest {
@@ -72,6 +74,7 @@ class RejectedLoginsTest {
     }
 
     @Test
+    @Tag(Tags.SLOW)
     void guessesFromTheSameAddressDisplaceEachOther() {
         reject(TYPO, 2, 15_000);
         guess(5 * RejectedLogins.MAX_ENTRIES, i -> FARM);
@@ -91,6 +94,7 @@ class RejectedLoginsTest {
     }
 
     @Test
+    @Tag(Tags.SLOW)
     void aKnownNetworkOutranksGuessesFromManyAddresses() {
         logins.onMined("192.0.2.99");
         for (int round = 0; round < 3; round++) {

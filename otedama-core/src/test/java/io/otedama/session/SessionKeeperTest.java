@@ -7,9 +7,11 @@ import io.otedama.spi.ComponentHealth.Status;
 import io.otedama.spi.Owner;
 import io.otedama.spi.WorkerState;
 import io.otedama.testkit.FakeSessionStore;
+import io.otedama.testkit.Tags;
 import io.otedama.testkit.VirtualClock;
 import java.nio.ByteBuffer;
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class SessionKeeperTest {
@@ -41,6 +43,7 @@ class SessionKeeperTest {
     }
 
     @Test
+    @Tag(Tags.SLOW)
     void restoresDifficultyOfHundredThousandWorkers() {
         SessionKeeper keeper = start();
         for (int i = 0; i < WORKER_COUNT; i++) {

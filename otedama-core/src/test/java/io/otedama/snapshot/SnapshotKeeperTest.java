@@ -165,6 +165,7 @@ class SnapshotKeeperTest {
     }
 
     @Test
+    @Tag(Tags.SLOW)
     void followerTakesSameSnapshotOnSnapshotRecord() {
         InMemoryLedgerStore followerStore = new InMemoryLedgerStore();
         FollowedSnapshots follower = new FollowedSnapshots(journal, followerStore);
@@ -240,6 +241,7 @@ class SnapshotKeeperTest {
     }
 
     @Test
+    @Tag(Tags.SLOW)
     void feedResumesAtOldPositionWhileJournalHasItsRecords() {
         journal.dropsOldRecords = true;
         takeSnapshots(20);
@@ -254,6 +256,7 @@ class SnapshotKeeperTest {
     }
 
     @Test
+    @Tag(Tags.SLOW)
     void snapshotsOfPrunedJournalAreFewAndEvenlySpread() {
         journal.dropsOldRecords = true;
         takeSnapshots(100);

@@ -13,9 +13,9 @@ class RequiredTagTest {
     }
 
     @Test
-    @Tag(Tags.SLOW)
+    @Tag(Tags.PROCESS)
     void tagAllowsOnlyWhatItNames() {
-        assertThatCode(() -> RequiredTag.check(Tags.SLOW)).doesNotThrowAnyException();
+        assertThatCode(() -> RequiredTag.check(Tags.PROCESS)).doesNotThrowAnyException();
         assertThatThrownBy(() -> RequiredTag.check(Tags.BROWSER)).hasMessageContaining("@Tag(Tags.BROWSER)");
     }
 }

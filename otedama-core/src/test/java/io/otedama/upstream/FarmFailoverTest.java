@@ -12,8 +12,10 @@ import io.otedama.spi.ClientClass;
 import io.otedama.spi.ComponentHealth.Status;
 import io.otedama.spi.UpstreamPool;
 import io.otedama.spi.UpstreamVerdict;
+import io.otedama.testkit.Tags;
 import java.math.BigInteger;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -47,6 +49,7 @@ class FarmFailoverTest extends SourceFixture {
     }
 
     @Test
+    @Tag(Tags.SLOW)
     void aLargeCoinbaseNeverReachesTheMinersAndTheyReturnOnlyWhenItStaysSmall() {
         farm = Map.of(ANTMINER, 6, WHATSMINER, 94);
         start(primaryAndBackup());

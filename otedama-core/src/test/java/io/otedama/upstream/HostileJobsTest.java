@@ -10,12 +10,15 @@ import io.otedama.chain.Target;
 import io.otedama.job.Job;
 import io.otedama.spi.JobRecord;
 import io.otedama.spi.UpstreamJob;
+import io.otedama.testkit.Tags;
 import java.math.BigInteger;
 import java.util.Arrays;
 import java.util.Collections;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Whatever an upstream puts into a job, the job is either unusable or can be journaled, assigned and credited. */
+@Tag(Tags.SLOW)
 class HostileJobsTest extends SourceFixture {
 
     private static final int ROUNDS = SeededRandom.rounds(500, 10_000);

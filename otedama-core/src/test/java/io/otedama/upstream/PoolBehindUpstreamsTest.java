@@ -34,6 +34,7 @@ import io.otedama.testkit.FakeMiner;
 import io.otedama.testkit.FakeNode;
 import io.otedama.testkit.FakeWallet;
 import io.otedama.testkit.PlainPool;
+import io.otedama.testkit.Tags;
 import io.otedama.testkit.VirtualClock;
 import java.time.Duration;
 import java.time.LocalDate;
@@ -42,6 +43,7 @@ import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -103,6 +105,7 @@ class PoolBehindUpstreamsTest {
     }
 
     @Test
+    @Tag(Tags.SLOW)
     void splitsOneMinerSeventyToThirtyAndRoutesLateSharesToRightUpstream() throws InterruptedException {
         start(WorkSource.of("a", a).withWeight(70), WorkSource.of("b", b).withWeight(30));
         int turnsOfFirst = 0;

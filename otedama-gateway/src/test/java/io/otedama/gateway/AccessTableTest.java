@@ -21,6 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Calls every operation with every kind of credential, on a gateway with no public access. */
+@Tag(Tags.SLOW)
 class AccessTableTest {
     private static final HttpLimits LIMITS = GatewayRig.LIMITS
             .withRefusedCredentials(1_000_000)
@@ -137,7 +138,6 @@ class AccessTableTest {
     }
 
     @Test
-    @Tag(Tags.SLOW)
     void eachScopeGrantsOnlyItsOwnRoutes() {
         for (ApiRoute route : rig.gateway.routes()) {
             VALID_CREDENTIALS.forEach((what, credential) -> {

@@ -3,13 +3,16 @@ package io.otedama.gateway;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.otedama.account.Account;
+import io.otedama.testkit.Tags;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Who may lift the hold of an account. */
+@Tag(Tags.SLOW)
 class AccountHoldsTest {
     private final CustomersRig rig =
             new CustomersRig(accounts -> accounts.put(Account.named("alice")).join(), Map.of(), gateway -> gateway);

@@ -439,6 +439,7 @@ class AccountImportTest {
     }
 
     @Test
+    @Tag(Tags.SLOW)
     void aLargeFileNeedsTheScopeAndHasALimit() {
         byte[] large = ("name\nalice" + "\n".repeat(100_000)).getBytes(UTF_8);
 

@@ -21,6 +21,7 @@ import io.otedama.spi.MinerAuthenticator;
 import io.otedama.spi.PaymentOutput;
 import io.otedama.spi.TxOutPoint;
 import io.otedama.testkit.FakeWallet;
+import io.otedama.testkit.Tags;
 import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.util.List;
@@ -30,6 +31,7 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Customer accounts, their settlement and the ledger feed of a running pool, over HTTP. */
@@ -236,6 +238,7 @@ class AccountRoutesTest {
     }
 
     @Test
+    @Tag(Tags.SLOW)
     void feedMirrorsASettlementAndARebateThatWereEachSentTwice() {
         start();
         send(200, "PUT", CAROL, "{'version':0,'feeBasisPoints':1000}");
@@ -294,6 +297,7 @@ class AccountRoutesTest {
     }
 
     @Test
+    @Tag(Tags.SLOW)
     void planShowsTheTransferThatARunWouldMake() {
         start();
         send(200, "PUT", CAROL, "{'version':0,'payouts':{'BTC':{" + TO_BOB + "}}}");
@@ -308,6 +312,7 @@ class AccountRoutesTest {
     }
 
     @Test
+    @Tag(Tags.SLOW)
     void estimatesUseTheAccountsOwnFeeAndAddressDelay() {
         start(builder -> builder.payments(new FakeWallet(), PaymentPolicy.defaults()));
         send(200, "PUT", CAROL, "{'version':0,'feeBasisPoints':10000}");
@@ -326,6 +331,7 @@ class AccountRoutesTest {
     }
 
     @Test
+    @Tag(Tags.SLOW)
     void bookingChargesTheAccountThatTheOperatorNames() {
         start();
         List.of("carol", "dave")
@@ -376,6 +382,7 @@ class AccountRoutesTest {
     }
 
     @Test
+    @Tag(Tags.SLOW)
     void signUpKeyCannotChangeAnAddressThatHasMined() {
         start();
         String key = send(201, "POST", "keys", "{'name':'sign-up','scopes':['accounts:write']}")
@@ -397,6 +404,7 @@ class AccountRoutesTest {
     }
 
     @Test
+    @Tag(Tags.SLOW)
     void minerIsToldOfARaisedFeeAndAHoldWithoutACredential() {
         start(builder -> builder.payout(PayoutTerms.parse("prop:fee=2%")));
         earn(RigPool.ALICE);

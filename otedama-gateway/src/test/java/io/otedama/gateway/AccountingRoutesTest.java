@@ -12,14 +12,17 @@ import io.otedama.payout.PayoutTerms;
 import io.otedama.spi.PoolClock;
 import io.otedama.testkit.FakeWallet;
 import io.otedama.testkit.InMemoryQueryStore;
+import io.otedama.testkit.Tags;
 import java.math.BigDecimal;
 import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Statements, finances, withdrawals and lost blocks of a running pool, over HTTP. */
+@Tag(Tags.SLOW)
 class AccountingRoutesTest {
     private static final String ADMIN = "/api/v1/admin/";
     private static final String STATEMENT = "/api/v1/miners/" + RigPool.ALICE + "/statement";

@@ -25,14 +25,17 @@ import io.otedama.spi.ChainView.BlockPosition;
 import io.otedama.spi.ComponentHealth;
 import io.otedama.testkit.FakeMergedNode;
 import io.otedama.testkit.FakeNode;
+import io.otedama.testkit.Tags;
 import java.io.IOException;
 import java.net.http.HttpResponse;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** On a private pool, a customer's link reads only its account. A new route fails here until it is denied or listed. */
+@Tag(Tags.SLOW)
 class ConfinedLinksTest {
     private static final OpenApiDocument DOCUMENT = new OpenApiDocument();
 

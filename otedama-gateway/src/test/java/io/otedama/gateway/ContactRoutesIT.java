@@ -12,6 +12,7 @@ import io.otedama.account.Payout;
 import io.otedama.gateway.http.ApiRoute;
 import io.otedama.gateway.http.Json;
 import io.otedama.internal.Directories;
+import io.otedama.testkit.Tags;
 import java.io.IOException;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
@@ -26,10 +27,12 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.slf4j.LoggerFactory;
 
+@Tag(Tags.SLOW)
 class ContactRoutesIT {
     private static final String MAILBOX = "o'hara+rigs@home.example";
     private static final String CHAT = "987654321";

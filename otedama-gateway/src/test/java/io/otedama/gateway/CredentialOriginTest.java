@@ -8,6 +8,7 @@ import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.otedama.gateway.http.PublicAccess;
+import io.otedama.testkit.Tags;
 import java.io.IOException;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
@@ -16,6 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.UnaryOperator;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.slf4j.LoggerFactory;
@@ -155,6 +157,7 @@ class CredentialOriginTest {
     }
 
     @Test
+    @Tag(Tags.SLOW)
     void deletingTheKeyFileInvalidatesAllDerivedCredentials() throws IOException {
         Credential token;
         String first;

@@ -11,10 +11,12 @@ import io.otedama.event.PoolEvent;
 import io.otedama.gateway.auth.FailureThrottle;
 import io.otedama.gateway.http.HttpLimits;
 import io.otedama.gateway.http.PublicAccess;
+import io.otedama.testkit.Tags;
 import io.otedama.testkit.VirtualClock;
 import java.net.http.HttpResponse;
 import java.util.List;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.slf4j.LoggerFactory;
 
@@ -22,6 +24,7 @@ import org.slf4j.LoggerFactory;
 class CredentialSecurityTest {
     /** Behind a reverse proxy, all requests come from the proxy's address, including the operator's. */
     @Test
+    @Tag(Tags.SLOW)
     void throttlesGuessingButNeverAValidCredential() {
         // The clock is frozen so that no failure expires during the test.
         VirtualClock clock = new VirtualClock(1_700_000_000);
@@ -162,6 +165,7 @@ class CredentialSecurityTest {
     }
 
     @Test
+    @Tag(Tags.SLOW)
     void publicRoutesHidePrivateMinersAndAlarms() {
         try (GatewayRig rig = GatewayRig.open(PublicAccess.POOL)) {
             rig.source.publish(new PoolEvent.BlockFound(1, 9, Hash256.ZERO, RigPool.ALICE_RIG, 50));

@@ -7,6 +7,7 @@ import io.otedama.account.Account;
 import io.otedama.account.Payout;
 import io.otedama.offline.ReplayedReport;
 import io.otedama.spi.PeriodReport;
+import io.otedama.testkit.Tags;
 import java.net.http.HttpResponse;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -14,6 +15,7 @@ import java.util.stream.Stream;
 import org.assertj.core.data.Percentage;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What the pages of a hosting pool read: a customer's days, and the pending address changes. */
@@ -111,6 +113,7 @@ class CustomerRoutesTest {
     }
 
     @Test
+    @Tag(Tags.SLOW)
     void allPendingAddressChangesAreCountedAndTwentyAreListed() {
         List<Account> customers = IntStream.range(0, 21)
                 .mapToObj(i -> Account.named("c" + i).withPayout("BTC", Payout.to(RigPool.ALICE)))

@@ -232,6 +232,7 @@ class GatewayLifecycleTest {
     }
 
     @Test
+    @Tag(Tags.SLOW)
     void healthDistinguishesUnstartedPoolFromStoppedPool() {
         Pool pool = PlainPool.builder(new FakeNode(FakeNode.HARD_BITS), new FakeFrontEnd())
                 .build();

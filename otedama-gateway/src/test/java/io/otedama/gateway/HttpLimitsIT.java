@@ -8,6 +8,7 @@ import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
 import io.otedama.gateway.http.HttpLimits;
+import io.otedama.testkit.Tags;
 import io.otedama.testkit.VirtualClock;
 import java.io.IOException;
 import java.io.InputStream;
@@ -24,6 +25,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.slf4j.LoggerFactory;
 
@@ -108,6 +110,7 @@ class HttpLimitsIT {
     }
 
     @Test
+    @Tag(Tags.SLOW)
     void closesConnectionThatSendsHeadersTooSlowly() throws Exception {
         HttpLimits limits = GatewayRig.LIMITS.withTimeouts(Duration.ofMillis(700), Duration.ofMillis(1_500));
         try (GatewayRig rig = GatewayRig.open(builder -> builder.limits(limits));
@@ -138,6 +141,7 @@ class HttpLimitsIT {
     }
 
     @Test
+    @Tag(Tags.SLOW)
     void closesConnectionThatSendsBodyTooSlowly() throws Exception {
         HttpLimits limits = GatewayRig.LIMITS.withTimeouts(Duration.ofMillis(700), Duration.ofMillis(1_500));
         try (GatewayRig rig = GatewayRig.open(builder -> builder.limits(limits));

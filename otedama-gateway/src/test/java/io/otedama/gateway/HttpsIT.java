@@ -8,6 +8,7 @@ import io.otedama.error.ConfigurationException;
 import io.otedama.security.TlsFiles;
 import io.otedama.security.TlsKeeper;
 import io.otedama.spi.ComponentHealth.Status;
+import io.otedama.testkit.Tags;
 import io.otedama.testkit.TestCertificate;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -27,6 +28,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -60,6 +62,7 @@ class HttpsIT {
     }
 
     @Test
+    @Tag(Tags.SLOW)
     void servesPagesAndLiveUpdatesOverTls() throws Exception {
         TestCertificate certificate = certificate("gateway");
         try (GatewayRig rig = open(certificate)) {
@@ -124,6 +127,7 @@ class HttpsIT {
     }
 
     @Test
+    @Tag(Tags.SLOW)
     void rejectsPlainHttpOnTheTlsPort() throws Exception {
         try (GatewayRig rig = open(certificate("gateway"));
                 Socket socket = new Socket(InetAddress.getLoopbackAddress(), rig.port())) {

@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.otedama.chain.Hash256;
 import io.otedama.event.PoolEvent;
 import io.otedama.gateway.http.PublicAccess;
+import io.otedama.testkit.Tags;
 import io.otedama.testkit.VirtualClock;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -21,6 +22,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** WebSocket clients with real sockets. */
@@ -170,6 +172,7 @@ class LiveIT {
     }
 
     @Test
+    @Tag(Tags.SLOW)
     void deletingAKeyOrRevokingATokenClosesItsConnections() {
         try (GatewayRig rig = GatewayRig.open(PublicAccess.POOL)) {
             String body = "{\"name\":\"x\",\"scopes\":[\"read\"]}";
@@ -195,6 +198,7 @@ class LiveIT {
     }
 
     @Test
+    @Tag(Tags.SLOW)
     void sendsHeartbeatsAndDisconnectsUnauthenticatedClients() {
         VirtualClock clock = new VirtualClock(1_700_000_000);
         try (GatewayRig rig = GatewayRig.open(builder -> builder.clock(clock));
@@ -213,6 +217,7 @@ class LiveIT {
     }
 
     @Test
+    @Tag(Tags.SLOW)
     void clientsAreServedWhenAnotherPeriodicTaskFails() {
         VirtualClock clock = new VirtualClock(1_700_000_000);
         try (GatewayRig rig = GatewayRig.open(builder -> builder.clock(clock));

@@ -84,6 +84,7 @@ class MinerPageRoutesTest {
     }
 
     @Test
+    @Tag(Tags.SLOW)
     void onlyARegisteredAccountIsWarnedOfAnOfflineWorkerForOverAWeek() {
         try (HostingRig rig = new HostingRig()) {
             addWorkers(

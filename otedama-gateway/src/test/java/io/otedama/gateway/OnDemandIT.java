@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import io.otedama.gateway.view.PoolSource;
 import io.otedama.spi.ComponentHealth.Status;
 import io.otedama.testkit.OwnThreads;
+import io.otedama.testkit.Tags;
 import io.otedama.testkit.TestCertificate;
 import java.io.IOException;
 import java.lang.reflect.Proxy;
@@ -17,6 +18,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -28,6 +30,7 @@ class OnDemandIT {
     private final OwnThreads threads = new OwnThreads();
 
     @Test
+    @Tag(Tags.SLOW)
     void everyClientThatConnectsWhileTheServerLoadsIsServed() throws IOException {
         CompletableFuture<Void> connected = new CompletableFuture<>();
         try (Gateway gateway = start(whileLoading(connected::join))) {
@@ -47,6 +50,7 @@ class OnDemandIT {
     }
 
     @Test
+    @Tag(Tags.SLOW)
     void theFirstClientCanUseTls(@TempDir Path directory) throws IOException {
         TestCertificate certificate = TestCertificate.of("EC", "gateway", Duration.ofDays(90));
         try (Gateway gateway = start(builder(pool).tls(certificate.write(directory)))) {

@@ -7,13 +7,16 @@ import io.otedama.gateway.view.PoolSource;
 import io.otedama.spi.CorrectionRecord;
 import io.otedama.spi.InMemoryJournal;
 import io.otedama.testkit.FakeAddresses;
+import io.otedama.testkit.Tags;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.HashMap;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A preview lists every payee of a large payout. */
+@Tag(Tags.SLOW)
 class PayoutPreviewRoutesTest {
     private static final String PATH = "/api/v1/admin/payout/preview";
     private static final int PAYEES = 30_000;

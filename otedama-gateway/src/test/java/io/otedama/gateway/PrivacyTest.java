@@ -12,6 +12,7 @@ import io.otedama.gateway.view.PoolSite;
 import io.otedama.metrics.BestShares;
 import io.otedama.metrics.HashrateSnapshot;
 import io.otedama.metrics.WorkerStatistics;
+import io.otedama.testkit.Tags;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -19,9 +20,11 @@ import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Every public route, searched for the addresses and devices that the operator has chosen not to publish. */
+@Tag(Tags.SLOW)
 class PrivacyTest {
     private static final String DEVICE = "Antminer";
     private static final String OWNER = "carol";

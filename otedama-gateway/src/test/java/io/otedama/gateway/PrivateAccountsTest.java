@@ -27,6 +27,7 @@ import io.otedama.spi.MiningJob;
 import io.otedama.testkit.FakeMergedNode;
 import io.otedama.testkit.FakeMiner;
 import io.otedama.testkit.FakeNode;
+import io.otedama.testkit.Tags;
 import java.io.IOException;
 import java.net.http.HttpResponse;
 import java.time.Duration;
@@ -37,6 +38,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -186,6 +188,7 @@ class PrivateAccountsTest {
     }
 
     @Test
+    @Tag(Tags.SLOW)
     void noPublicRouteRevealsAName() {
         for (GatewayRig rig : List.of(local, remote)) {
             assertConcealed(rig, null);
@@ -194,6 +197,7 @@ class PrivateAccountsTest {
     }
 
     @ParameterizedTest
+    @Tag(Tags.SLOW)
     @EnumSource(names = {"POOL", "NONE"})
     void stricterAccessRevealsNoNameEither(PublicAccess access) {
         try (GatewayRig rig = gateway(access)) {
@@ -208,6 +212,7 @@ class PrivateAccountsTest {
     }
 
     @Test
+    @Tag(Tags.SLOW)
     void noRouteOfAMergedCoinRevealsAName() {
         Network namecoin = Network.named("namecoin").orElseThrow();
         String address = Address.ofScript(Hex.decode("0014" + "11".repeat(20)), namecoin)
@@ -390,6 +395,7 @@ class PrivateAccountsTest {
     }
 
     @Test
+    @Tag(Tags.SLOW)
     void anOwnersLinkOnlyReadsOnASeparateGatewayUntilItIsRevoked() {
         Accounts accounts = pool.pool.accounts();
         String owner = Watchers.OWNER_PREFIX
@@ -407,6 +413,7 @@ class PrivateAccountsTest {
     }
 
     @Test
+    @Tag(Tags.SLOW)
     void replacingALinkClosesItsSocketsOnEveryGateway() throws IOException {
         pool.pool.accounts().put(Account.named("brief-corp")).join();
         for (GatewayRig rig : List.of(local, remote)) {

@@ -37,6 +37,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A gateway that has only a pool's store and reports gives the same responses as the pool's own gateway. */
+@Tag(Tags.SLOW)
 class ReportedPoolTest {
     private static final Duration TIMEOUT = Duration.ofMinutes(5);
 
@@ -159,7 +160,6 @@ class ReportedPoolTest {
     }
 
     @Test
-    @Tag(Tags.SLOW)
     void aFailedOutcomeCheckIsShownToTheAffectedMinerOnly() {
         String page = "/api/v1/miners/" + RigPool.ALICE;
         List<AccountIssue> late = List.of(new AccountIssue(AccountIssue.Kind.OVERDUE, 150_000_000, List.of()));

@@ -9,13 +9,16 @@ import io.otedama.payout.PayoutTerms;
 import io.otedama.spi.MiningJob;
 import io.otedama.spi.SubmitResult;
 import io.otedama.testkit.FakeMiner;
+import io.otedama.testkit.Tags;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What the API and the metrics show of trial blocks. */
+@Tag(Tags.SLOW)
 class TrialBlockViewsTest {
 
     private static final String POOL = "/api/v1/pool";

@@ -13,9 +13,9 @@ import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag(Tags.SLOW)
 class KafkaOutageTest {
     @Test
-    @Tag(Tags.SLOW)
     void brokerThatDropsEveryConnectionIsDialledAtLimitedRateDespiteMessages() throws IOException {
         try (DroppingServer broker = new DroppingServer(0);
                 Endpoint eu = new KafkaTransport(broker.address(), Map.of(), "test").openServer("eu")) {

@@ -12,8 +12,10 @@ import io.otedama.node.TestNodes.Recorder;
 import io.otedama.spi.ChainView.BlockPosition;
 import io.otedama.spi.ComponentHealth;
 import io.otedama.spi.ComponentHealth.Status;
+import io.otedama.testkit.Tags;
 import java.time.Duration;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -70,6 +72,7 @@ class ChainSplitTest {
     }
 
     @Test
+    @Tag(Tags.SLOW)
     void nodeWithLessWorkDoesNotTakeOverWhenBetterNodeIsDown() {
         splitThreeBelowTheTip();
         start(first, second);

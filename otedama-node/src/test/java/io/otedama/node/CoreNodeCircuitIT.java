@@ -15,10 +15,12 @@ import io.otedama.node.rpc.CircuitOpenException;
 import io.otedama.spi.ComponentHealth;
 import io.otedama.spi.ComponentHealth.Status;
 import io.otedama.spi.SubmitResult.Outcome;
+import io.otedama.testkit.Tags;
 import java.time.Duration;
 import java.util.Arrays;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -70,6 +72,7 @@ class CoreNodeCircuitIT {
     }
 
     @Test
+    @Tag(Tags.SLOW)
     void rule31_callsToFailingNodeAreSuspendedAndHealthReportsIt() {
         failUntilCircuitOpens();
         await().atMost(SOON).until(() -> node.health().detail().contains("calls are suspended"));
@@ -119,6 +122,7 @@ class CoreNodeCircuitIT {
     }
 
     @Test
+    @Tag(Tags.SLOW)
     void startingNodeDoesNotOpenCircuit() {
         fake.fault("*", FakeNode.error(-28, "Loading block index..."));
         await().atMost(SOON).until(() -> fake.calls("getblockhash") > 50);

@@ -8,8 +8,10 @@ import io.otedama.chain.BlockTemplate;
 import io.otedama.chain.Hex;
 import io.otedama.chain.Network;
 import io.otedama.node.TestNodes.Recorder;
+import io.otedama.testkit.Tags;
 import java.util.Map;
 import java.util.concurrent.CountDownLatch;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests coinbase-only work on a new tip while the node is still building its first template for it. */
@@ -69,6 +71,7 @@ class EmptyBlockTest {
     }
 
     @Test
+    @Tag(Tags.SLOW)
     void nodeThatRefusesTemplatesGetsNoFurtherDerivedJobs() {
         try (FakeNode fake = fakeNodeAt(Network.BITCOIN_REGTEST, 200);
                 CoreNode node = TestNodes.builder(fake).network(REGTEST).build()) {

@@ -12,12 +12,14 @@ import io.otedama.chain.Network;
 import io.otedama.node.TestNodes.Recorder;
 import io.otedama.spi.ComponentHealth.Status;
 import io.otedama.spi.RedundantTemplates;
+import io.otedama.testkit.Tags;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -87,6 +89,7 @@ class FailoverIT {
     }
 
     @ParameterizedTest
+    @Tag(Tags.SLOW)
     @ValueSource(strings = {"hang", "401", "garbage", "error"})
     void rule10_failsOverOnEveryKindOfFault(String kind) {
         first.fault(
@@ -178,6 +181,7 @@ class FailoverIT {
     }
 
     @Test
+    @Tag(Tags.SLOW)
     void rule10_doesNotFailBackToLaggingPreferredNode() {
         first.stop();
         second.chain().mine(2);

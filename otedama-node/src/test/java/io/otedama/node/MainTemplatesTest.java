@@ -245,6 +245,7 @@ class MainTemplatesTest {
     }
 
     @Test
+    @Tag(Tags.SLOW)
     void proxyIsProbedWithChainSpecificBlockSize() throws IOException {
         startDaemon("bitcoin-cash");
         daemon.fault(

@@ -12,11 +12,13 @@ import io.otedama.node.notify.LongPoll;
 import io.otedama.node.notify.LongPollTarget;
 import io.otedama.node.notify.TipHint;
 import io.otedama.testkit.RequestRate;
+import io.otedama.testkit.Tags;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.random.RandomGenerator;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -73,6 +75,7 @@ class NodeErrorsTest {
     }
 
     @ParameterizedTest
+    @Tag(Tags.SLOW)
     @ValueSource(strings = {"getblocktemplate", "waitfornewblock"})
     void oneFailingMethodIsCalledAtLimitedRateDespiteRefreshes(String method) {
         try (FakeNode fake = new FakeNode(Network.BITCOIN_REGTEST);

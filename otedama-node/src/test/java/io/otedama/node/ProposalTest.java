@@ -15,6 +15,7 @@ import io.otedama.spi.BlockSubmitter;
 import io.otedama.spi.SubmitResult;
 import io.otedama.spi.SubmitResult.Outcome;
 import io.otedama.spi.TemplateUpdate;
+import io.otedama.testkit.Tags;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
@@ -24,6 +25,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -146,6 +148,7 @@ class ProposalTest {
     }
 
     @Test
+    @Tag(Tags.SLOW)
     void templatesAndBlocksPassSlowProposal() throws InterruptedException {
         List<TemplateUpdate> updates = new CopyOnWriteArrayList<>();
         node.templates().subscribe(updates::add);

@@ -24,11 +24,11 @@ import org.junit.jupiter.api.Test;
  * A daemon has four RPC threads and keeps processing a call after its caller has disconnected. The fake does the same:
  * a call counts as active until it finishes.
  */
+@Tag(Tags.SLOW)
 class QuietChainTest {
     private static final int MAX_CONCURRENT_CALLS = 3;
 
     @Test
-    @Tag(Tags.SLOW)
     void restartsWithoutNewBlockDoNotExhaustDaemonThreads() {
         try (FakeNode fake = new FakeNode(Network.BITCOIN_REGTEST)) {
             for (int i = 0; i < 20; i++) {

@@ -9,8 +9,10 @@ import io.otedama.chain.Network;
 import io.otedama.node.TestNodes.Recorder;
 import io.otedama.spi.ComponentHealth.Status;
 import io.otedama.spi.TemplateUpdate;
+import io.otedama.testkit.Tags;
 import java.time.Duration;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Rule 10, freshness: which templates count as new work. Failover is tested separately. */
@@ -166,6 +168,7 @@ class Rule10FreshnessIT {
     }
 
     @Test
+    @Tag(Tags.SLOW)
     void rule10_testnetTemplateIsRefetchedWhenMinimumDifficultyApplies() {
         long templateTime = FakeChain.TIME + first.chain().height();
         first.chain().tipTime(templateTime + 60 - Duration.ofMinutes(20).toSeconds());
@@ -189,6 +192,7 @@ class Rule10FreshnessIT {
     }
 
     @Test
+    @Tag(Tags.SLOW)
     void rule10_notificationsOfOneBlockCostFewFetchesAndOneUpdate() {
         start(TestNodes.builder(first));
         int fetches = first.calls("getblocktemplate");
@@ -202,6 +206,7 @@ class Rule10FreshnessIT {
     }
 
     @Test
+    @Tag(Tags.SLOW)
     void rule10_failsOverFromStuckNodeToHigherOne() {
         startWithBothOnOneChain();
         second.chain().mine(1);
@@ -216,6 +221,7 @@ class Rule10FreshnessIT {
     }
 
     @Test
+    @Tag(Tags.SLOW)
     void rule10_aNodeThatIsBehindForAMomentIsNotStuck() {
         startWithBothOnOneChain();
         second.chain().mine(1);

@@ -19,10 +19,12 @@ import io.otedama.spi.MiningJob;
 import io.otedama.testkit.FakeFrontEnd;
 import io.otedama.testkit.FakeMiner;
 import io.otedama.testkit.PlainPool;
+import io.otedama.testkit.Tags;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -84,6 +86,7 @@ class Rule31DeadNodeTest {
     }
 
     @Test
+    @Tag(Tags.SLOW)
     void rule31_nodeOutageLosesNoShareOrBlock() throws Exception {
         MiningJob job = frontEnd.ingress().currentJob();
         FakeMiner miner = new FakeMiner(frontEnd, "alice", "x");

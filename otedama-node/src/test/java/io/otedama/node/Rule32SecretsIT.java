@@ -15,6 +15,7 @@ import io.otedama.chain.Network;
 import io.otedama.node.rpc.JsonRpcClient;
 import io.otedama.node.rpc.NodeEndpoint;
 import io.otedama.node.rpc.RpcLimits;
+import io.otedama.testkit.Tags;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.charset.StandardCharsets;
@@ -23,10 +24,12 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.slf4j.LoggerFactory;
 
 /** Rule 32: no secret appears in a log, in {@code toString} or in an exception. */
+@Tag(Tags.SLOW)
 class Rule32SecretsIT {
     private static final String SECRET = FakeNode.PASSWORD;
     private static final String ENCODED =

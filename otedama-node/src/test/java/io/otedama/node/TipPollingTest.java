@@ -7,12 +7,15 @@ import static org.awaitility.Awaitility.await;
 import io.otedama.chain.Hash256;
 import io.otedama.chain.Network;
 import io.otedama.node.TestNodes.Recorder;
+import io.otedama.testkit.Tags;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The pool polls for the best block only while the long poll does not confirm it. */
+@Tag(Tags.SLOW)
 class TipPollingTest {
     private static final String POLL = "getbestblockhash";
     private static final String LONG_POLL = "waitfornewblock";

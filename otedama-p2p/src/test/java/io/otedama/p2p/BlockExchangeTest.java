@@ -24,12 +24,14 @@ import io.otedama.p2p.wire.LinkMessage.WholeBlock;
 import io.otedama.p2p.wire.MessageCodec;
 import io.otedama.spi.FoundBlock;
 import io.otedama.spi.SubmitResult;
+import io.otedama.testkit.Tags;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests how a pool handles block messages from peer pools, with scripted links and nodes and virtual time. */
@@ -234,6 +236,7 @@ class BlockExchangeTest {
     }
 
     @Test
+    @Tag(Tags.SLOW)
     void catchesUpLongChainBlockByBlock() {
         publishTemplate(List.of());
         List<FoundBlock> peerBlocks = new ArrayList<>();

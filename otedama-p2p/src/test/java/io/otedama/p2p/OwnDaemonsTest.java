@@ -13,6 +13,7 @@ import io.otedama.spi.ComponentHealth;
 import io.otedama.spi.SubmitResult;
 import io.otedama.spi.TemplateSource;
 import io.otedama.testkit.FakeNode;
+import io.otedama.testkit.Tags;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
@@ -20,6 +21,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class OwnDaemonsTest {
@@ -107,6 +109,7 @@ class OwnDaemonsTest {
     }
 
     @Test
+    @Tag(Tags.SLOW)
     void errorDuringSubmissionIsReportedAsNoResponse() throws Exception {
         HalfHangingNode node = new HalfHangingNode() {
             @Override

@@ -13,6 +13,7 @@ import io.otedama.p2p.link.Member;
 import io.otedama.p2p.link.PeerKey;
 import io.otedama.p2p.link.TlsIdentity;
 import io.otedama.p2p.wire.LinkMessage;
+import io.otedama.testkit.Tags;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -21,9 +22,11 @@ import java.util.Objects;
 import java.util.function.ToIntFunction;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests peer discovery over real links on loopback. */
+@Tag(Tags.SLOW)
 class PeerFinderIT {
     private static final int POOLS = SeededRandom.rounds(8, 20);
     private static final Duration TIMEOUT = Duration.ofMinutes(10);

@@ -11,6 +11,7 @@ import io.otedama.p2p.wire.GossipMessage.TipProof;
 import io.otedama.p2p.wire.LinkMessage;
 import io.otedama.p2p.wire.LinkMessage.Tip;
 import io.otedama.spi.RelayHost;
+import io.otedama.testkit.Tags;
 import java.io.ByteArrayOutputStream;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -18,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -134,6 +136,7 @@ class TipProofsTest {
     }
 
     @Test
+    @Tag(Tags.SLOW)
     void sendsHeadersAsFarBackAsPeerNeeds() {
         List<BlockHeader> chain = grow(List.of(), 150, 1, true);
         proofs.onOpen(link);

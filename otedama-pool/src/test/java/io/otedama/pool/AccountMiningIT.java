@@ -26,16 +26,19 @@ import io.otedama.stratum.StratumServer;
 import io.otedama.stratum.Sv2Config;
 import io.otedama.stratum.v2.noise.AuthorityKeyPair;
 import io.otedama.testkit.FakeAddresses;
+import io.otedama.testkit.Tags;
 import java.net.InetSocketAddress;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Miners of named accounts, over real sockets. */
 @Timeout(600)
+@Tag(Tags.SLOW)
 class AccountMiningIT {
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
     private static final ProofOfWork SCRYPT = new ScryptProofOfWork();

@@ -27,6 +27,7 @@ import io.otedama.storage.journal.JournalReader;
 import io.otedama.storage.snapshot.FileLedgerStore;
 import io.otedama.stratum.StratumConfig;
 import io.otedama.stratum.StratumServer;
+import io.otedama.testkit.Tags;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -36,6 +37,7 @@ import java.util.Objects;
 import java.util.stream.IntStream;
 import org.bitcoinj.base.BitcoinNetwork;
 import org.bitcoinj.base.SegwitAddress;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -43,6 +45,7 @@ import org.junit.jupiter.api.io.TempDir;
  * The miners' firmware accepts only small coinbases, and there are too many payees for one. Later coinbases pay those
  * who were left out.
  */
+@Tag(Tags.SLOW)
 class CarryOverIT {
     private static final Duration TIMEOUT = Duration.ofMinutes(5);
     private static final Network NETWORK = Network.BITCOIN_REGTEST;

@@ -18,11 +18,13 @@ import io.otedama.spi.ClientClass;
 import io.otedama.spi.CoinbaseSplitSource;
 import io.otedama.stratum.StratumConfig;
 import io.otedama.stratum.StratumServer;
+import io.otedama.testkit.Tags;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -30,6 +32,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * Clients of every size class mine coinbases with many outputs over TCP. The embedded chain must accept each block, and
  * each coinbase must fill, but not exceed, the size that the miner's firmware supports.
  */
+@Tag(Tags.SLOW)
 class CoinbaseDirectIT {
     private static final String POOL = "bcrt1qdavt4j2sd7dlhqsavtnfxvzppw6k7qy97tmnu9";
     private static final String POOL_SCRIPT = "00146f58bac9506f9bfb821d62e69330410bb56f0085";

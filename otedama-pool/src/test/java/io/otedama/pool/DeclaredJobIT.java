@@ -19,6 +19,7 @@ import io.otedama.stratum.client.sv2.Sv2Client;
 import io.otedama.stratum.client.sv2.Sv2Job;
 import io.otedama.stratum.v2.message.DeclarationMessages.DeclareMiningJobError;
 import io.otedama.stratum.v2.noise.AuthorityKeyPair;
+import io.otedama.testkit.Tags;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;
@@ -26,12 +27,14 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * A miner declares jobs from its own node, with all transactions. Blocks are not submitted to that node, so they reach
  * the chain only through the pool.
  */
+@Tag(Tags.SLOW)
 class DeclaredJobIT {
     private static final String ADDRESS = "bcrt1qdavt4j2sd7dlhqsavtnfxvzppw6k7qy97tmnu9";
     private static final int SHARED_TRANSACTIONS = 4;

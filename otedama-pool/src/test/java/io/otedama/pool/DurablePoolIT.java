@@ -26,6 +26,7 @@ import io.otedama.storage.journal.JournalConfig;
 import io.otedama.storage.journal.JournalReader;
 import io.otedama.stratum.StratumConfig;
 import io.otedama.stratum.StratumServer;
+import io.otedama.testkit.Tags;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -34,6 +35,7 @@ import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -42,6 +44,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /**
  * Runs a pool with an on-disk journal and a payout scheme on the embedded chain. The ledger must agree with the chain.
  */
+@Tag(Tags.SLOW)
 class DurablePoolIT {
     private static final Duration TIMEOUT = Duration.ofMinutes(5);
     private static final Network NETWORK = Network.BITCOIN_REGTEST;

@@ -20,6 +20,7 @@ import io.otedama.stratum.proxy.UpstreamAddress;
 import io.otedama.stratum.v2.noise.AuthorityKey;
 import io.otedama.stratum.v2.noise.AuthorityKeyPair;
 import io.otedama.testkit.FreePort;
+import io.otedama.testkit.Tags;
 import java.io.BufferedReader;
 import java.io.InputStreamReader;
 import java.net.InetSocketAddress;
@@ -29,11 +30,13 @@ import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Tests Stratum V1 miners that connect to a real pool through the edge proxy. */
 @Timeout(300)
+@Tag(Tags.SLOW)
 class EdgeProxyIT {
     private static final String ADDRESS = "bcrt1qdavt4j2sd7dlhqsavtnfxvzppw6k7qy97tmnu9";
     private static final Duration TIMEOUT = Duration.ofMinutes(5);

@@ -17,6 +17,7 @@ import io.otedama.pow.Sha256dProofOfWork;
 import io.otedama.spi.BlockRecord.Status;
 import io.otedama.stratum.StratumConfig;
 import io.otedama.stratum.StratumServer;
+import io.otedama.testkit.Tags;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
@@ -30,6 +31,7 @@ import org.bitcoinj.core.Block;
 import org.bitcoinj.core.Context;
 import org.bitcoinj.core.NetworkParameters;
 import org.bitcoinj.core.Transaction;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -37,6 +39,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Mines 200 sha256d blocks with mempool transactions over TCP (1,000 with the {@code long-runs} profile). Each must be
  * accepted by the embedded chain over JSON-RPC, by bitcoinj, and by this test's check of the witness commitment.
  */
+@Tag(Tags.SLOW)
 class EmbeddedChainIT {
     private static final int BLOCKS = SeededRandom.rounds(200, 1_000);
     private static final String ADDRESS = "bcrt1qdavt4j2sd7dlhqsavtnfxvzppw6k7qy97tmnu9";

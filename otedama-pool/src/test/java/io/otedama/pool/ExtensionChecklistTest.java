@@ -10,6 +10,7 @@ import io.otedama.gateway.view.EventView;
 import io.otedama.payout.PayoutSchemes;
 import io.otedama.pow.ProofOfWorks;
 import io.otedama.test.ShiftedSha256d;
+import io.otedama.testkit.Tags;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,12 +18,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * A new chain, algorithm, scheme, event or journal record must be added in every place that "Where something new goes"
  * lists for it.
  */
+@Tag(Tags.SLOW)
 class ExtensionChecklistTest {
     private static final Path ROOT = SourceTree.ofRepository().root();
 

@@ -132,6 +132,7 @@ class FppsIT {
 
     /** A Template Provider reports only the coinbase value, so the limit shows that the pool tells the fees apart. */
     @ParameterizedTest
+    @Tag(Tags.SLOW)
     @ValueSource(booleans = {true, false})
     void templateProvidersFeesArePaidUpToTheLimit(boolean paysFees) throws Exception {
         try (RegtestChain chain = RegtestChain.builder()
@@ -189,6 +190,7 @@ class FppsIT {
     }
 
     @Test
+    @Tag(Tags.SLOW)
     void declaredJobsAreRejected() throws Exception {
         try (RegtestChain chain = RegtestChain.builder().build();
                 RegtestServer daemon = RegtestServer.start(chain);

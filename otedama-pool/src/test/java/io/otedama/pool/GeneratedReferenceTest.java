@@ -4,13 +4,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.otedama.health.HealthCode;
+import io.otedama.testkit.Tags;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The committed reference is what its declarations generate. With {@code -Ddocs.rewrite=true}, this renews it. */
+@Tag(Tags.SLOW)
 class GeneratedReferenceTest {
     private static final String RENEW = "./mvnw -Pquick test -pl otedama-pool -am -Dtest=GeneratedReferenceTest"
             + " -Dsurefire.failIfNoSpecifiedTests=false -Ddocs.rewrite=true";

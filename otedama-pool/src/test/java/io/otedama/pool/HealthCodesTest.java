@@ -7,15 +7,18 @@ import io.otedama.gateway.notify.NotifyTarget;
 import io.otedama.health.HealthCode;
 import io.otedama.operation.Operation;
 import io.otedama.spi.ComponentHealth;
+import io.otedama.testkit.Tags;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Every health issue is in the catalogue, and the console agrees with it. */
+@Tag(Tags.SLOW)
 class HealthCodesTest {
     private static final Pattern REPORT = Pattern.compile("HealthCode\\.([A-Z_]+),");
     private static final SourceTree TREE = SourceTree.ofRepository();

@@ -2,6 +2,7 @@ package io.otedama.pool;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.otedama.testkit.Tags;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -12,12 +13,14 @@ import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Every link within the repository resolves to an existing file and heading. So does every path into the manual that
  * any other file gives: a message, a help text, a comment, the dashboard, an alert rule or a packaged file.
  */
+@Tag(Tags.SLOW)
 class LinksTest {
     private static final SourceTree TREE = SourceTree.ofRepository();
     private static final Map<Path, ManualPage> PAGES =

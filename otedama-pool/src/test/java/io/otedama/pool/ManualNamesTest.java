@@ -21,6 +21,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Every package, test and file that the manual mentions in backticks exists. */
+@Tag(Tags.SLOW)
 class ManualNamesTest {
     private static final SourceTree TREE = SourceTree.ofRepository();
 
@@ -61,7 +62,6 @@ class ManualNamesTest {
             testsAndContracts().collect(Collectors.toMap(JavaSource::name, Function.identity(), (one, other) -> one));
 
     @Test
-    @Tag(Tags.SLOW)
     void everyNameInTheManualExists() {
         List<String> unknown = new ArrayList<>();
         for (ManualPage page : TREE.pages()) {
@@ -90,7 +90,6 @@ class ManualNamesTest {
      * source contains.
      */
     @Test
-    @Tag(Tags.SLOW)
     void everyNameInADiagramExists() {
         Set<String> identifiers = Stream.concat(TREE.main().stream(), TREE.tests().stream())
                 .flatMap(file -> NAME.matcher(file.code()).results())

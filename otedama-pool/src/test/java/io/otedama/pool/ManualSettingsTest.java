@@ -9,18 +9,21 @@ import io.otedama.pool.input.Section;
 import io.otedama.pool.input.YamlFile;
 import io.otedama.pool.settings.PoolSettings;
 import io.otedama.pool.settings.SettingsReader;
+import io.otedama.testkit.Tags;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The {@code pool.yaml} fragments on a page of the manual, or on pages that need each other, combine into a valid settings file. */
+@Tag(Tags.SLOW)
 class ManualSettingsTest {
     private static final Pattern YAML = Pattern.compile("(?ms)^```yaml\\n(.*?)^```$");
     private static final String ADDRESS = "bc1qw508d6qejxtdg4y5r3zarvary0c5xw7kv8f3t4";

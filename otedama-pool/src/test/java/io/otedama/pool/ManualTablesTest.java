@@ -7,15 +7,18 @@ import io.otedama.node.regtest.RegtestServer;
 import io.otedama.node.rpc.JsonRpcClient;
 import io.otedama.node.rpc.NodeEndpoint;
 import io.otedama.node.rpc.RpcLimits;
+import io.otedama.testkit.Tags;
 import java.nio.file.Path;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The manual's lists of RPC calls and alerts match the product, with none missing and none invented. */
+@Tag(Tags.SLOW)
 class ManualTablesTest {
     private static final Pattern ALERT = Pattern.compile("- alert: (\\w+)");
     private static final Pattern NAME = Pattern.compile("[`\"]([a-z]+)[`\"]");

@@ -22,16 +22,19 @@ import io.otedama.storage.journal.FileJournal;
 import io.otedama.storage.journal.JournalConfig;
 import io.otedama.stratum.StratumConfig;
 import io.otedama.stratum.StratumServer;
+import io.otedama.testkit.Tags;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The payout commands pay a merge-mined coin from the kind of wallet that such coins have. */
 @Timeout(300)
+@Tag(Tags.SLOW)
 class MergedPayoutCommandIT {
     private static final String MINER = "mrCDrCybB6J1vRfbwM5hemdJz73FwDBC8r";
     private static final String MERGED_ADDRESS = "mipcBbFg9gMiCh81Kj8tqqdgoZub1ZJRfn";

@@ -28,17 +28,20 @@ import io.otedama.storage.journal.JournalConfig;
 import io.otedama.storage.journal.JournalReader;
 import io.otedama.stratum.StratumConfig;
 import io.otedama.stratum.StratumServer;
+import io.otedama.testkit.Tags;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Miners who provide an address for a merge-mined coin are paid that coin exactly once, across a pool restart. */
 @Timeout(600)
+@Tag(Tags.SLOW)
 class MergedPayoutIT {
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
     private static final String MINER = "mrCDrCybB6J1vRfbwM5hemdJz73FwDBC8r";

@@ -17,11 +17,13 @@ import io.otedama.stratum.StratumConfig;
 import io.otedama.stratum.StratumServer;
 import io.otedama.stratum.Sv2Config;
 import io.otedama.stratum.v2.noise.AuthorityKeyPair;
+import io.otedama.testkit.Tags;
 import java.net.InetSocketAddress;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -30,6 +32,7 @@ import org.junit.jupiter.api.Timeout;
  * chain.
  */
 @Timeout(600)
+@Tag(Tags.SLOW)
 class MergedPoolIT {
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
 

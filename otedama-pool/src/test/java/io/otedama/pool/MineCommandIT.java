@@ -16,17 +16,20 @@ import io.otedama.stratum.StratumServer;
 import io.otedama.stratum.Sv2Config;
 import io.otedama.stratum.v2.noise.AuthorityKeyPair;
 import io.otedama.testkit.FreePort;
+import io.otedama.testkit.Tags;
 import io.otedama.testkit.TestCertificate;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the {@code mine} command against a real pool. */
 @Timeout(300)
+@Tag(Tags.SLOW)
 class MineCommandIT {
     private static final String ADDRESS = "bcrt1qdavt4j2sd7dlhqsavtnfxvzppw6k7qy97tmnu9";
     private static final Duration TIMEOUT = Duration.ofMinutes(2);

@@ -13,6 +13,7 @@ import io.otedama.PoolState;
 import io.otedama.internal.Log;
 import io.otedama.security.detect.AlarmKind;
 import io.otedama.testkit.HouseRules;
+import io.otedama.testkit.Tags;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,12 +23,14 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.slf4j.event.Level;
 
 /** Checks the dependencies between modules. The core's internal structure has its own architecture test. */
+@Tag(Tags.SLOW)
 class ModuleArchitectureTest {
     private static final String ROOT = "io.otedama";
     private static final String CORE = "core";

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.otedama.health.HealthCode;
 import io.otedama.pool.testkit.CommandThread;
 import io.otedama.pool.testkit.QuickDemo;
+import io.otedama.testkit.Tags;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -22,11 +23,13 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.awaitility.Awaitility;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.yaml.snakeyaml.Yaml;
 
 /** The shipped alert rules and Grafana dashboard refer only to metrics that a running pool exports. */
+@Tag(Tags.SLOW)
 class MonitoringIT {
     private static final Path FILES = Path.of("../examples/monitoring");
     private static final Pattern NAME = Pattern.compile("\\b((?:otedama|jvm)_[a-z0-9_]+)(\\{[^}]*})?");

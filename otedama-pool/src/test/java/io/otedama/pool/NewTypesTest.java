@@ -4,10 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import io.otedama.annotation.Internal;
+import io.otedama.testkit.Tags;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Public, so that its nested types stand for those of a promised package. */
+@Tag(Tags.SLOW)
 public class NewTypesTest {
     private static final String RELEASED = NewTypesTest.class.getName();
 

@@ -38,6 +38,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code account import} with opening balances, against the wallets of running, stopped and killed pools. */
+@Tag(Tags.SLOW)
 class OpeningBalancesIT {
     private final RegtestServer node =
             RegtestServer.start(RegtestChain.builder().transactionsPerBlock(0).build());

@@ -27,10 +27,12 @@ import io.otedama.spi.BlockRecord;
 import io.otedama.spi.InMemoryJournal;
 import io.otedama.stratum.StratumConfig;
 import io.otedama.stratum.StratumServer;
+import io.otedama.testkit.Tags;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -40,6 +42,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * miners are paid.
  */
 @Timeout(300)
+@Tag(Tags.SLOW)
 class OtherChainsIT {
     private static final String KEY_HASH = "f5bf48b397dae70be82b3cca4793f8eb2b6cdac9";
     private static final int BLOCKS = 3;

@@ -11,6 +11,7 @@ import io.otedama.pool.input.YamlFile;
 import io.otedama.pool.settings.PoolOptions;
 import io.otedama.pool.testkit.CommandRun;
 import io.otedama.spi.FirmwareTable;
+import io.otedama.testkit.Tags;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.charset.Charset;
@@ -19,6 +20,7 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -132,6 +134,7 @@ class OversizedInputTest {
 
     /** A quadratic pattern needs many minutes for each of these, and so exceeds the time limit of every test. */
     @ParameterizedTest
+    @Tag(Tags.SLOW)
     @ValueSource(strings = {"\n", " \n", "\r"})
     void manyBlankLinesAreIgnored(String blank) throws IOException {
         Map<?, ?> clean = YamlFile.read(settings(""));

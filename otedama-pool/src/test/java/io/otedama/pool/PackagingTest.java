@@ -109,7 +109,6 @@ class PackagingTest {
     }
 
     @Test
-    @Tag(Tags.SLOW)
     @Tag(Tags.PROCESS)
     void commandsReadTheSettingsOfTheService(@TempDir Path directory) throws Exception {
         Path etc = Files.createDirectory(directory.resolve("etc"));
@@ -394,6 +393,7 @@ class PackagingTest {
 
     /** The start script does so once, and during each exec a process looks as if it had exited. */
     @Test
+    @Tag(Tags.SLOW)
     @EnabledOnOs(OS.LINUX)
     void reloadFollowsAPoolThatExecutesAnotherProgram(@TempDir Path directory) throws Exception {
         Files.writeString(directory.resolve("pool"), """
@@ -437,6 +437,7 @@ class PackagingTest {
     }
 
     @ParameterizedTest
+    @Tag(Tags.SLOW)
     @CsvSource({"wrong, ''", "right wrong, right"})
     @EnabledOnOs(OS.LINUX)
     void aFailedReloadLeavesNoVariablesBehind(String reloads, String kept, @TempDir Path directory) throws Exception {
@@ -510,6 +511,7 @@ class PackagingTest {
     }
 
     @ParameterizedTest
+    @Tag(Tags.SLOW)
     @ValueSource(
             strings = {
                 "packaging/compose.yaml",
@@ -518,7 +520,6 @@ class PackagingTest {
                 "packaging/kubernetes-regions.yaml",
                 "pom.xml"
             })
-    @Tag(Tags.SLOW)
     void containerFilesUseOnlyExistingSettings(String file) throws IOException {
         Set<String> settingKeys = SettingsProbe.keys().keySet().stream()
                 .map(key ->

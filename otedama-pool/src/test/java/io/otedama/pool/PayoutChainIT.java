@@ -29,6 +29,7 @@ import io.otedama.spi.ComponentHealth;
 import io.otedama.spi.InMemoryJournal;
 import io.otedama.stratum.StratumConfig;
 import io.otedama.stratum.StratumServer;
+import io.otedama.testkit.Tags;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.Arrays;
@@ -36,11 +37,13 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Miners find blocks over TCP, the blocks mature, and the pool's wallet pays them on the embedded chain. */
 @Timeout(300)
+@Tag(Tags.SLOW)
 class PayoutChainIT {
     private static final List<String> MINERS =
             List.of("2MxFajLApXpYk4VodBSZSt7rw8y4ryABkfA", "bcrt1qdavt4j2sd7dlhqsavtnfxvzppw6k7qy97tmnu9");

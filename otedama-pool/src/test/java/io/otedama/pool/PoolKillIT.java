@@ -36,6 +36,7 @@ class PoolKillIT {
     Path data;
 
     @Test
+    @Tag(Tags.PROCESS)
     void acknowledgedSharesSurviveEveryKill() throws Exception {
         long seed = SeededRandom.seedFor(PoolKillIT.class);
         System.out.println("PoolKillIT: kills " + KILLS);
@@ -61,9 +62,11 @@ class PoolKillIT {
         assertThat(rig.settle().confirmedPayments()).isGreaterThan(points.size() / 5);
     }
 
-    /** A long run tests every point, each with a payout of its own. */
+    /**
+     * Has no tag, so that {@code verify} kills one whole pool and sees it pay. A long run tests every point, each with a
+     * payout of its own.
+     */
     @Test
-    @Tag(Tags.PROCESS)
     void namedAccountsArePaidOnceAfterAKillBetweenTransferAndBroadcast() throws Exception {
         KillRig rig = new KillRig(data, Logins.NAMES);
         boolean isLong = Boolean.getBoolean("otedama.long-runs");

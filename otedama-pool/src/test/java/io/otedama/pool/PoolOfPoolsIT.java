@@ -28,6 +28,7 @@ import io.otedama.stratum.client.StratumClient;
 import io.otedama.stratum.client.StratumJob;
 import io.otedama.testkit.ClosedPort;
 import io.otedama.testkit.FakeAddresses;
+import io.otedama.testkit.Tags;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
@@ -42,10 +43,12 @@ import java.util.Deque;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A hub and three member pools on the embedded chain, where shares are not blocks and every amount is known. */
+@Tag(Tags.SLOW)
 class PoolOfPoolsIT {
     private static final Duration TIMEOUT = Duration.ofSeconds(90);
 

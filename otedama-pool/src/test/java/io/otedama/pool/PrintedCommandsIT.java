@@ -114,6 +114,7 @@ class PrintedCommandsIT {
     }
 
     @Test
+    @Tag(Tags.SLOW)
     void noMessageHasACommandTypedByHand() throws IOException {
         Stream<String> inJava =
                 sources.stream().flatMap(source -> source.literals.stream().map(text -> source.name + ": " + text));
@@ -143,6 +144,7 @@ class PrintedCommandsIT {
     }
 
     @Test
+    @Tag(Tags.SLOW)
     void theParserAcceptsEveryCommand() throws Exception {
         Set<String> lines = printedCommands();
         Stream.of(Operation.values())
@@ -165,6 +167,7 @@ class PrintedCommandsIT {
     }
 
     @ParameterizedTest
+    @Tag(Tags.SLOW)
     @ValueSource(booleans = {false, true})
     void everyCommandAcceptsThePathsOfItsProcess(boolean isSigner) throws Exception {
         Invocation invocation = new Invocation(null, isSigner, "/srv/my pool.yaml", isSigner ? null : "/srv/data");
@@ -206,6 +209,7 @@ class PrintedCommandsIT {
 
     /** Commands check more than their parser does. Those that start a process or search for nodes are not run. */
     @Test
+    @Tag(Tags.SLOW)
     void noCommandOnARunningPoolEndsWithAUsageError() throws Exception {
         Set<String> lines = printedCommands();
         assertThat(lines).contains("otedama payout book all --coin COIN", "otedama payout plan");
@@ -280,6 +284,7 @@ class PrintedCommandsIT {
     }
 
     @Test
+    @Tag(Tags.SLOW)
     void aMergedCoinsRemedyReleasesThatCoinOnly() throws Exception {
         RegtestChain parent = RegtestChain.builder()
                 .network(Network.LITECOIN_REGTEST)

@@ -18,6 +18,7 @@ import io.otedama.pool.embed.Otedama;
 import io.otedama.storage.journal.FileJournal;
 import io.otedama.stratum.StratumServer;
 import io.otedama.test.TestPool;
+import io.otedama.testkit.Tags;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
@@ -40,12 +41,14 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** The public API keeps everything that a release promised, and gains a type only if that type is listed on purpose. */
+@Tag(Tags.SLOW)
 class PromisedApiTest {
     /** Signatures are compared with those of this JDK, whichever runs the test. */
     private static final String JDK = "17";

@@ -5,6 +5,7 @@ import io.otedama.health.HealthCode;
 import io.otedama.pool.console.CommandOutput;
 import io.otedama.pool.console.StopSignal;
 import io.otedama.pool.testkit.SettingsProbe;
+import io.otedama.testkit.Tags;
 import java.io.IOException;
 import java.util.List;
 import java.util.Locale;
@@ -13,6 +14,7 @@ import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.ArgSpec;
@@ -20,6 +22,7 @@ import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Model.PositionalParamSpec;
 
 /** Existing scripts, settings files and HTTP clients keep working. */
+@Tag(Tags.SLOW)
 class PromisedListsTest {
     /** Keyword values that only some keys accept. */
     private static final String KEYWORDS =

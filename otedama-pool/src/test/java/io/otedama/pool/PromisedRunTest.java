@@ -15,6 +15,7 @@ import io.otedama.pool.testkit.QuickDemo;
 import io.otedama.spi.GuardRecord;
 import io.otedama.spi.PoolControl.Ban;
 import io.otedama.storage.guard.FileGuardStore;
+import io.otedama.testkit.Tags;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -31,10 +32,12 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A running pool keeps producing the output and metrics that scripts and monitoring systems rely on. */
+@Tag(Tags.SLOW)
 class PromisedRunTest {
     private static final String ADDRESS = "bcrt1qw508d6qejxtdg4y5r3zarvary0c5xw7kygt080";
     private static final String NETWORK = "203.0.113.0/24";

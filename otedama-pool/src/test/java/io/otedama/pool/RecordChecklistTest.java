@@ -5,16 +5,19 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.otedama.ledger.Ledger;
 import io.otedama.spi.RecordType;
 import io.otedama.spi.RecordType.Money;
+import io.otedama.testkit.Tags;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A new journal record is applied and printed, and one that moves money cannot bypass the switches that explain it. */
+@Tag(Tags.SLOW)
 class RecordChecklistTest {
     private static final Path ROOT = SourceTree.ofRepository().root();
     private static final String BY_TYPE = "record.type()";
@@ -30,7 +33,7 @@ class RecordChecklistTest {
         assertThat(RecordType.values()).extracting(RecordType::money).contains(Money.values());
     }
 
-    /** Unlike Error Prone, this also runs in the quick loop. */
+    /** Unlike Error Prone, this also runs without lint. */
     @ParameterizedTest
     @ValueSource(
             strings = {

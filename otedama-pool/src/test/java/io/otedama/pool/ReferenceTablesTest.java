@@ -9,6 +9,7 @@ import io.otedama.spi.ClientClass;
 import io.otedama.spi.RecordType;
 import io.otedama.stratum.template.TemplateProviderConfig;
 import io.otedama.stratum.v2.Sv2Settings;
+import io.otedama.testkit.Tags;
 import java.io.IOException;
 import java.lang.reflect.RecordComponent;
 import java.nio.file.Files;
@@ -16,9 +17,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The manual's reference tables list everything in the code exactly once, and nothing else. */
+@Tag(Tags.SLOW)
 class ReferenceTablesTest {
     /** Covers the lines meant for scripts, with all their fields. */
     @Test

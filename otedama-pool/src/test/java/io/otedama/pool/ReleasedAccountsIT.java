@@ -12,11 +12,14 @@ import io.otedama.error.FeedPositionException;
 import io.otedama.ledger.LedgerPosition;
 import io.otedama.payment.PayoutStatus;
 import io.otedama.pool.embed.Otedama;
+import io.otedama.testkit.Tags;
 import java.io.IOException;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A pool continues on the directories with named accounts that release 330c9815e wrote. */
+@Tag(Tags.SLOW)
 class ReleasedAccountsIT extends ReleasedDirectories {
     private static final String RESERVE = "pool:reserve";
 

@@ -4,15 +4,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.otedama.pool.embed.Otedama;
 import io.otedama.pool.testkit.CommandRun;
+import io.otedama.testkit.Tags;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The continuous backups of release e75782bc4 are restored and continued. */
+@Tag(Tags.SLOW)
 class ReleasedBackupIT extends ReleasedDirectories {
     private static final String PLAIN = "plain";
     private static final String ENCRYPTED = "encrypted";

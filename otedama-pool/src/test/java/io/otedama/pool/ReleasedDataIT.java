@@ -22,6 +22,7 @@ import io.otedama.storage.journal.FileJournal;
 import io.otedama.storage.journal.JournalConfig;
 import io.otedama.storage.journal.JournalReader;
 import io.otedama.storage.session.FileSessionStore;
+import io.otedama.testkit.Tags;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -43,6 +44,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -191,6 +193,7 @@ class ReleasedDataIT extends ReleasedDirectories {
 
     /** Three blocks of its chain are another miner's, and are no part of the pool's earnings. */
     @Test
+    @Tag(Tags.SLOW)
     void demoResumesFromAReleasedDirectory() throws Exception {
         Path data = unpack(WALLET);
         try (CommandThread demo = CommandThread.start(
@@ -215,6 +218,7 @@ class ReleasedDataIT extends ReleasedDirectories {
 
     /** Starts from the backup of an archived journal. */
     @Test
+    @Tag(Tags.SLOW)
     void mergedCoinLedgerMatchesAndResumes() throws IOException {
         Path old = unpack(MERGED);
         archive(old);
@@ -244,6 +248,7 @@ class ReleasedDataIT extends ReleasedDirectories {
     }
 
     @Test
+    @Tag(Tags.SLOW)
     void federatedPoolsKeepTheirIdentity() throws IOException {
         Path data = unpack(FEDERATION);
         CommandRun key = CommandRun.of(
@@ -267,6 +272,7 @@ class ReleasedDataIT extends ReleasedDirectories {
     }
 
     @Test
+    @Tag(Tags.SLOW)
     void coinbasePayoutsResumeFromAReleasedDirectory() throws Exception {
         Path data = unpack(COINBASE);
         StopSignal stop = new StopSignal();

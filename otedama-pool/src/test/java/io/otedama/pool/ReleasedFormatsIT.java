@@ -22,6 +22,7 @@ import io.otedama.storage.journal.FileJournal;
 import io.otedama.storage.journal.JournalConfig;
 import io.otedama.testkit.FreePort;
 import io.otedama.testkit.HttpReceiver;
+import io.otedama.testkit.Tags;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
@@ -32,6 +33,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -39,6 +41,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests archives, backups and cluster files written by a released version, and that a downgrade is rejected. */
 @Timeout(300)
+@Tag(Tags.SLOW)
 class ReleasedFormatsIT extends ReleasedDirectories {
     @ParameterizedTest
     @ValueSource(strings = {"plain", "encrypted"})

@@ -12,6 +12,7 @@ import io.otedama.pool.settings.DataDirectory;
 import io.otedama.spi.LedgerSnapshot;
 import io.otedama.storage.journal.JournalReader;
 import io.otedama.storage.snapshot.FileLedgerStore;
+import io.otedama.testkit.Tags;
 import io.otedama.watch.trial.TrialFiles;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -19,6 +20,7 @@ import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A pool continues in the middle of a restore that release e75782bc4 began. */
@@ -44,6 +46,7 @@ class ReleasedFundsIT extends ReleasedDirectories {
     }
 
     @Test
+    @Tag(Tags.SLOW)
     void lastRewardRefundsTheReductionAndTheRestoreCloses() throws IOException {
         try (ReleasedPools pools = new ReleasedPools(FUNDS, directory)) {
             try (Otedama pool = pools.pplnsPool("pool").start()) {
@@ -66,6 +69,7 @@ class ReleasedFundsIT extends ReleasedDirectories {
     }
 
     @Test
+    @Tag(Tags.SLOW)
     void activityLogAndPinnedDifficultyAreServedAsBefore() throws Exception {
         try (ReleasedPools pools = new ReleasedPools(FUNDS, directory);
                 Otedama pool = pools.pplnsPool("pool").http("127.0.0.1:0").start()) {

@@ -11,6 +11,7 @@ import io.otedama.region.SigningKey;
 import io.otedama.region.VerifyingKey;
 import io.otedama.spi.PoolClock;
 import io.otedama.spi.RegionTransport;
+import io.otedama.testkit.Tags;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -19,12 +20,14 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * A main pool and its regional server continue on the directories and messages of release 330c9815e. The main pool was
  * down while the server accepted its last shares, one of which is a block.
  */
+@Tag(Tags.SLOW)
 class ReleasedRegionsIT extends ReleasedDirectories {
     private static final long BOOKED_SHARES = 5;
     private static final long ALL_SHARES = 9;

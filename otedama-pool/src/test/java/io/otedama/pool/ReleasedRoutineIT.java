@@ -11,17 +11,20 @@ import io.otedama.gateway.notify.NotifyTarget;
 import io.otedama.pool.embed.Otedama;
 import io.otedama.pool.testkit.CommandThread;
 import io.otedama.testkit.HttpReceiver;
+import io.otedama.testkit.Tags;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Pools and a signer finish what release 57e115386 left open, with the result that the release itself had. */
+@Tag(Tags.SLOW)
 class ReleasedRoutineIT extends ReleasedDirectories {
     private static final long COLD_STORAGE = 1_000_000_000L;
 

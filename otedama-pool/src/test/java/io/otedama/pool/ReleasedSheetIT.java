@@ -6,13 +6,16 @@ import static org.awaitility.Awaitility.await;
 import io.otedama.account.Contacts.Contact;
 import io.otedama.pool.embed.Otedama;
 import io.otedama.testkit.HttpReceiver;
+import io.otedama.testkit.Tags;
 import java.io.IOException;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The approved sheet, opening balances, contacts and backups of release ff3b92f57. */
+@Tag(Tags.SLOW)
 class ReleasedSheetIT extends ReleasedDirectories {
     private static final String CHAT = "987654321";
 

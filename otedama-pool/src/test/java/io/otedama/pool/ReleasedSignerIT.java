@@ -4,8 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.otedama.pool.embed.Otedama;
 import io.otedama.pool.testkit.CommandThread;
+import io.otedama.testkit.Tags;
 import java.io.IOException;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A signer and its pool continue in the middle of a payment that release ff3b92f57 signed. */
@@ -26,6 +28,7 @@ class ReleasedSignerIT extends ReleasedDirectories {
 
     /** Bob's balance is far above the daily limit, so only the stored divisions let the signer pay it. */
     @Test
+    @Tag(Tags.SLOW)
     void openPaymentConfirmsAndAStoredAllowanceIsPaid() throws Exception {
         try (ReleasedPools pools = new ReleasedPools(SIGNER, directory)) {
             try (CommandThread signer =

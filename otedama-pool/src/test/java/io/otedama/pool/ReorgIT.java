@@ -29,6 +29,7 @@ import io.otedama.stratum.client.StratumClient;
 import io.otedama.stratum.client.StratumJob;
 import io.otedama.stratum.client.SubmitReply;
 import io.otedama.stratum.client.WorkUnit;
+import io.otedama.testkit.Tags;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -41,6 +42,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -50,6 +52,7 @@ import org.junit.jupiter.api.io.TempDir;
  * maturity.
  */
 @Timeout(300)
+@Tag(Tags.SLOW)
 class ReorgIT {
     private static final Duration TIMEOUT = Duration.ofMinutes(5);
     private static final int MATURITY = 21;

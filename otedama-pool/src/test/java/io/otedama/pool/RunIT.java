@@ -39,6 +39,7 @@ class RunIT {
     Path directory;
 
     @Test
+    @Tag(Tags.SLOW)
     void minesWithCommandLineOptionsOnlyAndDrainsOnShutdown() throws Exception {
         RegtestChain chain = RegtestChain.builder().bits(BITS).build();
         try (RegtestServer node = RegtestServer.start(chain);
@@ -113,6 +114,7 @@ class RunIT {
     }
 
     @Test
+    @Tag(Tags.SLOW)
     void tinyFixedDifficultyIsSentUnchanged() throws Exception {
         RegtestChain chain = RegtestChain.builder().bits(BITS).build();
         try (RegtestServer node = RegtestServer.start(chain);
@@ -145,6 +147,7 @@ class RunIT {
     }
 
     @Test
+    @Tag(Tags.SLOW)
     void aNodeThatIsDownIsARuntimeFailure() throws Exception {
         try (CommandThread run = CommandThread.start(
                 "run",

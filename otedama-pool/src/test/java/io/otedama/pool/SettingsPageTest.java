@@ -6,16 +6,19 @@ import io.otedama.pool.console.CommandOutput;
 import io.otedama.pool.console.StopSignal;
 import io.otedama.pool.testkit.SettingsProbe;
 import io.otedama.pool.testkit.SettingsProbe.Leaf;
+import io.otedama.testkit.Tags;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.yaml.snakeyaml.Yaml;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.OptionSpec;
 
 /** The settings page lists every key once, with the option that sets it, and agrees with the code. */
+@Tag(Tags.SLOW)
 class SettingsPageTest {
     /** The documented settings, by key. */
     private static final SortedMap<String, Row> KEYS = new TreeMap<>();

@@ -10,6 +10,7 @@ import io.otedama.pool.settings.PluginSettings;
 import io.otedama.pool.settings.PoolOptions;
 import io.otedama.spi.ComponentHealth;
 import io.otedama.testkit.FreePort;
+import io.otedama.testkit.Tags;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,6 +20,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -80,6 +82,7 @@ class SettingsWatchTest {
     }
 
     @Test
+    @Tag(Tags.SLOW)
     void reportsEditsThatWouldNotStartUntilTheyAreCorrected() throws IOException {
         Otedama pool = Otedama.builder(file).environment(Map.of()).start();
         try (pool) {
@@ -184,6 +187,7 @@ class SettingsWatchTest {
     }
 
     @Test
+    @Tag(Tags.SLOW)
     void editRegistersNoChainInTheRunningPool() throws IOException {
         Path chains = Files.writeString(directory.resolve("chains.txt"), """
                 name: edited-coin

@@ -49,6 +49,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Accepted shares over TCP: the pool's own threads, event loops and pipeline, together allocate less than one byte
  * per share from decode to reply. The test's client is not counted.
  */
+@Tag(Tags.SLOW)
 class ShareAllocationIT {
     private static final int WARM_UP = 150_000;
 

@@ -49,8 +49,8 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The {@linkplain ShownApi shown API} is documented, complete in itself, and enough for the samples. */
-@Tag(Tags.SLOW)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag(Tags.SLOW)
 class ShownApiTest {
     private static final SourceTree TREE = SourceTree.ofRepository();
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.source.util.JavacTask;
 import io.otedama.pool.ManualPage.Block;
+import io.otedama.testkit.Tags;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
@@ -21,6 +22,7 @@ import javax.tools.JavaCompiler;
 import javax.tools.JavaFileObject;
 import javax.tools.SimpleJavaFileObject;
 import javax.tools.ToolProvider;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -34,6 +36,7 @@ import org.junit.jupiter.api.Test;
  *   <li>{@code …} marks omitted code and is removed. The last semicolon may be omitted too.
  * </ul>
  */
+@Tag(Tags.SLOW)
 class SnippetsTest {
     private static final SourceTree TREE = SourceTree.ofRepository();
     private static final Pattern TYPE =

@@ -3,6 +3,7 @@ package io.otedama.pool;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.otedama.testkit.HouseRules;
+import io.otedama.testkit.Tags;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -14,9 +15,11 @@ import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Conventions that hold for every source file and page of the repository. */
+@Tag(Tags.SLOW)
 class TidyTest {
     private static final SourceTree TREE = SourceTree.ofRepository();
     private static final List<JavaSource> MAIN = TREE.main();

@@ -33,6 +33,7 @@ import io.otedama.storage.journal.FileJournal;
 import io.otedama.storage.journal.JournalConfig;
 import io.otedama.storage.journal.JournalReader;
 import io.otedama.storage.snapshot.FileLedgerStore;
+import io.otedama.testkit.Tags;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
@@ -44,6 +45,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -182,6 +184,7 @@ class TimeAndWorkerIT extends ReleasedDirectories {
 
     /** On close, the pool writes a digest of its ledger, which {@code ledger verify} must reproduce. */
     @Test
+    @Tag(Tags.SLOW)
     void runningPoolAgreesWithItsReplayAndAConcurrentFeed() throws Exception {
         Path data = directory.resolve("demo");
         LedgerStore snapshots = FileLedgerStore.open(DataDirectory.SNAPSHOTS.in(data));

@@ -66,6 +66,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests real pools chained as upstreams, over real sockets, on simulated chains. */
+@Tag(Tags.SLOW)
 class UpstreamIT {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(60);

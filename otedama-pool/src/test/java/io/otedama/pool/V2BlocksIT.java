@@ -17,11 +17,13 @@ import io.otedama.stratum.StratumServer;
 import io.otedama.stratum.Sv2Config;
 import io.otedama.stratum.v2.noise.AuthorityKey;
 import io.otedama.stratum.v2.noise.AuthorityKeyPair;
+import io.otedama.testkit.Tags;
 import java.net.InetSocketAddress;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The embedded chain accepts blocks mined over each kind of Stratum V2 channel, and over V1 on the same port. */
@@ -30,6 +32,7 @@ class V2BlocksIT {
     private static final String ADDRESS = "bcrt1qdavt4j2sd7dlhqsavtnfxvzppw6k7qy97tmnu9";
 
     @Test
+    @Tag(Tags.SLOW)
     void blocksOfEveryKindOfChannelAreAccepted() throws Exception {
         RegtestChain chain = RegtestChain.builder()
                 .network(Network.BITCOIN_REGTEST)

@@ -18,12 +18,14 @@ import io.otedama.pool.embed.OtedamaBuilder;
 import io.otedama.pow.Sha256dProofOfWork;
 import io.otedama.spi.InMemoryRegionTransport;
 import io.otedama.spi.RegionTransport;
+import io.otedama.testkit.Tags;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -144,6 +146,7 @@ class V2WorkerNamesIT {
     }
 
     @Test
+    @Tag(Tags.SLOW)
     void namesReachTheMainPoolFromARegionalServer() throws Exception {
         RegionTransport transport = new InMemoryRegionTransport();
         try (Otedama main = start(mainPool().regionTransport(transport).regions(r -> r.server("eu", keyOf("eu"))));

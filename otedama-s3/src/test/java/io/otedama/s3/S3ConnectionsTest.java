@@ -12,6 +12,7 @@ import static org.awaitility.Awaitility.await;
 import com.sun.net.httpserver.HttpHandler;
 import io.otedama.internal.Threads;
 import io.otedama.spi.BackupTarget;
+import io.otedama.testkit.Tags;
 import io.otedama.testkit.TestCertificate;
 import java.io.IOException;
 import java.io.InterruptedIOException;
@@ -34,6 +35,7 @@ import java.util.concurrent.TimeUnit;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -109,6 +111,7 @@ class S3ConnectionsTest {
     }
 
     @Test
+    @Tag(Tags.SLOW)
     void silentServerTimesOut() {
         server.respond(HANG);
         try (S3Target target = open(new S3Limits(SOON, NEVER, AT_ONCE))) {
@@ -232,6 +235,7 @@ class S3ConnectionsTest {
     }
 
     @Test
+    @Tag(Tags.SLOW)
     void certificateMustBeTrustedAndCoverTheHost(@TempDir Path directory) throws Exception {
         TestCertificate authority = TestCertificate.of("EC", "authority", NEVER);
         Properties before = (Properties) System.getProperties().clone();

@@ -9,12 +9,14 @@ import io.otedama.chain.SeededRandom;
 import io.otedama.internal.ByteArrays;
 import io.otedama.signer.policy.RejectedRequestException;
 import io.otedama.signer.policy.Spend;
+import io.otedama.testkit.Tags;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -40,6 +42,7 @@ class ParserFuzzTest {
 
     @MethodSource("transactions")
     @FuzzTest
+    @Tag(Tags.SLOW)
     void transaction(byte[] input) {
         UnsignedTransaction transaction;
         Spend spend;
@@ -73,6 +76,7 @@ class ParserFuzzTest {
     }
 
     @Test
+    @Tag(Tags.SLOW)
     void mutatedInputs() throws IOException {
         SeededRandom random = SeededRandom.forTest(ParserFuzzTest.class);
         List<byte[]> requests = requests().toList();

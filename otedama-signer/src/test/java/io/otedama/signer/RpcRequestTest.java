@@ -4,9 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.otedama.signer.policy.RejectedRequestException;
+import io.otedama.testkit.Tags;
 import java.nio.charset.StandardCharsets;
 import java.util.Collections;
 import java.util.function.IntFunction;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -41,6 +43,7 @@ class RpcRequestTest {
     }
 
     @Test
+    @Tag(Tags.SLOW)
     void divisionIsLimited() {
         IntFunction<String> division = count -> "{\"id\":1,\"method\":\"dividereward\",\"params\":[\"opening\",["
                 + String.join(",", Collections.nCopies(count, "[\"a\",1]")) + "]]}";

@@ -8,6 +8,7 @@ import io.otedama.error.NodeException;
 import io.otedama.signer.SignerNotice.Kind;
 import io.otedama.signer.UnsignedTransaction.Output;
 import io.otedama.signer.policy.Reward;
+import io.otedama.testkit.Tags;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,6 +16,7 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -35,6 +37,7 @@ class SignerAlertsTest {
     }
 
     @Test
+    @Tag(Tags.SLOW)
     void refusalIsReportedOncePerAddressAndDay() {
         refuse(2);
         refuse(2);

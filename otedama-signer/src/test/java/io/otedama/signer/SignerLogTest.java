@@ -108,6 +108,7 @@ class SignerLogTest {
     }
 
     @Test
+    @Tag(Tags.SLOW)
     void fileOfAnEarlierInitIsOutdated() throws IOException {
         Path earlier = Files.move(wallet.init().file(), data.resolve("earlier"));
         wallet.init();

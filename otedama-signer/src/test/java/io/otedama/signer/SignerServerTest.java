@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.otedama.internal.SafeClose;
+import io.otedama.testkit.Tags;
 import io.otedama.testkit.TestCertificate;
 import java.io.DataInputStream;
 import java.io.IOException;
@@ -18,9 +19,11 @@ import java.util.List;
 import javax.net.ssl.SSLContext;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag(Tags.SLOW)
 class SignerServerTest {
     private static final InetSocketAddress FREE_PORT = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
     private static final String REQUEST = "{\"id\":1,\"method\":\"getsignerinfo\",\"params\":[]}";

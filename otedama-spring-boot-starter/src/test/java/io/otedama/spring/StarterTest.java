@@ -40,6 +40,7 @@ import io.otedama.spi.QueryStore;
 import io.otedama.spi.Wallet;
 import io.otedama.test.TestMiner;
 import io.otedama.testkit.InMemoryQueryStore;
+import io.otedama.testkit.Tags;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -49,6 +50,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.beans.factory.annotation.Value;
@@ -147,6 +149,7 @@ class StarterTest {
     }
 
     @Test
+    @Tag(Tags.SLOW)
     void poolFollowsApplicationLifecycleAndUsesItsBeans() {
         Otedama pool;
         List<String> received;
@@ -183,6 +186,7 @@ class StarterTest {
     }
 
     @Test
+    @Tag(Tags.SLOW)
     void backupPropertiesMakeAccountChangesWaitForTheTarget(@TempDir Path directory) throws IOException {
         Path target = Files.createDirectory(directory.resolve("backup"));
         String data = "--otedama.data=" + directory.resolve("data");
@@ -297,6 +301,7 @@ class StarterTest {
     }
 
     @Test
+    @Tag(Tags.SLOW)
     void supportsEventListenersCustomizersAndPoolPartBeans(@TempDir Path data) throws IOException {
         try (ConfigurableApplicationContext context = builder(SpringHabits.class)
                 .run(
@@ -400,6 +405,7 @@ class StarterTest {
 
     /** Applications refer to these names in qualifiers, exclusions and properties. */
     @Test
+    @Tag(Tags.SLOW)
     @SuppressWarnings("deprecation")
     void releasedNamesAreUnchanged() {
         assertThat(ImportCandidates.load(AutoConfiguration.class, null))
@@ -440,6 +446,7 @@ class StarterTest {
     }
 
     @Test
+    @Tag(Tags.SLOW)
     void poolFailureBreaksApplicationLiveness(@TempDir Path data) {
         try (ConfigurableApplicationContext context = start("--otedama.payout=breaks", "--otedama.data=" + data)) {
             Otedama pool = context.getBean(Otedama.class);
@@ -469,6 +476,7 @@ class StarterTest {
     }
 
     @Test
+    @Tag(Tags.SLOW)
     void signerSettingsAreRead(@TempDir Path data) {
         assertThatThrownBy(
                         () -> start("--otedama.wallet=signer://", "--otedama.wallet-key=" + data.resolve("wallet.key")))

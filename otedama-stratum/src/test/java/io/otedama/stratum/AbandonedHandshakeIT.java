@@ -10,6 +10,7 @@ import io.otedama.spi.PoolControl.StandingEvent;
 import io.otedama.stratum.v2.message.CommonMessages.SetupConnectionSuccess;
 import io.otedama.stratum.v2.noise.NoiseInitiator;
 import io.otedama.stratum.v2.noise.NoiseKeys;
+import io.otedama.testkit.Tags;
 import io.otedama.testkit.TestCertificate;
 import java.io.IOException;
 import java.net.Socket;
@@ -21,6 +22,7 @@ import java.util.List;
 import java.util.Objects;
 import javax.net.ssl.SSLException;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -70,6 +72,7 @@ class AbandonedHandshakeIT extends TlsServerTest {
     }
 
     @ParameterizedTest
+    @Tag(Tags.SLOW)
     @ValueSource(booleans = {false, true})
     void rule21MinerWithWrongAuthorityKeyIsAdmittedOnceCorrected(boolean reset) throws Exception {
         startV2();
@@ -107,6 +110,7 @@ class AbandonedHandshakeIT extends TlsServerTest {
     }
 
     @Test
+    @Tag(Tags.SLOW)
     void rule21MinerThatDistrustsCertificateIsAdmittedOnceItTrustsIt() throws IOException {
         startTls(TlsUse.ALLOWED);
         TestCertificate other = TestCertificate.of("EC", "other", Duration.ofDays(365));

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.netty.util.ResourceLeakDetector;
 import io.otedama.share.ShareVerdict;
+import io.otedama.testkit.Tags;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -12,6 +13,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -19,6 +21,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * Verifies over real sockets that nothing is allocated per share, from reading a submit to writing its response. A
  * separate test covers a complete pool with default settings.
  */
+@Tag(Tags.SLOW)
 class AllocationIT extends ServerTest {
     private static final int BATCH = 100;
     private static final int WARM_UP = 100_000;

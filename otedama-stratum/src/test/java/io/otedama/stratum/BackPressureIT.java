@@ -4,10 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.otedama.share.ShareVerdict;
+import io.otedama.testkit.Tags;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class BackPressureIT extends ServerTest {
@@ -34,6 +36,7 @@ class BackPressureIT extends ServerTest {
     }
 
     @Test
+    @Tag(Tags.SLOW)
     void parkedSessionIsReleasedOnClose() throws IOException {
         engine.verdict = share -> ShareVerdict.PENDING;
         StratumServer server = start();
@@ -111,6 +114,7 @@ class BackPressureIT extends ServerTest {
     }
 
     @Test
+    @Tag(Tags.SLOW)
     void rule19_slowConsumer_isClosedWhenItNeverReads() throws IOException {
         engine.job = FakeJob.newBlock(1);
         start(

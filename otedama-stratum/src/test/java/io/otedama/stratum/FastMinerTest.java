@@ -38,6 +38,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Tests a miner that far exceeds its connection's rate limit, as cpuminer does on regtest. The limit is one request per
  * second, so a pool that merely delayed these shares would need many times the test's timeout.
  */
+@Tag(Tags.SLOW)
 class FastMinerTest {
     private static final Duration TIMEOUT = Duration.ofMinutes(1);
     private static final int BURST = 20;
@@ -150,7 +151,6 @@ class FastMinerTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    @Tag(Tags.SLOW)
     void sharesAboveRateLimitAreRejectedAtOnceButBlockAmongThemCounts(boolean v2) {
         start(v2, RARE_BLOCKS, "sha256d");
         MinerJob job = Objects.requireNonNull(miner.currentJob());

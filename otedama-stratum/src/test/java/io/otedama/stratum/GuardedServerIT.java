@@ -11,6 +11,7 @@ import io.otedama.security.Misbehaviour;
 import io.otedama.security.RateLimit;
 import io.otedama.share.ShareVerdict;
 import io.otedama.spi.PoolControl.Ban;
+import io.otedama.testkit.Tags;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.SocketException;
@@ -21,6 +22,7 @@ import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** RULE 21 over Stratum V1, with real sockets and no exempt network. */
@@ -142,6 +144,7 @@ class GuardedServerIT extends ServerTest {
     }
 
     @Test
+    @Tag(Tags.SLOW)
     void banClosesExistingConnections() throws IOException {
         Guard guard = installGuard(config -> config);
         start();
@@ -181,6 +184,7 @@ class GuardedServerIT extends ServerTest {
     }
 
     @Test
+    @Tag(Tags.SLOW)
     void closesConnectionOnlyIfMessageIsNotCompletedInTime() throws IOException {
         Guard guard = installGuard(config -> config);
         start(limits -> limits.messageMillis(2_000));
@@ -268,6 +272,7 @@ class GuardedServerIT extends ServerTest {
     }
 
     @Test
+    @Tag(Tags.SLOW)
     void proxyWaitingForFirstMinerTimesOutWithoutPenalty() throws IOException {
         Guard guard = installGuard(config -> config);
         start();

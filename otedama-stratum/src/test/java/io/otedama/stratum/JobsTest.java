@@ -4,12 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.otedama.spi.MiningJob;
 import io.otedama.spi.MiningJob.Purpose;
+import io.otedama.testkit.Tags;
 import java.io.IOException;
 import java.lang.reflect.Proxy;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class JobsTest extends ServerTest {
@@ -92,6 +94,7 @@ class JobsTest extends ServerTest {
     }
 
     @Test
+    @Tag(Tags.SLOW)
     void rule30_reconnectStormIsServedWithoutDroppingExistingMiners() throws IOException {
         engine.job = FakeJob.newBlock(1);
         start();

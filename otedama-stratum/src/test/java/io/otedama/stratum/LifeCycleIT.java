@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import io.otedama.error.ConfigurationException;
 import io.otedama.share.ShareVerdict;
 import io.otedama.spi.ComponentHealth.Status;
+import io.otedama.testkit.Tags;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.InetSocketAddress;
@@ -17,6 +18,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -30,6 +32,7 @@ class LifeCycleIT extends ServerTest {
     }
 
     @ParameterizedTest
+    @Tag(Tags.SLOW)
     @ValueSource(booleans = {true, false})
     void closeLeavesNoThreadRunning(boolean nativeTransport) throws IOException {
         engine.job = FakeJob.newBlock(1);
@@ -116,6 +119,7 @@ class LifeCycleIT extends ServerTest {
     }
 
     @Test
+    @Tag(Tags.SLOW)
     void portInUseFailsStartAndLeavesNothingRunning() throws IOException {
         try (ServerSocket taken = new ServerSocket(0)) {
             InetSocketAddress address = new InetSocketAddress("127.0.0.1", taken.getLocalPort());

@@ -7,11 +7,13 @@ import static org.awaitility.Awaitility.await;
 import io.otedama.error.ConfigurationException;
 import io.otedama.share.ShareVerdict;
 import io.otedama.stratum.transport.StratumLimits;
+import io.otedama.testkit.Tags;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class LimitsIT extends ServerTest {
@@ -103,6 +105,7 @@ class LimitsIT extends ServerTest {
     }
 
     @Test
+    @Tag(Tags.SLOW)
     void closesConnectionThatMissesHandshakeTimeout() throws IOException {
         start(limits -> limits.handshakeMillis(60_000).idleMillis(3_600_000));
         MinerSocket done = connect().handshake(false);
@@ -115,6 +118,7 @@ class LimitsIT extends ServerTest {
     }
 
     @Test
+    @Tag(Tags.SLOW)
     void idleTimeoutSparesAuthorizedMiners() throws IOException {
         start(limits -> limits.handshakeMillis(10_000_000).idleMillis(3_600_000));
         MinerSocket slowMiner = connect().handshake(false);
@@ -127,6 +131,7 @@ class LimitsIT extends ServerTest {
 
     /** Miners reconnect when they receive nothing for 90 seconds. */
     @Test
+    @Tag(Tags.SLOW)
     void resendsDifficultyAsKeepAlive() throws IOException {
         engine.job = FakeJob.newBlock(1);
         start();
@@ -147,6 +152,7 @@ class LimitsIT extends ServerTest {
      * after that.
      */
     @Test
+    @Tag(Tags.SLOW)
     void resendsVersionMaskAsKeepAliveToVersionRollingMiner() throws IOException {
         engine.job = FakeJob.newBlock(1);
         start();

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import io.otedama.metrics.JobBroadcastEvent;
 import io.otedama.metrics.LatencySnapshot;
 import io.otedama.metrics.MetricsSnapshot;
+import io.otedama.testkit.Tags;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -13,6 +14,7 @@ import java.util.Objects;
 import jdk.jfr.Recording;
 import jdk.jfr.consumer.RecordedEvent;
 import jdk.jfr.consumer.RecordingFile;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -66,6 +68,7 @@ class MetersTest extends ServerTest {
     }
 
     @Test
+    @Tag(Tags.SLOW)
     void flightRecorderCapturesJobBroadcastsWhenEnabled() throws IOException {
         engine.job = FakeJob.newBlock(1);
         start();

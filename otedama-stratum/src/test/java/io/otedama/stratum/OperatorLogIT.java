@@ -10,6 +10,7 @@ import ch.qos.logback.core.read.ListAppender;
 import io.otedama.chain.Target;
 import io.otedama.stratum.transport.ProxyHeaders;
 import io.otedama.stratum.v2.message.MiningMessages.OpenStandardMiningChannel;
+import io.otedama.testkit.Tags;
 import io.otedama.testkit.TestCertificate;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -23,6 +24,7 @@ import java.util.Set;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -91,6 +93,7 @@ class OperatorLogIT extends TlsServerTest {
     }
 
     @Test
+    @Tag(Tags.SLOW)
     void misconfiguredLoadBalancerIsLoggedWithRemedy() throws IOException {
         start(limits -> limits, config -> config.proxies(List.of("127.0.0.2/32")));
         assertThat(connectFrom("127.0.0.3")
@@ -167,6 +170,7 @@ class OperatorLogIT extends TlsServerTest {
     }
 
     @Test
+    @Tag(Tags.SLOW)
     void loginTimeoutIsLogged() throws IOException {
         start();
         connectFrom("127.0.0.9").request(PING);
@@ -188,6 +192,7 @@ class OperatorLogIT extends TlsServerTest {
     }
 
     @Test
+    @Tag(Tags.SLOW)
     void loadBalancerHealthCheckIsNotLogged() throws IOException {
         start(limits -> limits, config -> config.proxies(List.of("127.0.0.2/32")));
         for (int i = 0; i < 3; i++) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.otedama.stratum.transport.ProxyHeaders;
 import io.otedama.stratum.transport.StratumLimitsBuilder;
 import io.otedama.stratum.v2.message.CommonMessages.SetupConnectionSuccess;
+import io.otedama.testkit.Tags;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
@@ -12,6 +13,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.function.UnaryOperator;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests the PROXY protocol over real sockets. 127.0.0.2 is a trusted load balancer and 127.0.0.3 is not. */
@@ -86,6 +88,7 @@ class ProxyPortIT extends TlsServerTest {
     }
 
     @Test
+    @Tag(Tags.SLOW)
     void proxyMustSendCompleteHeaderInTime() throws IOException {
         StratumServer started = startBehindProxy(limits -> limits.handshakeMillis(300));
         assertThat(proxied(new byte[0]).send(PING).read()).as("another word").isNull();

@@ -3,6 +3,7 @@ package io.otedama.stratum;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.otedama.testkit.Tags;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -13,9 +14,11 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Rule 30 with real connections: many miners reconnect at once, and those that stayed connected are unaffected. */
+@Tag(Tags.SLOW)
 class ReconnectStormIT extends ServerTest {
     private static final int MINERS = 1_600;
     private static final int THREADS = 4;

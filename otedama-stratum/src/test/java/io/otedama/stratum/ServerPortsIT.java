@@ -9,6 +9,7 @@ import io.otedama.error.ConfigurationException;
 import io.otedama.stratum.transport.NewConnectionLimit;
 import io.otedama.stratum.transport.StratumLimits;
 import io.otedama.testkit.FreePort;
+import io.otedama.testkit.Tags;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.InetSocketAddress;
@@ -21,6 +22,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -49,6 +51,7 @@ class ServerPortsIT extends ServerTest {
     }
 
     @ParameterizedTest
+    @Tag(Tags.SLOW)
     @ValueSource(booleans = {true, false})
     void moreMinersThanTheBacklogWaitAndAreServedAfterTheStart(boolean nativeTransport) throws IOException {
         StratumConfig config =

@@ -18,6 +18,7 @@ import io.otedama.stratum.v2.message.MiningMessages.SubmitSharesStandard;
 import io.otedama.stratum.v2.message.MiningMessages.SubmitSharesSuccess;
 import io.otedama.stratum.v2.message.MiningMessages.UpdateChannel;
 import io.otedama.stratum.v2.message.MiningMessages.UpdateChannelError;
+import io.otedama.testkit.Tags;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -25,6 +26,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Each protocol with an authenticator that blocks on the names that start with {@code slow}. */
@@ -155,6 +157,7 @@ class SlowLoginsIT extends V2ServerTest {
     }
 
     @Test
+    @Tag(Tags.SLOW)
     void waitingDoesNotCountTowardsTheHandshakeTimeout() throws IOException {
         start(limits -> limits, config -> config.eventLoops(1));
         MinerSocket idle = connect();

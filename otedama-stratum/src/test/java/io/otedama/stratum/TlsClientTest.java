@@ -11,6 +11,7 @@ import io.otedama.stratum.client.StratumClient;
 import io.otedama.stratum.client.StratumClientBuilder;
 import io.otedama.stratum.client.StratumJob;
 import io.otedama.stratum.client.SubmitOutcome;
+import io.otedama.testkit.Tags;
 import io.otedama.testkit.TestCertificate;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -20,9 +21,11 @@ import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests this module's client against its server over TLS. */
+@Tag(Tags.SLOW)
 class TlsClientTest extends TlsServerTest {
     private StratumClientBuilder client(X509Certificate trusted, InetAddress host) {
         int port = Objects.requireNonNull(server).localAddress().getPort();

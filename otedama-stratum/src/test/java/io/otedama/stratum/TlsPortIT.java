@@ -10,6 +10,7 @@ import io.otedama.stratum.v2.message.MiningMessages.SubmitSharesExtended;
 import io.otedama.stratum.v2.message.MiningMessages.SubmitSharesSuccess;
 import io.otedama.stratum.v2.noise.NoiseInitiator;
 import io.otedama.stratum.v2.noise.NoiseKeys;
+import io.otedama.testkit.Tags;
 import io.otedama.testkit.TestCertificate;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -23,6 +24,7 @@ import java.util.Objects;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLSocket;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -228,6 +230,7 @@ class TlsPortIT extends TlsServerTest {
     }
 
     @Test
+    @Tag(Tags.SLOW)
     void incompleteHandshakeTimesOut() throws IOException {
         StratumServer started =
                 start(limits -> limits.handshakeMillis(2_000), config -> config.tls(write(firstCertificate)));

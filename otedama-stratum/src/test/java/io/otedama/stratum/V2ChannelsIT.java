@@ -25,10 +25,12 @@ import io.otedama.stratum.v2.message.MiningMessages.SubmitSharesStandard;
 import io.otedama.stratum.v2.message.MiningMessages.SubmitSharesSuccess;
 import io.otedama.stratum.v2.message.MiningMessages.UpdateChannel;
 import io.otedama.stratum.v2.message.MiningMessages.UpdateChannelError;
+import io.otedama.testkit.Tags;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.util.concurrent.TimeUnit;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -188,6 +190,7 @@ class V2ChannelsIT extends V2ServerTest {
     }
 
     @Test
+    @Tag(Tags.SLOW)
     void resendsTargetAsKeepAlive() throws IOException {
         engine.publish(FakeJob.newBlock(9));
         startV2();

@@ -39,6 +39,7 @@ import io.otedama.stratum.v2.message.MiningMessages.SubmitSharesExtended;
 import io.otedama.stratum.v2.message.MiningMessages.SubmitSharesSuccess;
 import io.otedama.stratum.v2.message.MiningMessages.UpdateChannel;
 import io.otedama.stratum.v2.message.SetupFlags;
+import io.otedama.testkit.Tags;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -53,6 +54,7 @@ import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -234,6 +236,7 @@ class V2DeclarationTest extends V2ServerTest {
     }
 
     @Test
+    @Tag(Tags.SLOW)
     void acceptsJobWhenNodeIsDownOrSlow() throws Exception {
         V2Peer peer = connectDeclarator();
         node = any -> {
@@ -261,6 +264,7 @@ class V2DeclarationTest extends V2ServerTest {
     }
 
     @Test
+    @Tag(Tags.SLOW)
     void acceptsJobOnTipThatMinerSawBeforePool() throws Exception {
         V2Peer peer = connectDeclarator();
         declare(peer, 1, 3, IN_TEMPLATE);
@@ -290,6 +294,7 @@ class V2DeclarationTest extends V2ServerTest {
     }
 
     @Test
+    @Tag(Tags.SLOW)
     void errorExplainsMissingOrMismatchedTransactions() throws Exception {
         V2Peer peer = connectDeclarator();
         declare(peer, 1, 2, NOT_IN_TEMPLATE);

@@ -20,6 +20,7 @@ import io.otedama.stratum.v2.message.MiningMessages.OpenStandardMiningChannel;
 import io.otedama.stratum.v2.message.MiningMessages.OpenStandardMiningChannelSuccess;
 import io.otedama.stratum.v2.message.MiningMessages.SubmitSharesStandard;
 import io.otedama.stratum.v2.message.MiningMessages.SubmitSharesSuccess;
+import io.otedama.testkit.Tags;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -29,6 +30,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -116,6 +118,7 @@ class V2GuardTest extends V2ServerTest {
     }
 
     @Test
+    @Tag(Tags.SLOW)
     void rule21BanFromAnotherConnectionClosesOnlyThatWorkersChannel() throws IOException {
         startV2();
         V2Peer proxy = miner(0);

@@ -18,6 +18,7 @@ import io.otedama.stratum.v2.noise.CipherState;
 import io.otedama.stratum.v2.noise.HandshakeException;
 import io.otedama.stratum.v2.noise.NoiseInitiator;
 import io.otedama.stratum.v2.noise.NoiseKeys;
+import io.otedama.testkit.Tags;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -29,6 +30,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import org.awaitility.Awaitility;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -169,6 +171,7 @@ class V2NoiseIT extends V2ServerTest {
     }
 
     @Test
+    @Tag(Tags.SLOW)
     void connectionWithoutSetupTimesOut() throws Exception {
         Sv2Config sv2 = Sv2Config.of(authority);
         start(limits -> limits.handshakeMillis(60_000), config -> config.sv2(sv2));
@@ -192,6 +195,7 @@ class V2NoiseIT extends V2ServerTest {
     }
 
     @Test
+    @Tag(Tags.SLOW)
     void proxyWithoutChannelsOutlivesHandshakeTimeout() throws Exception {
         Sv2Config sv2 = Sv2Config.of(authority);
         start(limits -> limits.handshakeMillis(60_000).idleMillis(3_600_000), config -> config.sv2(sv2));

@@ -12,9 +12,11 @@ import io.otedama.stratum.v2.message.MiningMessages.SubmitSharesError;
 import io.otedama.stratum.v2.message.MiningMessages.SubmitSharesExtended;
 import io.otedama.stratum.v2.message.MiningMessages.SubmitSharesStandard;
 import io.otedama.stratum.v2.message.MiningMessages.SubmitSharesSuccess;
+import io.otedama.testkit.Tags;
 import java.io.IOException;
 import java.util.Objects;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -135,6 +137,7 @@ class V2SharesIT extends V2ServerTest {
     }
 
     @Test
+    @Tag(Tags.SLOW)
     void pendingAcknowledgementsAreSentAfterTimeout() throws IOException {
         engine.publish(FakeJob.newBlock(9));
         startV2(settings -> settings.withAcknowledgements(10, java.time.Duration.ofMillis(100)));

@@ -12,10 +12,12 @@ import io.otedama.stratum.v2.message.DeclarationMessages.AllocateMiningJobToken;
 import io.otedama.stratum.v2.message.DeclarationMessages.AllocateMiningJobTokenSuccess;
 import io.otedama.stratum.v2.message.MiningMessages.CloseChannel;
 import io.otedama.stratum.v2.noise.NoiseInitiator;
+import io.otedama.testkit.Tags;
 import java.io.IOException;
 import java.security.SecureRandom;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests which connections may stay idle, and what happens to a connection whose initialisation fails. */
@@ -45,6 +47,7 @@ class V2SilenceTest extends V2ServerTest {
     }
 
     @Test
+    @Tag(Tags.SLOW)
     void proxyMayIdleForHoursBeforeFirstMiner() throws IOException {
         startWithLongTimeouts(4);
         V2Peer proxy = setUp(MINING);
@@ -58,6 +61,7 @@ class V2SilenceTest extends V2ServerTest {
     }
 
     @Test
+    @Tag(Tags.SLOW)
     void nearConnectionLimitOnlyChannelOrTokenHoldersMayIdle() throws IOException {
         startWithLongTimeouts(5);
         V2Peer noChannel = setUp(MINING);

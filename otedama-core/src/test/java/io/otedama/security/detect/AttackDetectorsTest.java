@@ -4,12 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.otedama.spi.PoolControl.Alarm;
 import io.otedama.testkit.HonestTraffic;
+import io.otedama.testkit.Tags;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class AttackDetectorsTest {
@@ -21,6 +23,7 @@ class AttackDetectorsTest {
     private long nowMillis = 1_000_000;
 
     @Test
+    @Tag(Tags.SLOW)
     void honestTrafficWithFarmProxyAndBlockChangesRaisesNoAlarm() {
         new HonestTraffic(SEED, 1e6).homes(60).farm(40).proxy(40).shared(200).run(detectors, 3_600, alarms::add);
         assertThat(alarms).as("seed %d, ten hours", SEED).isEmpty();

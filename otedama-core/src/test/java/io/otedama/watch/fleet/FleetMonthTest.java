@@ -27,6 +27,7 @@ import org.junit.jupiter.api.Timeout;
  * <p>The true uptime is the average part of a worker's hardware that was hashing for the pool. It uses neither shares nor states.
  */
 @Timeout(3_600)
+@Tag(Tags.SLOW)
 class FleetMonthTest {
     /** Times are in scans. */
     private static final int MINUTE = 6;

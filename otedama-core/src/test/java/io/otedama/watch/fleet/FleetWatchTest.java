@@ -16,6 +16,7 @@ import io.otedama.spi.MinerAuthenticator;
 import io.otedama.spi.Owner;
 import io.otedama.testkit.FakeAddresses;
 import io.otedama.testkit.FakeNode;
+import io.otedama.testkit.Tags;
 import io.otedama.testkit.VirtualClock;
 import java.time.Duration;
 import java.util.List;
@@ -24,6 +25,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class FleetWatchTest {
@@ -178,6 +180,7 @@ class FleetWatchTest {
     }
 
     @Test
+    @Tag(Tags.SLOW)
     void beyondTheLimitTheLongestDeadWorkerIsDismissedAndThenForgotten() {
         share("first.rig");
         clock.advance(MOMENT);

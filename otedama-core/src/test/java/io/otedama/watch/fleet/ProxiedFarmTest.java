@@ -23,6 +23,7 @@ import io.otedama.share.ShareVerdict;
 import io.otedama.spi.ClientClass;
 import io.otedama.spi.JobVariant;
 import io.otedama.spi.MinerAuthenticator;
+import io.otedama.testkit.Tags;
 import io.otedama.testkit.VirtualClock;
 import java.lang.management.ManagementFactory;
 import java.math.BigInteger;
@@ -35,6 +36,7 @@ import java.util.SplittableRandom;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A farm of equal workers behind one proxy, with a real session, vardiff and silence watch in virtual time. */
@@ -86,6 +88,7 @@ class ProxiedFarmTest implements MinerConnection {
     }
 
     @Test
+    @Tag(Tags.SLOW)
     void inADayOnlyTheStoppedOneOf200WorkersIsReportedSilent() {
         bus.add(events::add);
         watch.recall(List.of(), 0);
@@ -114,6 +117,7 @@ class ProxiedFarmTest implements MinerConnection {
     }
 
     @Test
+    @Tag(Tags.SLOW)
     void theLargestFarmStaysWithinTheRateLimitThroughAPause() {
         connect(names.size(), "");
         mine(names.size(), 10);

@@ -7,10 +7,12 @@ import io.otedama.contract.internal.Seeds;
 import io.otedama.event.PoolEvent;
 import io.otedama.metrics.WorkerCondition;
 import io.otedama.metrics.WorkerCondition.State;
+import io.otedama.testkit.Tags;
 import io.otedama.watch.fleet.SimulatedFleet.Miner;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -104,6 +106,7 @@ class WorkerTrackTest {
     }
 
     @ParameterizedTest
+    @Tag(Tags.SLOW)
     @ValueSource(doubles = {0.1, 1, 4, 12, 60})
     void aSteadyWorkerIsNeverMarked(double sharesPerMinute) {
         assertStays(established(0x1p32 * sharesPerMinute / 60, 1), Duration.ofDays(7), State.MINING);

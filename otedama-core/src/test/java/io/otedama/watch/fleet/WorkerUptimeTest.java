@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.within;
 
 import io.otedama.contract.internal.Seeds;
 import io.otedama.metrics.WorkerCondition.State;
+import io.otedama.testkit.Tags;
 import io.otedama.watch.fleet.SimulatedFleet.Miner;
 import java.time.Duration;
 import java.util.EnumSet;
@@ -12,6 +13,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -60,6 +62,7 @@ class WorkerUptimeTest {
     }
 
     @ParameterizedTest
+    @Tag(Tags.SLOW)
     @CsvSource({
         "240, 300, true, 24",
         "240, 300, false, 24",
@@ -106,6 +109,7 @@ class WorkerUptimeTest {
     }
 
     @ParameterizedTest
+    @Tag(Tags.SLOW)
     @CsvSource({"1, 240, 300, true", "1, 240, 300, false", "0.05, 57600, 28800, true"})
     void pausesCountAlsoIfSharesAreRare(double sharesPerMinute, int on, int off, boolean disconnects) {
         Miner miner = withShares(sharesPerMinute);
@@ -126,6 +130,7 @@ class WorkerUptimeTest {
     }
 
     @ParameterizedTest
+    @Tag(Tags.SLOW)
     @ValueSource(ints = {1, 2, 5})
     void stoppedAsicsOfASharedLoginCountUntilTheyAreDismissed(int stopped) {
         List<Miner> six =

@@ -31,8 +31,8 @@ class OutcomeChecksTest {
     private final SeededRandom random = SeededRandom.forTest(OutcomeChecksTest.class);
 
     @ParameterizedTest
-    @ValueSource(booleans = {false, true})
     @Tag(Tags.SLOW)
+    @ValueSource(booleans = {false, true})
     void aHealthyPoolPassesForMonths(boolean minesUpstream) {
         try (ModelPool pool = new ModelPool(random, Duration.ofHours(1 + random.nextInt(6)))) {
             pool.minesUpstream = minesUpstream;

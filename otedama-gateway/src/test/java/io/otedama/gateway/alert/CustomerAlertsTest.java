@@ -14,6 +14,7 @@ import io.otedama.registry.CredentialBook;
 import io.otedama.spi.ComponentHealth;
 import io.otedama.spi.CredentialRecord;
 import io.otedama.spi.SharedCredentials;
+import io.otedama.testkit.Tags;
 import io.otedama.testkit.VirtualClock;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -30,6 +31,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -188,6 +190,7 @@ class CustomerAlertsTest {
     }
 
     @Test
+    @Tag(Tags.SLOW)
     void codesAreLimitedForEachMailboxAndInAll() {
         for (int i = 0; i < ConfirmationCodes.MAX_PER_DAY; i++) {
             contacts.subscribe("farm" + i, "Victim+" + i + "@home.example", true, true);
@@ -379,6 +382,7 @@ class CustomerAlertsTest {
     }
 
     @Test
+    @Tag(Tags.SLOW)
     void workersBeyondTheLimitAreOnlyCounted() {
         add("alice", ALICE);
         IntStream.rangeClosed(0, AlertTexts.MAX_WORKERS).forEach(i -> offline("rig" + i));

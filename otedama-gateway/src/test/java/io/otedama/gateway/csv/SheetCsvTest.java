@@ -16,6 +16,7 @@ import io.otedama.Reconciliation.Transaction;
 import io.otedama.Reconciliation.TransactionEdit;
 import io.otedama.chain.Network;
 import io.otedama.error.ConfigurationException;
+import io.otedama.testkit.Tags;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.nio.charset.Charset;
@@ -28,6 +29,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -228,6 +230,7 @@ class SheetCsvTest {
     }
 
     @Test
+    @Tag(Tags.SLOW)
     void readsASheetThatIsLargerThanAnUpload() throws IOException {
         List<Row> rows = IntStream.range(0, 100_000)
                 .mapToObj(i -> new Row("a".repeat(90) + i, 1_000_000 + i, 7, 0, 9, 9, 1_000_002 + i, 0))

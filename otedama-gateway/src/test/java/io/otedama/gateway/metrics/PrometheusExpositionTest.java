@@ -11,6 +11,7 @@ import io.otedama.testkit.FakeFrontEnd;
 import io.otedama.testkit.FakeMiner;
 import io.otedama.testkit.FakeNode;
 import io.otedama.testkit.PlainPool;
+import io.otedama.testkit.Tags;
 import io.otedama.watch.status.StatusSeries;
 import java.io.ByteArrayInputStream;
 import java.nio.charset.StandardCharsets;
@@ -25,6 +26,7 @@ import org.hawkular.agent.prometheus.types.Histogram;
 import org.hawkular.agent.prometheus.types.Metric;
 import org.hawkular.agent.prometheus.types.MetricFamily;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Checks the scrape output with a third-party parser. */
@@ -109,6 +111,7 @@ class PrometheusExpositionTest {
     }
 
     @Test
+    @Tag(Tags.SLOW)
     void tenThousandWorkersAddNoSeries() throws Exception {
         FakeFrontEnd frontEnd = new FakeFrontEnd();
         try (Pool pool = pool(frontEnd)) {

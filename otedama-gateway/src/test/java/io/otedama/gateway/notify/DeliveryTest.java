@@ -238,6 +238,7 @@ class DeliveryTest {
     }
 
     @Test
+    @Tag(Tags.SLOW)
     void untrustedCertificateIsAcceptedOnlyWithoutAPassword() throws Exception {
         try (ScriptedMailServer mail = new ScriptedMailServer(true)) {
             Delivery withPassword = deliveries.toOperator(target(Form.EMAIL, "me@home.example", "word", mail.url()));
@@ -253,6 +254,7 @@ class DeliveryTest {
     }
 
     @Test
+    @Tag(Tags.SLOW)
     void responseToMailDataMayTakeLongerThanTheGreetingTimeout() throws Exception {
         int greetingMs = 1_000;
         try (ScriptedMailServer mail = new ScriptedMailServer(true);
@@ -374,8 +376,8 @@ class DeliveryTest {
     }
 
     @ParameterizedTest
-    @ValueSource(booleans = {true, false})
     @Tag(Tags.SLOW)
+    @ValueSource(booleans = {true, false})
     void rejectionKeepsItsStatusAndDelayIfTheBodyIsCutOffOrStalls(boolean isCutOff) throws Exception {
         HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         server.createContext("/", exchange -> {

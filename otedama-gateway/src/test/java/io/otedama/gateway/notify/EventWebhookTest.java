@@ -20,6 +20,7 @@ import io.otedama.testkit.FakeNode;
 import io.otedama.testkit.FakeWallet;
 import io.otedama.testkit.HttpReceiver;
 import io.otedama.testkit.PlainPool;
+import io.otedama.testkit.Tags;
 import io.otedama.testkit.VirtualClock;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -30,6 +31,7 @@ import java.util.Map;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -154,6 +156,7 @@ class EventWebhookTest {
     }
 
     @Test
+    @Tag(Tags.SLOW)
     void addressChangeReachesEveryFormEvenIfTheNotifierWasDown() throws IOException {
         InMemoryJournal journal = new InMemoryJournal();
         Path file = directory.resolve("notify.json");

@@ -13,9 +13,11 @@ import io.otedama.spi.ComponentHealth;
 import io.otedama.spi.InMemoryJournal;
 import io.otedama.testkit.ClosedPort;
 import io.otedama.testkit.HttpReceiver;
+import io.otedama.testkit.Tags;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -61,6 +63,7 @@ class FollowerNotifierTest {
     }
 
     @Test
+    @Tag(Tags.SLOW)
     void reportsMissingLeaderAndLeavesJournalEventsToTheNextLeader() throws Exception {
         try (HttpReceiver receiver = new HttpReceiver()) {
             NotifyTarget target = webhook(receiver.url());

@@ -4,18 +4,21 @@ import static io.otedama.gateway.notify.FarmMailRig.OPERATOR;
 import static io.otedama.gateway.notify.FarmMailRig.mailbox;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.otedama.testkit.Tags;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** What the operator and a customer read about workers. */
+@Tag(Tags.SLOW)
 class WorkerMessagesTest {
     @TempDir
     private Path data;

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import io.otedama.chain.Hash256;
 import io.otedama.chain.Hex;
 import io.otedama.chain.Sha256d;
+import io.otedama.testkit.Tags;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
@@ -13,6 +14,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -72,6 +74,7 @@ class ZmqBlockSubscriberTest {
     }
 
     @Test
+    @Tag(Tags.SLOW)
     void blockNotificationBecomesHintWithItsHash() {
         startAndAwaitSubscription();
 

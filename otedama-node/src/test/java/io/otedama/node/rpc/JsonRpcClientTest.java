@@ -9,6 +9,7 @@ import static org.awaitility.Awaitility.await;
 import io.otedama.chain.Network;
 import io.otedama.error.NodeException;
 import io.otedama.node.FakeNode;
+import io.otedama.testkit.Tags;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -25,6 +26,7 @@ import java.util.stream.Stream;
 import javax.net.ssl.SSLException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -201,6 +203,7 @@ class JsonRpcClientTest {
     }
 
     @Test
+    @Tag(Tags.SLOW)
     void hangingNodeTimesOut() {
         node.fault("*", node.hang());
 

@@ -14,6 +14,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag(Tags.SLOW)
 class ResponseTokenLimitTest {
     /** Two braces, two brackets, two names and the id. */
     private static final int ENVELOPE_TOKENS = 7;
@@ -37,7 +38,6 @@ class ResponseTokenLimitTest {
     }
 
     @Test
-    @Tag(Tags.SLOW)
     void aResponseMayHaveAsManyTokensAsTheHeapCanHold() throws IOException {
         assertThat(parse(ResponseBudget.MAX_JSON_TOKENS).isArray()).isTrue();
 

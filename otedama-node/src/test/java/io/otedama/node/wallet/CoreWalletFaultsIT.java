@@ -22,6 +22,7 @@ import io.otedama.spi.TransactionPlan.FeePayer;
 import io.otedama.spi.TransactionState;
 import io.otedama.spi.TransactionState.Status;
 import io.otedama.spi.Wallet;
+import io.otedama.testkit.Tags;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -31,6 +32,7 @@ import java.util.concurrent.CompletableFuture;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -107,6 +109,7 @@ class CoreWalletFaultsIT {
     }
 
     @Test
+    @Tag(Tags.SLOW)
     void timeoutMeansUnknownNeverFailed() {
         PreparedTransaction prepared = wallet().prepare(plan());
         daemon.server().delayCalls(SEND, 1, Duration.ofSeconds(6));
@@ -120,6 +123,7 @@ class CoreWalletFaultsIT {
     }
 
     @Test
+    @Tag(Tags.SLOW)
     void historyMayTakeLongerThanOtherCalls() {
         send(wallet().prepare(plan()));
         daemon.server().delayCalls("listtransactions", 1, Duration.ofSeconds(3));
@@ -129,6 +133,7 @@ class CoreWalletFaultsIT {
     }
 
     @Test
+    @Tag(Tags.SLOW)
     void healthReportsHistoryCallThatHangs() {
         daemon.server().delayCalls("listtransactions", 1, Duration.ofSeconds(8));
         try (CoreWallet shortTimeout = shortTimeoutWallet()) {
@@ -305,6 +310,7 @@ class CoreWalletFaultsIT {
     }
 
     @Test
+    @Tag(Tags.SLOW)
     void usesNodeFeeEstimateWhenAvailable() {
         PreparedTransaction fallback = wallet().prepare(plan());
         daemon.server().fakeAnswers("estimatesmartfee", 1, "{\"feerate\":0.00006000,\"blocks\":6}");

@@ -17,6 +17,7 @@ import io.otedama.spi.TxOutPoint;
 import io.otedama.spi.Wallet;
 import io.otedama.spi.WalletSend;
 import io.otedama.spi.WalletTransaction;
+import io.otedama.testkit.Tags;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -27,6 +28,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -144,6 +146,7 @@ class CoreWalletVersionsIT {
     }
 
     @Test
+    @Tag(Tags.SLOW)
     void walletListsSentTransactions() {
         try (RegtestDaemon daemon = new RegtestDaemon(directory, "", false)) {
             Wallet wallet = daemon.wallet();
@@ -172,6 +175,7 @@ class CoreWalletVersionsIT {
     }
 
     @Test
+    @Tag(Tags.SLOW)
     void transactionUnknownToWalletIsFoundInChain() throws Exception {
         try (RegtestDaemon daemon = new RegtestDaemon(directory, "", false)) {
             Wallet wallet = daemon.wallet();
@@ -185,6 +189,7 @@ class CoreWalletVersionsIT {
     }
 
     @Test
+    @Tag(Tags.SLOW)
     void twoPoolsOnOneWalletNeverSelectSameUtxo() throws Exception {
         try (RegtestDaemon daemon = new RegtestDaemon(directory, "", false);
                 CoreWallet other = daemon.builder().build()) {

@@ -14,6 +14,7 @@ import io.otedama.node.rpc.RpcLimits;
 import io.otedama.spi.PoolClock;
 import io.otedama.spi.WalletSend;
 import io.otedama.spi.WalletTransaction;
+import io.otedama.testkit.Tags;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -23,6 +24,7 @@ import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests a wallet whose history is long enough to be read in pages. */
@@ -156,6 +158,7 @@ class SendHistoryTest {
     }
 
     @Test
+    @Tag(Tags.SLOW)
     void oversizedHistoryFailsInsteadOfBeingTruncated() {
         List<Map<String, Object>> page = Collections.nCopies(SendHistory.PAGE_SIZE, RECEIVED);
         node.fault("listtransactions", request -> FakeNode.reply(request, 200, page, null));

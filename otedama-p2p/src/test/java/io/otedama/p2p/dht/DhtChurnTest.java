@@ -6,6 +6,8 @@ import io.otedama.chain.SeededRandom;
 import io.otedama.p2p.dht.SimulatedDht.LookupStats;
 import io.otedama.p2p.sim.SimulatedPool;
 import io.otedama.p2p.sim.Simulation;
+import io.otedama.testkit.Tags;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Simulates hours in which pools join and leave; a whole day with the {@code long-runs} profile. */
@@ -18,6 +20,7 @@ class DhtChurnTest {
      * Every two minutes one pool leaves permanently and a new one joins, so all are replaced a few times by the end.
      */
     @Test
+    @Tag(Tags.SLOW)
     void churnKeepsLookupsWorkingAndTablesBounded() {
         Simulation.of(simulation -> {
             SimulatedDht pools = new SimulatedDht(simulation);

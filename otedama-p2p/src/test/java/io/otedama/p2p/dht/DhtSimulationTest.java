@@ -9,6 +9,7 @@ import io.otedama.testkit.Tags;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag(Tags.SLOW)
 class DhtSimulationTest {
     private static final int POOLS = Integer.getInteger("sim.pools", SeededRandom.rounds(300, 1_000));
     private static final int SEARCHES = SeededRandom.rounds(300, 1_000);
@@ -26,7 +27,6 @@ class DhtSimulationTest {
 
     /** All scenarios share one simulation, because joining takes the most time. */
     @Test
-    @Tag(Tags.SLOW)
     void lookupsSucceedDespiteMessageLossAndHostilePools() {
         Simulation.of(simulation -> {
             SimulatedDht pools = pools(simulation);

@@ -16,6 +16,7 @@ import io.otedama.p2p.wire.GossipMessage.GossipRecord;
 import io.otedama.p2p.wire.GossipMessage.Have;
 import io.otedama.p2p.wire.LinkMessage;
 import io.otedama.p2p.wire.SignedRecord;
+import io.otedama.testkit.Tags;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -25,6 +26,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -151,6 +153,7 @@ class GossipSpreadTest {
     }
 
     @ParameterizedTest(name = "{0} % lost, {1} % hostile")
+    @Tag(Tags.SLOW)
     @MethodSource("worlds")
     void gossipReachesNearlyAllHonestPools(int lostPercent, int hostilePercent) {
         Simulation.of(simulation -> {

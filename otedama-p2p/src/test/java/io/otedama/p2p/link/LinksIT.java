@@ -117,6 +117,7 @@ class LinksIT {
     }
 
     @Test
+    @Tag(Tags.SLOW)
     void peersKeepOneLinkAndReconnectAfterClose() throws Exception {
         Endpoint a = new Endpoint();
         Endpoint b = new Endpoint();
@@ -329,6 +330,7 @@ class LinksIT {
     }
 
     @Test
+    @Tag(Tags.SLOW)
     void idleConnectionsDoNotLockOutPeers() throws IOException {
         Endpoint hub = new Endpoint();
         Endpoint member = new Endpoint();
@@ -348,6 +350,7 @@ class LinksIT {
     }
 
     @Test
+    @Tag(Tags.SLOW)
     void deliversMessageOfMaximumSize() throws Exception {
         Endpoint a = new Endpoint();
         Endpoint b = new Endpoint();
@@ -363,6 +366,7 @@ class LinksIT {
     }
 
     @Test
+    @Tag(Tags.SLOW)
     void probeReportsWhetherLinkWouldSucceed() throws IOException {
         Endpoint pool = new Endpoint();
         Endpoint caller = new Endpoint();

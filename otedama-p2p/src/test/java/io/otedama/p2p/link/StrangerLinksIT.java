@@ -9,6 +9,7 @@ import io.otedama.p2p.wire.LinkMessage;
 import io.otedama.p2p.wire.LookupMessage;
 import io.otedama.p2p.wire.LookupMessage.Find;
 import io.otedama.p2p.wire.LookupMessage.Found;
+import io.otedama.testkit.Tags;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -18,6 +19,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class StrangerLinksIT {
@@ -115,6 +117,7 @@ class StrangerLinksIT {
     }
 
     @Test
+    @Tag(Tags.SLOW)
     void unsolicitedResponseIsDroppedAndClosesConnection() throws InterruptedException {
         Pool pool = new Pool(Network.BITCOIN_REGTEST);
         Pool stranger = new Pool(Network.BITCOIN_REGTEST);

@@ -14,10 +14,12 @@ import io.otedama.p2p.wire.GossipMessage.GossipRecord;
 import io.otedama.p2p.wire.GossipMessage.Have;
 import io.otedama.p2p.wire.GossipMessage.TipProof;
 import io.otedama.p2p.wire.GossipMessage.Want;
+import io.otedama.testkit.Tags;
 import java.nio.charset.StandardCharsets;
 import java.util.Collections;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -75,6 +77,7 @@ class GossipCodecTest {
     }
 
     @Test
+    @Tag(Tags.SLOW)
     void randomBytesAreDecodedOrRejectedCleanly() {
         long seed = SeededRandom.seedFor(GossipCodecTest.class);
         Random random = new Random(seed);

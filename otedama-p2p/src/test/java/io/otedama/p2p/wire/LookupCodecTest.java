@@ -12,9 +12,11 @@ import io.otedama.p2p.link.TlsIdentity;
 import io.otedama.p2p.wire.LookupMessage.Find;
 import io.otedama.p2p.wire.LookupMessage.Found;
 import io.otedama.p2p.wire.LookupMessage.Visit;
+import io.otedama.testkit.Tags;
 import java.util.Collections;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -72,6 +74,7 @@ class LookupCodecTest {
 
     /** Corrupts or truncates messages, and also verifies the signatures of the decoded records. */
     @Test
+    @Tag(Tags.SLOW)
     void mutatedMessagesAreDecodedOrRejectedCleanly() {
         long seed = SeededRandom.seedFor(LookupCodecTest.class);
         Random random = new Random(seed);

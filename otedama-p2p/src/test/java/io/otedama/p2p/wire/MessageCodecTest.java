@@ -20,8 +20,10 @@ import io.otedama.p2p.wire.LinkMessage.Transactions;
 import io.otedama.p2p.wire.LinkMessage.Verdict;
 import io.otedama.p2p.wire.LinkMessage.WholeBlock;
 import io.otedama.spi.SubmitResult;
+import io.otedama.testkit.Tags;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -80,6 +82,7 @@ class MessageCodecTest {
     }
 
     @Test
+    @Tag(Tags.SLOW)
     void randomBytesAreDecodedOrRejectedCleanly() {
         long seed = SeededRandom.seedFor(MessageCodecTest.class);
         Random random = new Random(seed);

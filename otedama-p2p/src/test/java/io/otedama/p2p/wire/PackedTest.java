@@ -13,10 +13,12 @@ import io.otedama.p2p.wire.LinkMessage.CompactBlock;
 import io.otedama.p2p.wire.LinkMessage.Merged;
 import io.otedama.p2p.wire.LinkMessage.Transactions;
 import io.otedama.p2p.wire.LinkMessage.WholeBlock;
+import io.otedama.testkit.Tags;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -136,6 +138,7 @@ class PackedTest {
 
     /** Corrupts, truncates or extends messages. */
     @Test
+    @Tag(Tags.SLOW)
     void mutatedMessagesAreDecodedOrRejectedCleanly() {
         long seed = SeededRandom.seedFor(PackedTest.class);
         Random random = new Random(seed);

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.otedama.pool.replica.ClusterKey;
 import io.otedama.spi.JournalCursor;
 import io.otedama.storage.journal.BackedUpMark;
+import io.otedama.testkit.Tags;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,6 +16,7 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -106,6 +108,7 @@ class BackupFenceTest {
     }
 
     @Test
+    @Tag(Tags.SLOW)
     void fetchesThePinnedKeysFromTheEndOfALongLog() throws IOException {
         for (String name : KeyFiles.NAMES) {
             Files.writeString(leader.data.resolve(name), "the leader's");
@@ -142,6 +145,7 @@ class BackupFenceTest {
     }
 
     @Test
+    @Tag(Tags.SLOW)
     void canBeRepeatedAfterAKillAtAnyRequest() throws IOException {
         for (int survived = 0; ; survived++) {
             try (JournalWriter standby = replicaWith(6)) {

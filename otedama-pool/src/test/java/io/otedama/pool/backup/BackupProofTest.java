@@ -11,6 +11,7 @@ import io.otedama.spi.RecordView;
 import io.otedama.spi.StorePosition;
 import io.otedama.spi.TargetRecord;
 import io.otedama.storage.journal.RecordPack;
+import io.otedama.testkit.Tags;
 import io.otedama.testkit.VirtualClock;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -24,6 +25,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -32,6 +34,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The regular restore test, its repairs and its requests, in virtual time. */
 @Timeout(300)
+@Tag(Tags.SLOW)
 class BackupProofTest {
     private static final Duration HOUR = Duration.ofHours(1);
     private static final Duration MINUTE = Duration.ofMinutes(1);

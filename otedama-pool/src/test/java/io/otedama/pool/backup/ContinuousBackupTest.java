@@ -82,6 +82,7 @@ class ContinuousBackupTest {
     }
 
     @Test
+    @Tag(Tags.SLOW)
     void restoreHasEveryConfirmedRecordAndTheLatestKeyFiles() throws IOException {
         Files.createDirectories(directory.resolve("original"));
         Files.writeString(directory.resolve("original/gateway-keys.json"), "stolen");
@@ -154,6 +155,7 @@ class ContinuousBackupTest {
     }
 
     @Test
+    @Tag(Tags.SLOW)
     void restoreHasTheActivityLogUpToTheLastUpload() throws IOException {
         JournalWriter original = startOriginal();
         ActivityLog log = ActivityLog.in(original.data, PoolClock.system());
@@ -224,6 +226,7 @@ class ContinuousBackupTest {
     }
 
     @Test
+    @Tag(Tags.SLOW)
     void whatIsConfirmedSurvivesDeathBeforeAndAfterEveryRequest() throws IOException {
         for (int fatal = 0; ; fatal++) {
             target = Files.createDirectory(directory.resolve("target-" + fatal));
@@ -431,6 +434,7 @@ class ContinuousBackupTest {
     }
 
     @Test
+    @Tag(Tags.SLOW)
     void uploadOfSupersededWriterCountsOnlyOnceItsHeirHasContinuedIt() throws IOException {
         JournalWriter original = startOriginal();
         long shared = restore("copy");
@@ -511,6 +515,7 @@ class ContinuousBackupTest {
     }
 
     @Test
+    @Tag(Tags.SLOW)
     void nothingIsBackedUpBeforeFirstBase() {
         JournalWriter writer = open("original").boot();
         AtomicBoolean isFull = new AtomicBoolean(true);
@@ -529,6 +534,7 @@ class ContinuousBackupTest {
     }
 
     @Test
+    @Tag(Tags.SLOW)
     void hangingTargetBlocksNeitherJournalNorShutdown() {
         JournalWriter original = startOriginal();
         CompletableFuture<Void> hangs = new CompletableFuture<>();

@@ -9,11 +9,13 @@ import io.otedama.chain.Hex;
 import io.otedama.pool.console.ExitCode;
 import io.otedama.pool.testkit.CommandRun;
 import io.otedama.spi.StorePosition;
+import io.otedama.testkit.Tags;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -22,6 +24,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** A restore never presents a damaged backup as complete. */
 @Timeout(300)
+@Tag(Tags.SLOW)
 class DamagedBackupTest {
     @TempDir
     Path directory;

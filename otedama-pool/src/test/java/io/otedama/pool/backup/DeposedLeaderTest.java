@@ -18,6 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A cluster's leader that learns of another writer from the target, before it has heard of any election. */
 @Timeout(300)
+@Tag(Tags.SLOW)
 class DeposedLeaderTest {
     @TempDir
     Path directory;
@@ -55,7 +56,6 @@ class DeposedLeaderTest {
     }
 
     @Test
-    @Tag(Tags.SLOW)
     void failsIfItRemainsTheLeader() {
         assertThat(leader.fatalError.join()).hasMessageContaining("has taken over");
     }

@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.otedama.internal.Threads;
 import io.otedama.storage.backup.DirectoryTarget;
+import io.otedama.testkit.Tags;
 import io.otedama.testkit.VirtualClock;
 import java.io.IOException;
 import java.nio.channels.spi.AbstractInterruptibleChannel;
@@ -22,6 +23,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -82,6 +84,7 @@ class GuardedTargetTest {
     }
 
     @Test
+    @Tag(Tags.SLOW)
     void hangingRequestsEndAndOccupyFewThreadsHoweverOftenTargetIsOpened() throws IOException {
         remote.before = request -> new HangingChannel().write();
 
@@ -105,6 +108,7 @@ class GuardedTargetTest {
     }
 
     @Test
+    @Tag(Tags.SLOW)
     void closingEndsHangingRequest() {
         remote.before = request -> new HangingChannel().write();
         var failure = CompletableFuture.supplyAsync(() -> catchThrowable(() -> target.get("log/a")));

@@ -6,12 +6,15 @@ import io.otedama.spi.FundsRecord;
 import io.otedama.spi.InMemoryJournal;
 import io.otedama.storage.journal.FileJournal;
 import io.otedama.storage.journal.JournalConfig;
+import io.otedama.testkit.Tags;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class JournalTransferTest {
     @Test
+    @Tag(Tags.SLOW)
     void copiesMoreThanTheDestinationTakesInOneBatch(@TempDir Path directory) {
         InMemoryJournal source = new InMemoryJournal();
         source.retain(1);

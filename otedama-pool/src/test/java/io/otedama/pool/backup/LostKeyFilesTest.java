@@ -8,6 +8,7 @@ import io.otedama.internal.Directories;
 import io.otedama.pool.settings.FederationSettings;
 import io.otedama.region.SigningKey;
 import io.otedama.stratum.v2.noise.AuthorityKeyFile;
+import io.otedama.testkit.Tags;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,6 +17,7 @@ import java.util.Map;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -137,6 +139,7 @@ class LostKeyFilesTest {
     }
 
     @ParameterizedTest
+    @Tag(Tags.SLOW)
     @ValueSource(strings = {".copy", ".lost"})
     void vanishedKeyIsGeneratedAgainOnlyWithoutItsCopy(String suffix) throws IOException {
         Map<String, Consumer<Path>> generators = Map.of(

@@ -12,6 +12,7 @@ import io.otedama.spi.MergedRecord;
 import io.otedama.spi.PaymentIntentRecord;
 import io.otedama.spi.RecordView;
 import io.otedama.spi.SettlementRecord;
+import io.otedama.testkit.Tags;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,6 +23,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.RepeatedTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -100,6 +102,7 @@ class UnreliableTargetTest {
     }
 
     @Test
+    @Tag(Tags.SLOW)
     void rollbackIsNoticedEvenAfterLaterUploadsHaveFollowedTheGap() throws IOException {
         startWithHistory();
         preventRepair();
@@ -161,6 +164,7 @@ class UnreliableTargetTest {
     }
 
     @Test
+    @Tag(Tags.SLOW)
     void chunkWhoseReadBackFailedIsReadAgain() throws IOException {
         writer.target.before = request -> {
             if (request.startsWith("get chunks/")) {
@@ -177,6 +181,7 @@ class UnreliableTargetTest {
     }
 
     @RepeatedTest(2)
+    @Tag(Tags.SLOW)
     void claimThatArrivesAfterItsUploadFailedDoesNotStopItsOwnWriter() throws IOException {
         Queue<String> late = new ConcurrentLinkedQueue<>();
         writer.target.before = request -> {

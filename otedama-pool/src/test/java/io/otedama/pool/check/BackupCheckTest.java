@@ -11,6 +11,7 @@ import io.otedama.pool.console.ExitCode;
 import io.otedama.pool.embed.Otedama;
 import io.otedama.pool.settings.PoolOptions;
 import io.otedama.pool.testkit.CommandRun;
+import io.otedama.testkit.Tags;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,10 +20,12 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What {@code check} says about the continuous backup. */
+@Tag(Tags.SLOW)
 class BackupCheckTest {
     private static final String KEY = "a1".repeat(32);
     private static final String MISSING = "a failed disk would lose the miners' balances";

@@ -29,12 +29,14 @@ import io.otedama.storage.journal.FileJournal;
 import io.otedama.storage.journal.JournalConfig;
 import io.otedama.testkit.FakeAddresses;
 import io.otedama.testkit.SmppsScheme;
+import io.otedama.testkit.Tags;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -83,6 +85,7 @@ class CheckTermsTest {
     }
 
     @Test
+    @Tag(Tags.SLOW)
     @SuppressWarnings("try")
     void debtsOfAPlugInSurviveARestartAndTheirLossIsAnnounced(@TempDir Path directory) throws Exception {
         try (PayoutSchemes.Registration plugIn = PayoutSchemes.register(List.of(new SmppsScheme()));
@@ -110,6 +113,7 @@ class CheckTermsTest {
     }
 
     @Test
+    @Tag(Tags.SLOW)
     void everyWayToChangeAFeeReportsTheUnsettledWorkFirst(@TempDir Path directory) throws Exception {
         try (RegtestServer node = RegtestServer.start(RegtestChain.builder().build())) {
             journalHalfABlockUnder("pplns");
@@ -134,6 +138,7 @@ class CheckTermsTest {
     }
 
     @Test
+    @Tag(Tags.SLOW)
     void aNewFeeIsReportedForEveryCoin(@TempDir Path directory) throws Exception {
         try (RegtestServer node = RegtestServer.start(RegtestChain.builder().build());
                 RegtestServer merged = RegtestServer.start(RegtestChain.builder()
@@ -231,6 +236,7 @@ class CheckTermsTest {
     }
 
     @Test
+    @Tag(Tags.SLOW)
     void warnsAboutMissingSchemeWhileWorkIsUnpaid() throws Exception {
         try (RegtestServer node = RegtestServer.start(RegtestChain.builder().build())) {
             try (Otedama pool = start(node, "pplns")) {

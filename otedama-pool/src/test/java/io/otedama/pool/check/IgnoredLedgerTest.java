@@ -36,7 +36,6 @@ class IgnoredLedgerTest {
     }
 
     @Test
-    @Tag(Tags.SLOW)
     @Tag(Tags.PROCESS)
     void unpaidWorkDegradesHealthAndMinersAreNotified() throws Exception {
         try (Otedama shared = startSharedPool()) {
@@ -60,6 +59,7 @@ class IgnoredLedgerTest {
     }
 
     @Test
+    @Tag(Tags.SLOW)
     void settledLedgerOrLedgerOfAnotherPoolIsNotAnIssue() throws Exception {
         startSharedPool().close();
         assertThat(IgnoredLedger.hasAbandonedClaims(data(), ADDRESS))

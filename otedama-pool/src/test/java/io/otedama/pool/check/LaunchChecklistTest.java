@@ -14,11 +14,13 @@ import io.otedama.pool.embed.Otedama;
 import io.otedama.pool.testkit.CommandRun;
 import io.otedama.pool.testkit.StepMiner;
 import io.otedama.pow.ProofOfWorks;
+import io.otedama.testkit.Tags;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -75,6 +77,7 @@ class LaunchChecklistTest {
     }
 
     @Test
+    @Tag(Tags.SLOW)
     void eachItemGoesOnceItIsInPlace() throws Exception {
         try (RegtestChain chain = RegtestChain.builder().network(MAINNET).build();
                 RegtestServer first = RegtestServer.start(chain);

@@ -8,6 +8,7 @@ import io.otedama.node.regtest.RegtestChain;
 import io.otedama.node.regtest.RegtestServer;
 import io.otedama.pool.settings.PoolOptions;
 import io.otedama.pool.testkit.CommandRun;
+import io.otedama.testkit.Tags;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,6 +16,7 @@ import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -55,6 +57,7 @@ class MergedCheckTest {
     }
 
     @Test
+    @Tag(Tags.SLOW)
     void clusterNodeNeedsOnlyOneDaemonOfAMergedCoin() throws IOException {
         String unusable = child.url().replace(child.password(), "wrong");
 

@@ -11,6 +11,7 @@ import io.otedama.pool.console.ExitCode;
 import io.otedama.pool.testkit.CommandRun;
 import io.otedama.security.TlsKeeper;
 import io.otedama.spi.PoolClock;
+import io.otedama.testkit.Tags;
 import io.otedama.testkit.TestCertificate;
 import java.io.IOException;
 import java.io.InputStream;
@@ -23,6 +24,7 @@ import java.security.KeyStore;
 import java.time.Duration;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -30,6 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
  * A daemon behind a TLS proxy with a self-signed certificate that accepts requests of at most 1 MB, as nginx does by
  * default.
  */
+@Tag(Tags.SLOW)
 class ProxiedNodeTest {
     private static final String ADDRESS = "bcrt1qw508d6qejxtdg4y5r3zarvary0c5xw7kygt080";
     private static final String TRUST_STORE = "javax.net.ssl.trustStore";

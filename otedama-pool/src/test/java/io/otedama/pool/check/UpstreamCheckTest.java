@@ -16,6 +16,7 @@ import io.otedama.pool.testkit.CommandThread;
 import io.otedama.pool.testkit.SolvedShare;
 import io.otedama.stratum.client.StratumClient;
 import io.otedama.stratum.client.StratumJob;
+import io.otedama.testkit.Tags;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
@@ -25,6 +26,7 @@ import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -183,6 +185,7 @@ class UpstreamCheckTest {
     }
 
     @Test
+    @Tag(Tags.SLOW)
     void logContainsPlanAndUpstreamMessages() throws Exception {
         String easy = call("mining.set_difficulty", "0.000000001");
         pool.on("mining.authorize", ACCEPTED, easy, JOB, call("client.show_message", "\"Maintenance at\\n12:00\""))

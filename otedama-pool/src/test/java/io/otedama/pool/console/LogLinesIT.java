@@ -18,6 +18,7 @@ import io.otedama.contract.internal.SampleEvents;
 import io.otedama.pool.run.EventLog;
 import io.otedama.pool.testkit.CommandRun;
 import io.otedama.testkit.ClosedPort;
+import io.otedama.testkit.Tags;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
@@ -27,6 +28,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.slf4j.LoggerFactory;
@@ -169,6 +171,7 @@ class LogLinesIT {
     }
 
     @Test
+    @Tag(Tags.SLOW)
     void rule32_runAndCheckNeverLogOrPrintPasswords(@TempDir Path directory) {
         Logger root = (Logger) LoggerFactory.getLogger(org.slf4j.Logger.ROOT_LOGGER_NAME);
         ListAppender<ILoggingEvent> logged = new ListAppender<>();

@@ -11,6 +11,7 @@ import io.otedama.spi.TargetRecord;
 import io.otedama.storage.jdbc.SqliteStore;
 import io.otedama.storage.journal.FileJournal;
 import io.otedama.storage.journal.JournalConfig;
+import io.otedama.testkit.Tags;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
@@ -23,6 +24,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -214,6 +216,7 @@ class BackupCommandTest {
     }
 
     @Test
+    @Tag(Tags.SLOW)
     void wrongOrMissingKeyIsReportedAndChangesNothing() throws IOException {
         Path data = appendToPool("pool", 10);
         assertThat(backup(data).exitCode()).isZero();

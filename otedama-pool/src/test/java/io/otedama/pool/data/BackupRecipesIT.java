@@ -19,6 +19,7 @@ import io.otedama.pool.testkit.DataCommands;
 import io.otedama.pool.testkit.StepMiner;
 import io.otedama.pow.Sha256dProofOfWork;
 import io.otedama.storage.journal.NioDisk;
+import io.otedama.testkit.Tags;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -27,6 +28,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -36,6 +38,7 @@ import org.junit.jupiter.api.io.TempDir;
  * miners, and ends with every miner paid exactly once. {@code ReleasedDataIT} covers upgrades.
  */
 @Timeout(300)
+@Tag(Tags.SLOW)
 class BackupRecipesIT {
     private static final Network NETWORK = Network.BITCOIN_REGTEST;
     private static final List<String> MINERS =

@@ -20,6 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The state that survives when a demo stops or is killed. */
+@Tag(Tags.SLOW)
 class DataDirectoryIT {
     private static final Pattern HEIGHT = Pattern.compile("reward \\S+, height (\\d+)");
 

@@ -28,6 +28,7 @@ import io.otedama.spi.PaymentNoteRecord;
 import io.otedama.spi.RecordView;
 import io.otedama.storage.journal.FileJournal;
 import io.otedama.storage.journal.JournalConfig;
+import io.otedama.testkit.Tags;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
@@ -38,6 +39,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -123,6 +125,7 @@ class LedgerFundsCommandTest {
     }
 
     @Test
+    @Tag(Tags.SLOW)
     void depositIntoStoppedPoolIsComparedWithItsWallet() throws IOException {
         append(FundsRecord.rewardsChecked(0, 1));
         assertThat(run("deposit", "--amount=1", "--reason=x").err()).contains("nothing was booked", "--config");

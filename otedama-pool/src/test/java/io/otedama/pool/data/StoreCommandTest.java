@@ -10,6 +10,7 @@ import io.otedama.spi.WorkerRecord;
 import io.otedama.storage.jdbc.SqliteStore;
 import io.otedama.storage.journal.FileJournal;
 import io.otedama.storage.journal.JournalConfig;
+import io.otedama.testkit.Tags;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.file.Files;
@@ -18,6 +19,7 @@ import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.Statement;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -83,6 +85,7 @@ class StoreCommandTest {
     }
 
     @Test
+    @Tag(Tags.SLOW)
     void unreadableStoreIsNotReportedAsDifference() throws Exception {
         rebuild();
         Files.write(directory.resolve("store.db"), new byte[10_000]);

@@ -15,6 +15,7 @@ import io.otedama.spi.PoolQuery;
 import io.otedama.spi.StoredAccount;
 import io.otedama.spi.StoredRound;
 import io.otedama.storage.jdbc.SqliteStore;
+import io.otedama.testkit.Tags;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -24,10 +25,12 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The query store of a running pool, including when it is deleted, locked or corrupt. */
+@Tag(Tags.SLOW)
 class StoreIT {
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final Duration TIMEOUT = Duration.ofMinutes(5);

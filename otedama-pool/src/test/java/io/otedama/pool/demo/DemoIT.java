@@ -28,6 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@Tag(Tags.SLOW)
 class DemoIT {
     private static final Pattern SUMMARY_LINE =
             Pattern.compile("demo: blocks=(\\d+) accepted=(\\d+) rejected=(\\d+) paid=(\\d+)");

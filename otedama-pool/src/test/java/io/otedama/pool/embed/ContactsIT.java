@@ -9,12 +9,14 @@ import io.otedama.account.Contacts;
 import io.otedama.node.regtest.RegtestChain;
 import io.otedama.node.regtest.RegtestServer;
 import io.otedama.testkit.HttpReceiver;
+import io.otedama.testkit.Tags;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -32,6 +34,7 @@ class ContactsIT {
     Path directory;
 
     @Test
+    @Tag(Tags.SLOW)
     void aConfirmedContactSurvivesARestartUntilItIsErased() throws Exception {
         try (HttpReceiver telegram = new HttpReceiver()) {
             try (Otedama pool = start(telegram, true)) {

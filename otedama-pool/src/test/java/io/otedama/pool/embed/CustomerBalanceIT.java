@@ -15,6 +15,7 @@ import io.otedama.pool.testkit.CommandRun;
 import io.otedama.spi.StoredAccount;
 import io.otedama.storage.journal.JournalReader;
 import io.otedama.test.TestPool;
+import io.otedama.testkit.Tags;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -24,10 +25,12 @@ import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A named account's balance follows its money to the chain, and is the same wherever an application reads it. */
+@Tag(Tags.SLOW)
 class CustomerBalanceIT {
     private static final long REWARD = 5_000_000_000L;
     private static final HttpClient HTTP = HttpClient.newHttpClient();

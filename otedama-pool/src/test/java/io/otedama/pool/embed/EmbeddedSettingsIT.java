@@ -184,6 +184,7 @@ class EmbeddedSettingsIT {
     }
 
     @Test
+    @Tag(Tags.SLOW)
     void aClusterNodeThatDoesNotLeadReportsItsHealthToTheApplicationsSink() throws Exception {
         String data = directory.resolve("data").toString();
         assertThat(CommandRun.of("replica", "found", "--data", data).exitCode()).isZero();
@@ -201,6 +202,7 @@ class EmbeddedSettingsIT {
     }
 
     @Test
+    @Tag(Tags.SLOW)
     void clusterNodeOpensPluginsWhenItBecomesLeader() throws Exception {
         TestPlugins.CALLS.clear();
         assertThat(CommandRun.of(
@@ -226,6 +228,7 @@ class EmbeddedSettingsIT {
     }
 
     @Test
+    @Tag(Tags.SLOW)
     @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
     void pluginThatHangsOnOpenTimesOutAndIsClosedLater() {
         TestPlugins.CALLS.clear();
@@ -348,6 +351,7 @@ class EmbeddedSettingsIT {
     }
 
     @Test
+    @Tag(Tags.SLOW)
     void aDashboardOnAnExemptNetworkIsNotRateLimited() throws Exception {
         try (Otedama pool =
                 Otedama.builder(settings(Map.of("http", "127.0.0.1:0"))).build()) {
@@ -369,6 +373,7 @@ class EmbeddedSettingsIT {
     }
 
     @Test
+    @Tag(Tags.SLOW)
     void visitorsBehindAnUnlistedLocalProxyAreNotExempt() throws Exception {
         Map<String, Object> limited = Map.of("http", "127.0.0.1:0", "guard.address.requests", "2/1");
         try (Otedama pool = Otedama.builder(settings(limited)).build()) {

@@ -18,14 +18,17 @@ import io.otedama.spi.PoolQuery;
 import io.otedama.test.PoolExtension;
 import io.otedama.test.TestPool;
 import io.otedama.testkit.InMemoryQueryStore;
+import io.otedama.testkit.Tags;
 import java.time.Duration;
 import java.util.List;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** What the parts that a pool hands to its application do when they or the pool are closed. */
 @ExtendWith(PoolExtension.class)
+@Tag(Tags.SLOW)
 class HandleLifetimeIT {
     @Test
     void closingThePayoutsStopsNothingButClosingTheEngineEndsThePool(TestPool kit) {

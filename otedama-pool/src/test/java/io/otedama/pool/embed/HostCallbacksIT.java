@@ -17,6 +17,7 @@ import io.otedama.spi.Owner;
 import io.otedama.test.PoolExtension;
 import io.otedama.test.TestMiner;
 import io.otedama.test.TestPool;
+import io.otedama.testkit.Tags;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -28,12 +29,14 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.slf4j.LoggerFactory;
 
 /** A complete pool with an application's authenticator or listener. */
 @ExtendWith(PoolExtension.class)
+@Tag(Tags.SLOW)
 class HostCallbacksIT {
     private final CompletableFuture<Boolean> database = new CompletableFuture<>();
     private final AtomicInteger queries = new AtomicInteger();

@@ -16,6 +16,7 @@ import io.otedama.spi.InMemoryJournal;
 import io.otedama.spi.ShareJournal;
 import io.otedama.test.PoolExtension;
 import io.otedama.test.TestPool;
+import io.otedama.testkit.Tags;
 import java.io.IOException;
 import java.io.InputStream;
 import java.lang.reflect.Proxy;
@@ -27,11 +28,13 @@ import java.util.Objects;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** An application's own registry or sink has the series of {@code /metrics}, so the shipped alerts work on it. */
 @ExtendWith(PoolExtension.class)
+@Tag(Tags.SLOW)
 class HostRegistryIT {
     private static final Path ALERTS = Path.of("../examples/monitoring/alerts.yaml");
     private static final Pattern SELECTOR = Pattern.compile("(?<![:\\w])(otedama_\\w+)(\\{[^}]*})?");

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.otedama.test.TestPool;
 import io.otedama.testkit.OwnThreads;
+import io.otedama.testkit.Tags;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetAddress;
@@ -11,11 +12,13 @@ import java.net.ServerSocket;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The threads that an embedded pool adds to its application. */
 class LightGuestIT {
     @Test
+    @Tag(Tags.SLOW)
     void everyThreadOfASecondPoolCarriesItsNumber() throws IOException {
         OwnThreads ofFirst = new OwnThreads();
         OwnThreads ofSecond = new OwnThreads();

@@ -22,6 +22,7 @@ import io.otedama.security.GuardConfig;
 import io.otedama.storage.journal.Durability;
 import io.otedama.stratum.TlsUse;
 import io.otedama.stratum.transport.StratumLimits;
+import io.otedama.testkit.Tags;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -33,6 +34,7 @@ import java.util.Map;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -248,6 +250,7 @@ class OtedamaBuilderTest {
     }
 
     @Test
+    @Tag(Tags.SLOW)
     void everyTopLevelKeyCanBeSetThroughTheBuilder() {
         assertThat(SettingsProbe.keys().keySet().stream().map(key -> key.replaceFirst("[.\\[].*", "")))
                 .as("top-level keys of pool.yaml; each needs a method in OtedamaBuilder and a row in KEYS")

@@ -30,6 +30,7 @@ import io.otedama.storage.jdbc.SqliteStore;
 import io.otedama.stratum.StratumServer;
 import io.otedama.testkit.FakeWallet;
 import io.otedama.testkit.SmppsScheme;
+import io.otedama.testkit.Tags;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
@@ -46,6 +47,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Function;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -121,6 +123,7 @@ class OtedamaIT {
     }
 
     @Test
+    @Tag(Tags.SLOW)
     void minesServesTheDashboardAndPaysAfterARestart() throws Exception {
         try (Otedama pool = builder().dashboard(0).start()) {
             mineBlock(pool.stratumAddress().getPort());
@@ -268,6 +271,7 @@ class OtedamaIT {
     }
 
     @Test
+    @Tag(Tags.SLOW)
     void buildWarnsOfAChangeThatWouldDiscardDebtsAndDoesNotCarryItOut() throws Exception {
         Function<String, OtedamaBuilder> under =
                 terms -> builder().noDashboard().payoutScheme(new SmppsScheme()).payout(terms);

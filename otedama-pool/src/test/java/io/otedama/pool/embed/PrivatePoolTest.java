@@ -6,12 +6,14 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.otedama.node.regtest.RegtestChain;
 import io.otedama.node.regtest.RegtestServer;
+import io.otedama.testkit.Tags;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A pool with a miner password and its own branding, from its settings to what miners get. */
@@ -21,6 +23,7 @@ class PrivatePoolTest {
     private static final ObjectMapper JSON = new ObjectMapper();
 
     @Test
+    @Tag(Tags.SLOW)
     void requiresMinerPasswordAndDashboardShowsPublicHost() throws IOException {
         try (RegtestServer node = RegtestServer.start(RegtestChain.builder().build());
                 Otedama pool = Otedama.builder(Map.of(

@@ -18,6 +18,7 @@ import io.otedama.spi.StoredPayment;
 import io.otedama.test.TestMiner;
 import io.otedama.test.TestPool;
 import io.otedama.testkit.InMemoryQueryStore;
+import io.otedama.testkit.Tags;
 import java.lang.reflect.Proxy;
 import java.nio.file.Path;
 import java.util.List;
@@ -26,6 +27,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -45,6 +47,7 @@ class ReadAfterEventIT {
     }
 
     @Test
+    @Tag(Tags.SLOW)
     void aListenerReadsTheBlockThatItIsToldAbout() {
         Otedama pool = start();
         PoolQuery query = pool.query();
@@ -75,6 +78,7 @@ class ReadAfterEventIT {
     }
 
     @Test
+    @Tag(Tags.SLOW)
     void accountsAndPaymentsAreReadableAfterEachStep() {
         Otedama pool = start();
         PoolQuery query = pool.pool().coins().get(0).query().orElseThrow();
@@ -107,6 +111,7 @@ class ReadAfterEventIT {
     }
 
     @Test
+    @Tag(Tags.SLOW)
     void aBlockThatMaturedWhileThePoolWasDownIsAnnouncedOnceItCanBeRead() {
         builder.data(directory);
         Otedama first = start();

@@ -12,10 +12,12 @@ import io.otedama.payment.PaymentPolicy;
 import io.otedama.test.PoolExtension;
 import io.otedama.test.TestPool;
 import io.otedama.testkit.ClosedPort;
+import io.otedama.testkit.Tags;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicReference;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -24,6 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 @ExtendWith(PoolExtension.class)
 class TestKitIT {
     @Test
+    @Tag(Tags.SLOW)
     void anApplicationsBuilderMinesAndPaysOnTheTestNode(TestPool pool, @TempDir Path productionData) {
         List<Hash256> found = new CopyOnWriteArrayList<>();
         String productionNode = "http://user:password@" + ClosedPort.address();

@@ -8,16 +8,19 @@ import io.otedama.pool.console.StopSignal;
 import io.otedama.pool.settings.DataDirectory;
 import io.otedama.storage.journal.FileJournal;
 import io.otedama.storage.journal.JournalConfig;
+import io.otedama.testkit.Tags;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class ReplayProgressOutputTest {
     @Test
+    @Tag(Tags.SLOW)
     void terminalOutputStartsBelowProgressBar(@TempDir Path data) {
         try (FileJournal journal = FileJournal.open(DataDirectory.JOURNAL.in(data), JournalConfig.defaults())) {
             new LargeJournal(journal, 10_000).write(6);

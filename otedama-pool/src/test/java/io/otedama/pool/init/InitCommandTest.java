@@ -330,6 +330,7 @@ class InitCommandTest {
 
     /** The backup is itself a proxy, which leaves its miners an extranonce2 of four bytes. */
     @Test
+    @Tag(Tags.SLOW)
     void upstreamPoolsNeedNoNodeAndTheSmallestExtranonceIsWritten() {
         try (Otedama hub = hub();
                 Otedama proxy = Otedama.builder()
@@ -370,6 +371,7 @@ class InitCommandTest {
     }
 
     @Test
+    @Tag(Tags.SLOW)
     void aHostingPoolIsSetUpByQuestionsWithAnAddressForEachUpstream() throws IOException {
         startWithCookie("bitcoin", Network.BITCOIN_REGTEST);
         String backup = Files.createDirectory(home.resolve("backup")).toString();
@@ -421,6 +423,7 @@ class InitCommandTest {
 
     /** The check that follows the correction does not know that the address is new. */
     @Test
+    @Tag(Tags.SLOW)
     void thePayoutAddressIsPrintedAlsoIfTheUpstreamFailsTheCheck() throws IOException {
         startWithCookie("bitcoin", Network.BITCOIN_REGTEST);
         try (Otedama hub = Otedama.builder()

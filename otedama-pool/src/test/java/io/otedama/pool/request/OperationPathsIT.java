@@ -49,6 +49,7 @@ import io.otedama.spi.WorkerRecord;
 import io.otedama.testkit.FakeAddresses;
 import io.otedama.testkit.FakeNode;
 import io.otedama.testkit.PlainJob;
+import io.otedama.testkit.Tags;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -67,6 +68,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -74,6 +76,7 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** The command, the route and the Java call of an operation have the same effect and the same title, each on its own pool. */
+@Tag(Tags.SLOW)
 class OperationPathsIT {
     private static final Hash256 HASH = Hash256.ofDisplay("1f".repeat(32));
     private static final String DAY = "2024-03-01";

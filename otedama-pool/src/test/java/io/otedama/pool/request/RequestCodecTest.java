@@ -70,12 +70,14 @@ import io.otedama.payment.Charge;
 import io.otedama.payment.PayoutPlan.Skipped.Reason;
 import io.otedama.payment.PayoutStatus;
 import io.otedama.pool.request.RequestCodec.Request;
+import io.otedama.testkit.Tags;
 import java.io.IOException;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -262,6 +264,7 @@ class RequestCodecTest {
     }
 
     @Test
+    @Tag(Tags.SLOW)
     void everyActionHasASample() {
         List<String> actions = new ClassFileImporter()
                 .importPackagesOf(OperatorAction.class).stream()

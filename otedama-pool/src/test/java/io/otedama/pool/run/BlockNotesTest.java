@@ -23,12 +23,14 @@ import io.otedama.testkit.FakeMiner;
 import io.otedama.testkit.FakeNode;
 import io.otedama.testkit.FaultyJournal;
 import io.otedama.testkit.PlainPool;
+import io.otedama.testkit.Tags;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -37,6 +39,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Cluster node a finds a block of a merged chain just before it fails, and reports it to node b, which then becomes the
  * leader.
  */
+@Tag(Tags.SLOW)
 class BlockNotesTest {
     private static final int BITS = 0x2000ffff;
     private static final Network NAMECOIN = Network.named("namecoin-regtest").orElseThrow();

@@ -32,6 +32,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The demo as users and their tools see it over HTTP. */
+@Tag(Tags.SLOW)
 class HttpIT {
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final Pattern KEY = Pattern.compile("http: admin key, shown this once: (otk_\\S+)");

@@ -13,6 +13,7 @@ import io.otedama.pool.testkit.StepMiner;
 import io.otedama.pool.testkit.TestPlugins;
 import io.otedama.pow.Sha256dProofOfWork;
 import io.otedama.storage.journal.FileJournal;
+import io.otedama.testkit.Tags;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
@@ -24,6 +25,7 @@ import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -128,6 +130,7 @@ class PluginRunIT {
     }
 
     @Test
+    @Tag(Tags.SLOW)
     void demoAcceptsLoginPluginOnlyWithoutBuiltInMiners() throws Exception {
         String demo = "demo --listen 127.0.0.1:0 --http off --listener block-table --login customers:url=u";
         assertThat(CommandRun.of(demo.split(" ")).err()).contains("--login: would reject");

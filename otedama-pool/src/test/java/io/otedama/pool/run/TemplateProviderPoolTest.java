@@ -31,6 +31,7 @@ import io.otedama.stratum.template.FakeTemplateProvider;
 import io.otedama.stratum.template.TemplateProviderConfig;
 import io.otedama.stratum.template.TemplateProviderNode;
 import io.otedama.stratum.v2.noise.AuthorityKeyPair;
+import io.otedama.testkit.Tags;
 import java.net.InetSocketAddress;
 import java.security.SecureRandom;
 import java.time.Duration;
@@ -38,12 +39,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * A pool that mines on a Template Provider's templates. It sends only solutions; the provider assembles and submits the
  * blocks, and builds its templates from the chain's {@code getblocktemplate}.
  */
+@Tag(Tags.SLOW)
 class TemplateProviderPoolTest {
     private static final String ADDRESS = "bcrt1qdavt4j2sd7dlhqsavtnfxvzppw6k7qy97tmnu9";
     private static final int BLOCKS = 3;

@@ -15,12 +15,14 @@ import io.otedama.pool.input.Section;
 import io.otedama.pool.input.YamlFile;
 import io.otedama.pool.run.PoolAssembly;
 import io.otedama.spi.BackupPool;
+import io.otedama.testkit.Tags;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -53,6 +55,7 @@ class BackupOfferIT {
     }
 
     @Test
+    @Tag(Tags.SLOW)
     void poolIsOfferedAsBackupToMinersOfPeersUntilItStops() throws IOException {
         try (RegtestChain chain = RegtestChain.builder().build();
                 RegtestServer node = RegtestServer.start(chain)) {

@@ -7,13 +7,11 @@ import io.otedama.node.regtest.RegtestServer;
 import io.otedama.pool.console.ExitCode;
 import io.otedama.pool.testkit.CommandRun;
 import io.otedama.pool.testkit.SettingsProbe;
-import io.otedama.testkit.Tags;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -24,7 +22,6 @@ class FederationLimitsTest {
     }
 
     @Test
-    @Tag(Tags.SLOW)
     void rejectsValuesTooLargeToAnnounceToPeers() {
         assertThat(SettingsProbe.accepts("federation.members", pools(64))).isTrue();
         assertThat(SettingsProbe.accepts("federation.members", pools(65))).isFalse();

@@ -19,6 +19,7 @@ import io.otedama.spi.CorrectionRecord;
 import io.otedama.spi.FeeRate;
 import io.otedama.storage.journal.FileJournal;
 import io.otedama.storage.journal.JournalConfig;
+import io.otedama.testkit.Tags;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
@@ -28,6 +29,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -71,6 +73,7 @@ class MinerThresholdsTest {
     }
 
     @Test
+    @Tag(Tags.SLOW)
     void rejectsInvalidAddressOrThreshold() {
         String own = VALID_YAML + "payments: { thresholds: ";
         assertThat(problems(own + "{ " + DOGE + ": 5 } }"))
@@ -93,6 +96,7 @@ class MinerThresholdsTest {
     }
 
     @Test
+    @Tag(Tags.SLOW)
     void payoutCommandsAcceptThresholdsAsOptions() throws IOException {
         ByteBuffer bytes = ByteBuffer.allocate(1_024).order(ByteOrder.LITTLE_ENDIAN);
         try (FileJournal journal = FileJournal.open(DataDirectory.JOURNAL.in(directory), JournalConfig.defaults())) {

@@ -11,6 +11,7 @@ import io.otedama.pool.input.Section;
 import io.otedama.pool.testkit.CommandRun;
 import io.otedama.pool.testkit.CommandThread;
 import io.otedama.testkit.HttpReceiver;
+import io.otedama.testkit.Tags;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,6 +19,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -38,6 +40,7 @@ class NotifySettingsTest {
     }
 
     @Test
+    @Tag(Tags.SLOW)
     void checkAndTheStartNameEachRecipientThatInherits(@TempDir Path directory) throws Exception {
         try (RegtestChain chain = RegtestChain.builder().build();
                 RegtestServer node = RegtestServer.start(chain)) {

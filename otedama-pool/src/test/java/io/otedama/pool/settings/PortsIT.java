@@ -12,6 +12,7 @@ import io.otedama.stratum.client.ClientListener;
 import io.otedama.stratum.client.CpuMiner;
 import io.otedama.stratum.client.StratumClient;
 import io.otedama.testkit.FreePort;
+import io.otedama.testkit.Tags;
 import io.otedama.testkit.TestCertificate;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -25,6 +26,7 @@ import java.util.Locale;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -36,6 +38,7 @@ class PortsIT {
     Path directory;
 
     @Test
+    @Tag(Tags.SLOW)
     void eachPortUsesItsOwnSettingsAndBlocksAreFoundOverTls() throws Exception {
         TestCertificate certificate = TestCertificate.of("EC", "pool", Duration.ofDays(365));
         TlsFiles files = certificate.write(directory);

@@ -21,6 +21,7 @@ import io.otedama.security.Misbehaviour;
 import io.otedama.security.RateLimit;
 import io.otedama.security.TlsFiles;
 import io.otedama.storage.journal.Durability;
+import io.otedama.testkit.Tags;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
@@ -30,6 +31,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -409,6 +411,7 @@ class SettingsTest {
     }
 
     @Test
+    @Tag(Tags.SLOW)
     void settingsFileSizeIsLimited() throws IOException {
         assertThat(bitcoinOf(read(VALID_YAML + "#".repeat(YamlFile.MAX_BYTES - VALID_YAML.length())))
                         .nodes())

@@ -7,9 +7,9 @@ import io.otedama.testkit.Tags;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag(Tags.SLOW)
 class LeakWatchTest {
     @Test
-    @Tag(Tags.SLOW)
     void detectsUnreleasedBuffer() {
         try (LeakWatch watch = new LeakWatch()) {
             leak();
@@ -22,7 +22,6 @@ class LeakWatchTest {
     }
 
     @Test
-    @Tag(Tags.SLOW)
     void reportsNothingWithoutLeak() throws InterruptedException {
         try (LeakWatch watch = new LeakWatch()) {
             PooledByteBufAllocator.DEFAULT.directBuffer().writeByte(1).release();

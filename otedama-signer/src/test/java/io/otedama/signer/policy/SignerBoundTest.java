@@ -3,6 +3,7 @@ package io.otedama.signer.policy;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.otedama.chain.SeededRandom;
+import io.otedama.testkit.Tags;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -11,12 +12,14 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.ToLongFunction;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * A client asks for random divisions and signatures, keeps the signatures, and has them mined and reorganised in any
  * order. The oracle sees only the model's chain and the accepted divisions.
  */
+@Tag(Tags.SLOW)
 class SignerBoundTest {
     private static final long LIMIT = 2_400;
     private static final long HOURLY_REFILL = LIMIT / 24;

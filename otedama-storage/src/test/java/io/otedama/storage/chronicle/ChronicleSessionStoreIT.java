@@ -9,6 +9,7 @@ import io.otedama.error.SessionStoreException;
 import io.otedama.spi.SessionStore;
 import io.otedama.spi.WorkerState;
 import io.otedama.storage.chronicle.ChronicleSessionStore.WorkerEntry;
+import io.otedama.testkit.Tags;
 import java.lang.management.ManagementFactory;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -18,8 +19,10 @@ import java.util.List;
 import java.util.stream.Stream;
 import net.openhft.chronicle.map.ChronicleMap;
 import net.openhft.chronicle.map.ChronicleMapBuilder;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag(Tags.SLOW)
 class ChronicleSessionStoreIT extends SessionStoreContract {
     private static final WorkerState STATE = new WorkerState(Difficulty.of("1.5"), 1_000, 2, 3);
 

@@ -22,6 +22,7 @@ import io.otedama.spi.JoinRecord;
 import io.otedama.spi.JournalCursor;
 import io.otedama.spi.RecordType;
 import io.otedama.spi.ShareRecord;
+import io.otedama.testkit.Tags;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -31,6 +32,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -113,6 +115,7 @@ class LedgerFeedTest {
     }
 
     @Test
+    @Tag(Tags.SLOW)
     void entriesNameTheirCause() {
         StoredPool pool = pool(PPS, 15);
         pool.source.journal.append(correction().withReference("rebate-7"));
@@ -163,6 +166,7 @@ class LedgerFeedTest {
     }
 
     @Test
+    @Tag(Tags.SLOW)
     void resumesAfterEveryEntryIncludingThoseOfASnapshotsRecord() {
         StoredPool pool = pool(PPS, 2);
         long snapshot = pool.snapshot();

@@ -6,12 +6,15 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.otedama.StoreProjector;
 import io.otedama.error.StoreException;
 import io.otedama.spi.PoolQuery;
+import io.otedama.testkit.Tags;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag(Tags.SLOW)
 class CachedPoolQueryTest {
     private final AtomicLong nanos = new AtomicLong();
 

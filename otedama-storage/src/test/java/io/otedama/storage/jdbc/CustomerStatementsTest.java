@@ -11,15 +11,18 @@ import io.otedama.spi.StatementLine;
 import io.otedama.spi.StatementLine.Part;
 import io.otedama.spi.StoredAccount;
 import io.otedama.spi.StoredPayment;
+import io.otedama.testkit.Tags;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Compares the statements of named accounts and their payout addresses with the ledger and with the payments. */
+@Tag(Tags.SLOW)
 class CustomerStatementsTest {
     private static final long SEED = 65;
 

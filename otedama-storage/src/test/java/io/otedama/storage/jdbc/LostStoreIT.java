@@ -8,11 +8,13 @@ import io.otedama.StoreProjector;
 import io.otedama.error.StoreException;
 import io.otedama.spi.ComponentHealth.Status;
 import io.otedama.spi.StorePosition;
+import io.otedama.testkit.Tags;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -78,6 +80,7 @@ class LostStoreIT {
     }
 
     @Test
+    @Tag(Tags.SLOW)
     void repeatedlyDeletedStoreHoldsEveryRecordOnce() throws Exception {
         try (StoreProjector projector = new StoreProjector(randomJournal.journal, store)) {
             projector.start();

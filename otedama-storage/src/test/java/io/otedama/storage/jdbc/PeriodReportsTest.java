@@ -11,17 +11,20 @@ import io.otedama.spi.PeriodReport.Row;
 import io.otedama.spi.PoolQuery;
 import io.otedama.spi.QueryStore;
 import io.otedama.spi.Statement;
+import io.otedama.testkit.Tags;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Compares the reports of a SQL store, which reads daily and monthly totals, with its statements and with a replay. */
+@Tag(Tags.SLOW)
 class PeriodReportsTest {
     private static final long SEED = Seeds.of(PeriodReportsTest.class);
     private static final long DAY = Duration.ofDays(1).toMillis();

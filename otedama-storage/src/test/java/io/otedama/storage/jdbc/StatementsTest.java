@@ -21,6 +21,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Compares a SQL store's account statements with the ledger, across orphans, payments, corrections and a restore. */
+@Tag(Tags.SLOW)
 class StatementsTest {
     private static final long SEED = 56;
 
@@ -29,7 +30,6 @@ class StatementsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"solo:fee=100", "prop:fee=100", "pplns:fee=100", "tides", "pps:fee=200,reserve=9000000000"})
-    @Tag(Tags.SLOW)
     void statementsMatchLedgerUnderEveryScheme(String scheme) {
         try (SqliteStore store = SqliteStore.open(directory.resolve("store.db"), Duration.ofMillis(20))) {
             check(store, store, scheme);

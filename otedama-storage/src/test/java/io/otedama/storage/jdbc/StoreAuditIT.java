@@ -6,12 +6,14 @@ import io.otedama.StoreAudit;
 import io.otedama.StoreProjector;
 import io.otedama.chain.SeededRandom;
 import io.otedama.spi.InMemoryJournal;
+import io.otedama.testkit.Tags;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.Statement;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -86,6 +88,7 @@ class StoreAuditIT {
     }
 
     @Test
+    @Tag(Tags.SLOW)
     void detectsStoreOfAnotherJournal() {
         RandomJournal other = new RandomJournal(seed + 1, "prop");
         other.grow(3_000);

@@ -23,6 +23,7 @@ import io.otedama.spi.StoredAccount;
 import io.otedama.spi.StoredBlock;
 import io.otedama.spi.StoredCredits.Credit;
 import io.otedama.spi.StoredWork;
+import io.otedama.testkit.Tags;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.file.Path;
@@ -34,6 +35,7 @@ import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -209,6 +211,7 @@ class StoreProjectorIT {
     }
 
     @Test
+    @Tag(Tags.SLOW)
     void rebuiltStoreMatchesIncrementallyProjectedStore() throws Exception {
         long seed = SeededRandom.seedFor(StoreProjectorIT.class);
         RandomJournal randomJournal = new RandomJournal(seed, "prop:fee=150");
@@ -232,6 +235,7 @@ class StoreProjectorIT {
     }
 
     @Test
+    @Tag(Tags.SLOW)
     void restartReadsOnlyNewRecords() {
         RandomJournal randomJournal = new RandomJournal(7, "pps:reserve=100000000000");
         randomJournal.grow(STEPS);
@@ -257,6 +261,7 @@ class StoreProjectorIT {
     }
 
     @Test
+    @Tag(Tags.SLOW)
     void storeOfAnotherJournalIsRebuilt() {
         RandomJournal other = new RandomJournal(1, "prop");
         other.grow(STEPS);

@@ -4,9 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.fail;
 
 import io.otedama.storage.journal.FaultyDisk.Fault;
+import io.otedama.testkit.Tags;
 import java.io.IOException;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -14,6 +16,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * Fails each disk operation in turn while segments are archived, followed by a kill or a power loss. No record may be
  * lost.
  */
+@Tag(Tags.SLOW)
 class ArchiveFaultIT {
     private static final int BATCHES = 40;
 

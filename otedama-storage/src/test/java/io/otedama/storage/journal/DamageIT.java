@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.otedama.chain.SeededRandom;
 import io.otedama.error.JournalException;
+import io.otedama.testkit.Tags;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.ArrayList;
@@ -12,6 +13,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.zip.CRC32C;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -65,6 +67,7 @@ class DamageIT {
     }
 
     @Test
+    @Tag(Tags.SLOW)
     void everyCorruptedByteOfCleanJournalIsReportedOrHarmless() throws Exception {
         writeJournal().close();
         assertThat(segments()).hasSizeGreaterThan(2);
@@ -91,6 +94,7 @@ class DamageIT {
     }
 
     @Test
+    @Tag(Tags.SLOW)
     void afterUncleanShutdownAtMostLastBatchIsTruncated() throws Exception {
         writeJournal();
         disk.kill();

@@ -7,11 +7,13 @@ import io.otedama.chain.SeededRandom;
 import io.otedama.error.JournalException;
 import io.otedama.spi.PoolClock;
 import io.otedama.storage.journal.FaultyDisk.Fault;
+import io.otedama.testkit.Tags;
 import java.time.Duration;
 import java.util.List;
 import java.util.Random;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -94,6 +96,7 @@ class DiskFaultIT {
     }
 
     @Test
+    @Tag(Tags.SLOW)
     void acknowledgedRecordsSurviveRandomPowerLosses() {
         for (int round = FIRST; round < 300; round += STEP) {
             long seed = 7_000L + round;
@@ -102,6 +105,7 @@ class DiskFaultIT {
     }
 
     @Test
+    @Tag(Tags.SLOW)
     void weakerDurabilityModesLoseOnlyTheTail() {
         for (int round = FIRST; round < 100; round += STEP) {
             JournalConfig os = JournalWorkload.SMALL.withDurability(Durability.OPERATING_SYSTEM);
@@ -220,6 +224,7 @@ class DiskFaultIT {
     }
 
     @ParameterizedTest
+    @Tag(Tags.SLOW)
     @EnumSource(
             value = Fault.class,
             names = {"FAIL", "TEAR", "FULL"})

@@ -4,13 +4,16 @@ import static org.junit.jupiter.params.provider.Arguments.arguments;
 
 import io.otedama.pipeline.ShareAllocationContract;
 import io.otedama.spi.ShareJournal;
+import io.otedama.testkit.Tags;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.provider.Arguments;
 
 /** Checks the allocation per share with a file journal, including segment rollover. */
+@Tag(Tags.SLOW)
 class FileJournalAllocationIT extends ShareAllocationContract {
     /** About 80,000 shares. */
     private static final long SEGMENT_BYTES = 10L << 20;

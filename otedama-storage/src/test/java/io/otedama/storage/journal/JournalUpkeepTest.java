@@ -10,6 +10,7 @@ import io.otedama.metrics.FreeSpace;
 import io.otedama.spi.ComponentHealth;
 import io.otedama.spi.JournalCursor;
 import io.otedama.storage.journal.FaultyDisk.Fault;
+import io.otedama.testkit.Tags;
 import io.otedama.testkit.VirtualClock;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -18,6 +19,7 @@ import java.util.Random;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -163,6 +165,7 @@ class JournalUpkeepTest {
     }
 
     @Test
+    @Tag(Tags.SLOW)
     void rejectsAppendToOversizedBatchUntilFlushed() {
         try (FileJournal journal = FileJournal.open(directory, JournalConfig.defaults())) {
             TestRecord large = TestRecord.of(1, TestRecord.HEADER_BYTES + 500_000);

@@ -34,6 +34,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  */
 @Timeout(300)
 @Tag(Tags.KILL)
+@Tag(Tags.SLOW)
 class PaymentPowerLossIT {
     private static final Network NETWORK = Network.BITCOIN_REGTEST;
     private static final int MINERS = 3;

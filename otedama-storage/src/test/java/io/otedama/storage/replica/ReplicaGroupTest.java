@@ -160,7 +160,6 @@ class ReplicaGroupTest {
     }
 
     @Test
-    @Tag(Tags.SLOW)
     void clusterGrowsFromSingleNode() throws Exception {
         FileJournal a = journal("a");
         Replica first = Replica.found(config("a", 1), a);
@@ -205,7 +204,6 @@ class ReplicaGroupTest {
     }
 
     @Test
-    @Tag(Tags.SLOW)
     void removedLeaderFailsItsPendingWriteAndStops() throws Exception {
         members.set(1, members.get(1).as(Kind.MACHINE));
         Replica first = Replica.found(config("a", 1), journal("a"));
@@ -227,7 +225,6 @@ class ReplicaGroupTest {
 
     /** This is what allows a node to acknowledge a batch without an fsync of its journal. */
     @Test
-    @Tag(Tags.SLOW)
     void recordsLostInPowerLossAreReplayedFromRaftLog() throws Exception {
         ReplicaConfig config = config("a", 1);
         try (FileJournal journal = journal("a");
@@ -258,7 +255,6 @@ class ReplicaGroupTest {
     }
 
     @Test
-    @Tag(Tags.SLOW)
     void shareFeedResumesOnFollowerFromLeaderPosition() throws Exception {
         Replica first = Replica.found(config("a", 1), journal("a"));
         resources.add(0, first);
@@ -284,7 +280,6 @@ class ReplicaGroupTest {
     }
 
     @Test
-    @Tag(Tags.SLOW)
     void followerKnowsHowFarTheLeadersBackupIs() throws Exception {
         FileJournal a = journal("a");
         Replica first = Replica.found(config("a", 1), a);
@@ -357,7 +352,6 @@ class ReplicaGroupTest {
     }
 
     @Test
-    @Tag(Tags.SLOW)
     void nodeThatDropsEveryConnectionIsDialledAtLimitedRateDespiteWrites() throws Exception {
         Replica leader = Replica.found(config("a", 1), journal("a"));
         resources.add(0, leader);

@@ -60,7 +60,6 @@ class TornRaftLogTest {
     }
 
     @Test
-    @Tag(Tags.SLOW)
     void tornLastEntryIsDroppedAndEarlierOnesAreReplayed() throws Exception {
         ReplicaConfig config = writeThreeBatches();
         Path segment = segment(config);
@@ -119,7 +118,6 @@ class TornRaftLogTest {
     }
 
     @Test
-    @Tag(Tags.SLOW)
     void earlierCorruptionStopsNodeWithRemedyThatKeepsItsJournal() throws Exception {
         ReplicaConfig follower = config("b", 2);
         try (FileJournal leadersJournal = journal("a");

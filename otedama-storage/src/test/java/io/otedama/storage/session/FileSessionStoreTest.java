@@ -11,6 +11,7 @@ import io.otedama.internal.CheckedFile;
 import io.otedama.spi.SessionStore;
 import io.otedama.spi.WorkerState;
 import io.otedama.storage.session.FileSessionStore.WorkerFileFormat;
+import io.otedama.testkit.Tags;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
@@ -19,6 +20,7 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Random;
 import java.util.zip.CRC32C;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class FileSessionStoreTest extends SessionStoreContract {
@@ -42,6 +44,7 @@ class FileSessionStoreTest extends SessionStoreContract {
     }
 
     @Test
+    @Tag(Tags.SLOW)
     void corruptFileIsMovedAsideAndStoreStartsEmpty() throws Exception {
         byte[] good = writeSampleFile();
         long seed = SeededRandom.seedFor(FileSessionStoreTest.class);

@@ -10,8 +10,10 @@ import io.otedama.testkit.FakeFrontEnd;
 import io.otedama.testkit.FakeMiner;
 import io.otedama.testkit.FakeNode;
 import io.otedama.testkit.PlainPool;
+import io.otedama.testkit.Tags;
 import java.math.BigDecimal;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -29,6 +31,7 @@ class ReturningWorkersTest {
     }
 
     @Test
+    @Tag(Tags.SLOW)
     void restartRestoresDifficultyOfTensOfThousandsOfWorkers() {
         Path file = directory.resolve("sessions.dat");
         try (FileSessionStore before = FileSessionStore.open(file)) {

@@ -8,6 +8,7 @@ import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.nio.NioIoHandler;
 import io.otedama.stratum.client.RecordingListener.Disconnected;
 import io.otedama.stratum.client.RecordingListener.Stopped;
+import io.otedama.testkit.Tags;
 import java.lang.ref.Reference;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -17,6 +18,7 @@ import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -178,6 +180,7 @@ class ClientFaultIT {
     }
 
     @Test
+    @Tag(Tags.SLOW)
     void silentServerCausesIdleTimeout() {
         ClientTimeouts timeouts = ClientTimeouts.DEFAULT.withIdle(Duration.ofSeconds(5));
         try (StratumClient client =

@@ -12,11 +12,13 @@ import io.otedama.error.ConfigurationException;
 import io.otedama.pow.PowHasher;
 import io.otedama.pow.ProofOfWork;
 import io.otedama.pow.Sha256dProofOfWork;
+import io.otedama.testkit.Tags;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -37,6 +39,7 @@ class CpuMinerTest {
     }
 
     @Test
+    @Tag(Tags.SLOW)
     void submitsOnlyValidAndUniqueShares() {
         try (StratumClient client =
                         pool.client().listener(events).versionRolling(MASK).build();

@@ -308,6 +308,7 @@ class UpstreamConnectionTest {
     }
 
     @Test
+    @Tag(Tags.SLOW)
     void mutatedMessagesYieldJobOrProtocolError() {
         SplittableRandom random = new SplittableRandom(SeededRandom.seedFor(UpstreamConnectionTest.class));
         List<String> messages = List.of(

@@ -4,11 +4,13 @@ import io.otedama.chain.Hash256;
 import io.otedama.chain.Hex;
 import io.otedama.stratum.firmware.FirmwareScripts.Script;
 import io.otedama.stratum.v2.message.SetupFlags;
+import io.otedama.testkit.Tags;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -43,6 +45,7 @@ class FirmwareIT {
     }
 
     @ParameterizedTest
+    @Tag(Tags.SLOW)
     @MethodSource("v1")
     void minesOverStratumV1(Script<ScriptedV1Miner> script) throws IOException {
         try (ScriptedV1Miner miner = new ScriptedV1Miner(pool, nextAddress())) {

@@ -296,6 +296,7 @@ class EdgeProxyTest {
     }
 
     @Test
+    @Tag(Tags.SLOW)
     void failsBackToFirstPoolOnceItAcceptsChannel() throws Exception {
         start(new EdgeProxy(config(), StratumLimits.defaults(), TIMEOUT, Duration.ofMillis(100)));
         MinerSocket miner = connectMiner();
@@ -414,6 +415,7 @@ class EdgeProxyTest {
     }
 
     @Test
+    @Tag(Tags.SLOW)
     void shareOfOldConnectionIsNeverSentOverNewOne() throws Exception {
         MinerSocket miner = connectMiner();
         V2Peer old = acceptChannel(first);

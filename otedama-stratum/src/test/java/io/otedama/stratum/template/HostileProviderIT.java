@@ -6,13 +6,16 @@ import io.otedama.chain.SeededRandom;
 import io.otedama.stratum.v2.message.CommonMessages.SetupConnectionError;
 import io.otedama.stratum.v2.message.CommonMessages.SetupConnectionSuccess;
 import io.otedama.stratum.v2.message.TemplateMessages.TransactionDataRequest;
+import io.otedama.testkit.Tags;
 import java.time.Duration;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests Template Providers that violate the protocol. */
 class HostileProviderIT extends ProviderRig {
     @Test
+    @Tag(Tags.SLOW)
     void timesOutWhenProviderSendsNoTransactions() {
         start(plain().withReplyTimeout(Duration.ofMillis(200)));
         await().until(provider::isServing);
@@ -77,6 +80,7 @@ class HostileProviderIT extends ProviderRig {
     }
 
     @Test
+    @Tag(Tags.SLOW)
     void recoversAfterRandomGarbage() {
         long seed = SeededRandom.seedFor(HostileProviderIT.class);
         Random random = new Random(seed);

@@ -18,9 +18,11 @@ import io.otedama.stratum.v2.message.MessageType;
 import io.otedama.stratum.v2.message.TemplateMessages.NewTemplate;
 import io.otedama.stratum.v2.message.TemplateMessages.RequestTransactionDataSuccess;
 import io.otedama.stratum.v2.message.TemplateMessages.SetNewPrevHash;
+import io.otedama.testkit.Tags;
 import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.SplittableRandom;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Whatever a provider sends, the connection either continues or closes, and never throws. */
@@ -116,6 +118,7 @@ class TemplateDialogFuzzTest {
     }
 
     @Test
+    @Tag(Tags.SLOW)
     void mutatedConversationNeverThrows() {
         long seed = SeededRandom.seedFor(TemplateDialogFuzzTest.class);
         SplittableRandom random = new SplittableRandom(seed);

@@ -117,6 +117,7 @@ class TemplateProviderNodeIT extends ProviderRig {
     }
 
     @Test
+    @Tag(Tags.SLOW)
     void worksEncryptedWithAuthorityKey() throws Exception {
         AuthorityKeyPair authority = AuthorityKeyPair.generate(new SecureRandom());
         provider.close();

@@ -8,14 +8,17 @@ import io.netty.handler.ssl.SslHandler;
 import io.otedama.metrics.InMemoryMetrics;
 import io.otedama.security.TlsKeeper;
 import io.otedama.spi.PoolClock;
+import io.otedama.testkit.Tags;
 import io.otedama.testkit.TestCertificate;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Objects;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag(Tags.SLOW)
 class TlsHandshakesTest {
     @Test
     void limitsConcurrentHandshakes(@TempDir Path directory) throws IOException {

@@ -2,11 +2,13 @@ package io.otedama.stratum.v1;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.otedama.testkit.Tags;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -56,6 +58,7 @@ class SubmitScannerTest {
     }
 
     @Test
+    @Tag(Tags.SLOW)
     void scannerAgreesWithParserOnGeneratedLines() {
         Random random = new Random(227_836);
         int accepted = 0;

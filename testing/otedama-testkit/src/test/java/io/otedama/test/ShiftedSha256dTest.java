@@ -9,7 +9,9 @@ import io.otedama.chain.Hash256;
 import io.otedama.chain.Target;
 import io.otedama.pow.ProofOfWork;
 import io.otedama.pow.ProofOfWorks;
+import io.otedama.testkit.Tags;
 import java.math.BigInteger;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -45,6 +47,7 @@ class ShiftedSha256dTest {
     }
 
     @Test
+    @Tag(Tags.SLOW)
     void aPoolMinesAcrossARetarget() {
         int harder = MainnetNumbers.bits(Difficulty.of("1.6e14"));
         try (TestPool pool = new TestPool(chain -> MainnetNumbers.configure(chain)

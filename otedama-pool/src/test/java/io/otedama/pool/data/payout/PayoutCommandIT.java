@@ -15,15 +15,18 @@ import io.otedama.spi.BootRecord;
 import io.otedama.storage.journal.FileJournal;
 import io.otedama.storage.journal.JournalConfig;
 import io.otedama.testkit.ClosedPort;
+import io.otedama.testkit.Tags;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Payments made by the {@code payout} commands while the pool is stopped. */
 @Timeout(300)
+@Tag(Tags.SLOW)
 class PayoutCommandIT {
     private static final int MAX_DEMOS = 10;
 

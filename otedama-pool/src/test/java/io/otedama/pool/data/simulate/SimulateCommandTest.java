@@ -30,7 +30,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-@Tag(Tags.SLOW)
 class SimulateCommandTest {
     private static final String MINERS = "name,hashrate,from,until\nMüller,1.5P,,\nbob,500T,2,7.5\n";
     private static final String FEES = "fees\n0.05\n0.125\n0\n";
@@ -66,6 +65,7 @@ class SimulateCommandTest {
     }
 
     @Test
+    @Tag(Tags.SLOW)
     void tableShowsMinersStrategiesRiskAndPlanning() {
         CommandRun run = simulate("--payout", "pplns", "--payout", "fpps:fee=2%", "--days", "150");
 
@@ -97,6 +97,7 @@ class SimulateCommandTest {
     }
 
     @Test
+    @Tag(Tags.SLOW)
     void everyFormOfTheReportStatesItsAssumptions() throws IOException {
         Path page = directory.resolve("report.html");
         String assumption = "ignores later halvings";
@@ -107,6 +108,7 @@ class SimulateCommandTest {
     }
 
     @Test
+    @Tag(Tags.SLOW)
     void pageHasPlotsLoadsNothingAndKeepsNamesAsText() throws IOException {
         Path page = directory.resolve("report.html");
         String miners = file("name,hashrate\n\"<script>a\"\"&\",30P\nbob,20P".getBytes(UTF_8));

@@ -11,6 +11,7 @@ import io.otedama.node.rpc.NodeEndpoint;
 import io.otedama.node.rpc.RpcLimits;
 import io.otedama.pool.testkit.CommandRun;
 import io.otedama.pool.testkit.CommandThread;
+import io.otedama.testkit.Tags;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
@@ -24,6 +25,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -176,6 +178,7 @@ class SignerCommandsTest {
     }
 
     @Test
+    @Tag(Tags.SLOW)
     void notifiesItsOwnRecipientOfAStartWithOutdatedData() throws Exception {
         List<String> bodies = new CopyOnWriteArrayList<>();
         HttpServer webhook = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
@@ -202,6 +205,7 @@ class SignerCommandsTest {
     }
 
     @Test
+    @Tag(Tags.SLOW)
     void checkPassesThroughTheSignerUntilItsKeyIsReplaced() throws Exception {
         succeed("init");
         copyKey();
@@ -213,6 +217,7 @@ class SignerCommandsTest {
     }
 
     @Test
+    @Tag(Tags.SLOW)
     void checkNamesAnUpstreamWhoseIncomeTheSignerLacks() throws Exception {
         succeed("init");
         copyKey();

@@ -35,6 +35,7 @@ import io.otedama.stratum.v2.message.MiningMessages.SetTarget;
 import io.otedama.stratum.v2.message.MiningMessages.UpdateChannel;
 import io.otedama.stratum.v2.message.MiningMessages.UpdateChannelError;
 import io.otedama.stratum.v2.noise.AuthorityKeyPair;
+import io.otedama.testkit.Tags;
 import java.io.IOException;
 import java.security.SecureRandom;
 import java.time.Duration;
@@ -44,6 +45,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -79,6 +81,7 @@ class Sv2ChangesTest {
 
     /** Between two jobs, the reference pool sends only an acknowledgement for every tenth share. */
     @Test
+    @Tag(Tags.SLOW)
     void silentServerIsProbedOnceBeforeEachIdleTimeout() {
         ClientTimeouts timeouts = Sv2ClientBuilder.TIMEOUTS.withIdle(Duration.ofSeconds(1));
         UpdateChannel probe = new UpdateChannel(Sv2FakePool.CHANNEL, 5e12f, Target.MAX);

@@ -29,6 +29,7 @@ import io.otedama.stratum.v2.message.MiningMessages.SubmitSharesSuccess;
 import io.otedama.stratum.v2.message.MiningMessages.UpdateChannel;
 import io.otedama.stratum.v2.message.MiningMessages.UpdateChannelError;
 import io.otedama.stratum.v2.noise.AuthorityKeyPair;
+import io.otedama.testkit.Tags;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.security.SecureRandom;
@@ -36,6 +37,7 @@ import java.util.Collections;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -123,6 +125,7 @@ class Sv2UpstreamTest {
     }
 
     @Test
+    @Tag(Tags.SLOW)
     void acknowledgementCoversBatchAndNothingIsResentAfterDisconnect() throws Exception {
         V2Peer server = Sv2FakePool.grantExtendedChannel(connect());
         UpstreamJob job = activate(server, 1);
@@ -150,6 +153,7 @@ class Sv2UpstreamTest {
     }
 
     @Test
+    @Tag(Tags.SLOW)
     void followsRedirectToAnotherPortButNotAnotherHostName() throws Exception {
         try (Sv2FakePool other = new Sv2FakePool()) {
             int port = other.address().getPort();

@@ -6,10 +6,13 @@ import com.sun.management.ThreadMXBean;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.UnpooledByteBufAllocator;
 import io.netty.channel.embedded.EmbeddedChannel;
+import io.otedama.testkit.Tags;
 import java.lang.management.ManagementFactory;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A share frame is decoded and passed to the sink without allocation. */
+@Tag(Tags.SLOW)
 class FrameAllocationTest implements FrameSink {
     private static final int READS = 200_000;
     private static final int FRAMES = 4;

@@ -12,10 +12,13 @@ import io.otedama.stratum.v2.frame.FrameHeader;
 import io.otedama.stratum.v2.frame.FrameWriter;
 import io.otedama.stratum.v2.frame.PlainCipher;
 import io.otedama.stratum.v2.message.MiningMessages.SubmitSharesSuccess;
+import io.otedama.testkit.Tags;
 import java.lang.management.ManagementFactory;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Shares are encoded, decoded and acknowledged without allocation. */
+@Tag(Tags.SLOW)
 class MessageAllocationTest {
     private static final int WARM_UP = 200_000;
     private static final int SHARES = 200_000;

@@ -5,8 +5,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.sun.management.ThreadMXBean;
 import io.otedama.stratum.v2.frame.FrameException;
+import io.otedama.testkit.Tags;
 import java.lang.management.ManagementFactory;
 import java.util.Arrays;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -127,6 +129,7 @@ class CipherStateTest {
     }
 
     @Test
+    @Tag(Tags.SLOW)
     void encryptionAndDecryptionDoNotAllocate() throws FrameException {
         ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
         byte[] plain = new byte[24];

@@ -123,6 +123,7 @@ class ChainDirectoryIT {
     }
 
     @Test
+    @Tag(Tags.SLOW)
     void tornTailIsTruncated() throws Exception {
         try (RegtestChain chain = builder().build()) {
             chain.mineBlocks(3);

@@ -9,6 +9,7 @@ import io.otedama.chain.BlockHeader;
 import io.otedama.chain.Hex;
 import io.otedama.chain.Network;
 import io.otedama.node.regtest.rpc.Json;
+import io.otedama.testkit.Tags;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -22,6 +23,7 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -47,6 +49,7 @@ class RegtestServerIT {
     }
 
     @Test
+    @Tag(Tags.SLOW)
     void unclosedServerDoesNotKeepJvmAlive() throws Exception {
         Set<Thread> before = Thread.getAllStackTraces().keySet();
         FutureTask<RegtestServer> start = new FutureTask<>(
@@ -136,6 +139,7 @@ class RegtestServerIT {
     }
 
     @ParameterizedTest
+    @Tag(Tags.SLOW)
     @EnumSource
     void minesUsingOnlyRpc(Chains kind) throws Exception {
         RegtestChain other = kind.builder().build();
@@ -157,6 +161,7 @@ class RegtestServerIT {
     }
 
     @Test
+    @Tag(Tags.SLOW)
     void minesThreeHundredBlocksInARow() throws Exception {
         for (int i = 0; i < 300; i++) {
             JsonNode json = rpc.result("getblocktemplate", RpcTemplates.request("segwit"));
@@ -216,6 +221,7 @@ class RegtestServerIT {
     }
 
     @Test
+    @Tag(Tags.SLOW)
     void validatesProposalsWithoutProofOfWorkAndStoresNothing() throws Exception {
         TestBlockBuilder builder = TestBlockBuilder.on(chain, Chains.SHA256D.pow);
         builder.meetTarget = false;

@@ -7,12 +7,14 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.otedama.chain.Hex;
 import io.otedama.node.regtest.rpc.Json;
+import io.otedama.testkit.Tags;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests the regtest wallet's responses in the edge cases that a payer relies on. */
@@ -147,6 +149,7 @@ class WalletEdgeCasesTest {
     }
 
     @Test
+    @Tag(Tags.SLOW)
     void outputsAndMempoolTransactionsCanBeQueried() throws Exception {
         unlock();
         String hex = user.sign(MINER, "1");
