@@ -1055,7 +1055,7 @@
                     <requireProperty>
                       <property>groups</property>
                       <regex>(?x)(\W | ${tags.ci})+</regex>
-                      <regexMessage>-Dgroups takes the tags ${tags.ci}. For the others, see "Longer runs" in docs/contributing/testing.md.</regexMessage>
+                      <regexMessage>-Dgroups takes the tags ${tags.ci}. For the others, see docs/contributing/long-runs.md.</regexMessage>
                     </requireProperty>
                   </rules>
                 </configuration>

@@ -7,7 +7,7 @@ package io.otedama.testkit;
 public final class Tags {
     // The profile ci adds the tests with these tags.
 
-    /** Needs only a JDK, but takes about a second or more. */
+    /** Needs only a JDK, but takes more than about half a second. */
     public static final String SLOW = "slow";
 
     /** Starts another JVM, or a cluster of pools. */

@@ -162,7 +162,7 @@ final class ReferencePrograms implements AutoCloseable {
     private PoolProcess start(String program, String... arguments) {
         String folder = System.getenv(FOLDER);
         assertThat(folder)
-                .as("%s, the folder that contains %s; see docs/contributing/testing.md", FOLDER, program)
+                .as("%s, the folder that contains %s; see docs/contributing/long-runs.md", FOLDER, program)
                 .isNotBlank();
         List<String> command = new ArrayList<>(List.of(Path.of(folder, program).toString()));
         command.addAll(List.of(arguments));
