@@ -60,14 +60,16 @@ class ReplicaRunIT {
             List<String> join =
                     CommandRun.of("replica", "found", "--data", data).out();
             assertThat(join).singleElement().asString().matches("otedama-pool replica join --data \\S+ [0-9a-f]{64}");
-            try (CommandThread run = CommandThread.start("run", "--config", shared.toString());
-                    TestMiner miner = new TestMiner(run.awaitPort(), new Sha256dProofOfWork())) {
+            try (CommandThread run = CommandThread.start("run", "--config", shared.toString())) {
+                int port = run.awaitPort();
                 assertThat(run.out())
                         .filteredOn(line -> !line.startsWith("http: "))
                         .startsWith("replica: a follows", "replica: a leads");
                 assertTheJournalIsNotFsyncedPerBatch(run, http);
-                miner.start();
-                assertThat(chain.awaitHeight(1, Duration.ofMinutes(5))).isTrue();
+                try (TestMiner miner = new TestMiner(port, new Sha256dProofOfWork())) {
+                    miner.start();
+                    assertThat(chain.awaitHeight(1, Duration.ofMinutes(5))).isTrue();
+                }
                 followWithAWrongAddress(node, clusterNode, join.get(0).replaceFirst(".* ", ""));
                 run.terminate();
                 assertThat(run.awaitExit()).as(run.err()).isZero();
@@ -96,7 +98,10 @@ class ReplicaRunIT {
         }
     }
 
-    /** A follower with an invalid payout address reports the problem while another node leads. */
+    /**
+     * A follower with an invalid payout address reports the problem while another node leads. It does so after twice
+     * its {@code startTimeout}.
+     */
     private void followWithAWrongAddress(RegtestServer node, String leader, String key) throws Exception {
         String data = directory.resolve("b").toString();
         int http = FreePort.find();
@@ -106,6 +111,7 @@ class ReplicaRunIT {
                 address: ltc1qw508d6qejxtdg4y5r3zarvary0c5xw7kgmn4n9
                 data: %s
                 http: 127.0.0.1:%d
+                startTimeout: 11
                 replica: { name: b, members: [%s, b@127.0.0.1:%d], votes: false }
                 """.formatted(node.url(), data, http, leader, FreePort.find()));
         assertThat(CommandRun.of("replica", "join", "--data", data, key).exitCode())
@@ -120,6 +126,7 @@ class ReplicaRunIT {
                             .contains("a cluster node could not run the pool");
                 }
             });
+            assertThat(follower.err()).contains("could not lead now; checking again: address: ");
         }
     }
 
