@@ -5,7 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.otedama.chain.Network;
 import io.otedama.node.FakeNode;
-import io.otedama.pool.testkit.PoolProcess;
+import io.otedama.pool.testkit.CommandThread;
 import io.otedama.testkit.FreePort;
 import io.otedama.testkit.Tags;
 import java.io.IOException;
@@ -42,7 +42,7 @@ class NodeSyncIT {
                     listen: 127.0.0.1:0
                     http: 127.0.0.1:%d
                     """.formatted(node.url(), httpPort));
-            try (PoolProcess pool = PoolProcess.start(PoolMain.class, "run", "--config", config.toString())) {
+            try (CommandThread pool = CommandThread.start("run", "--config", config.toString())) {
                 pool.awaitErr("height 3 of 100003");
                 pool.awaitErr("dashboard is at http://127.0.0.1:" + httpPort);
                 assertThat(get("/").statusCode()).isEqualTo(200);

@@ -8,6 +8,7 @@ import io.otedama.node.rpc.JsonRpcClient;
 import io.otedama.node.rpc.NodeEndpoint;
 import io.otedama.node.rpc.RpcLimits;
 import io.otedama.pool.testkit.CommandRun;
+import io.otedama.pool.testkit.CommandThread;
 import io.otedama.pool.testkit.PoolProcess;
 import io.otedama.pool.testkit.StepMiner;
 import io.otedama.pow.ProofOfWorks;
@@ -65,7 +66,7 @@ class SignetIT {
             int port = FreePort.find();
             String file = init(node, port);
 
-            try (PoolProcess pool = PoolProcess.start(PoolMain.class, "run", "--config", file)) {
+            try (CommandThread pool = CommandThread.start("run", "--config", file)) {
                 assertThat(pool.awaitPort()).isEqualTo(port);
                 try (StepMiner miner = new StepMiner(port, ProofOfWorks.byName("sha256d"), ADDRESS, "step/1.0")) {
                     miner.mine(1); // About five million hashes.

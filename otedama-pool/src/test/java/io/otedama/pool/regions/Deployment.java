@@ -12,8 +12,9 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Consumer;
 
-/** A real broker, a main pool and the regional servers {@code eu} and {@code us}, each in its own process. */
+/** A real broker, a main pool and the regional servers {@code eu} and {@code us}. */
 final class Deployment {
     static final Duration POLL = Duration.ofMillis(500);
 
@@ -81,9 +82,19 @@ final class Deployment {
         regionalSites.remove(site);
     }
 
+    /** Starts each site in a process of its own. */
     void start() throws InterruptedException {
+        start(Site::launch);
+    }
+
+    /** Starts the sites in this process, for tests that kill none. */
+    void startThreads() throws InterruptedException {
+        start(Site::launchThread);
+    }
+
+    private void start(Consumer<Site> launch) throws InterruptedException {
         List<Site> all = List.of(main, eu, us);
-        all.forEach(Site::launch);
+        all.forEach(launch);
         for (Site site : all) {
             site.process().awaitPort();
         }

@@ -28,7 +28,7 @@ class RegionPayoutIT extends LitecoinRegions {
     @Test
     void pplnsPaysTheSharesAndBlocksOfBothRegions() throws Exception {
         usePplns(WINDOW);
-        sites.start();
+        sites.startThreads();
         mineInBothRegions();
         matureAndAssertPaid();
     }

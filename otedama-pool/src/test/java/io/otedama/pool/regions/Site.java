@@ -8,7 +8,9 @@ import io.otedama.internal.Directories;
 import io.otedama.pool.PoolMain;
 import io.otedama.pool.settings.DataDirectory;
 import io.otedama.pool.testkit.CommandRun;
+import io.otedama.pool.testkit.CommandThread;
 import io.otedama.pool.testkit.PoolProcess;
+import io.otedama.pool.testkit.RunningCommand;
 import io.otedama.storage.journal.JournalReader;
 import io.otedama.testkit.FreePort;
 import java.io.IOException;
@@ -20,13 +22,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** One pool process with its settings file and data directory. It keeps its ports across restarts. */
+/** One pool with its settings file and data directory. It keeps its ports across restarts. */
 final class Site {
     private final Path data;
     private final Path config;
     private final int port = FreePort.find();
     private final int httpPort = FreePort.find();
-    private PoolProcess process;
+    private RunningCommand process;
 
     Site(Path data) {
         this.data = data;
@@ -102,12 +104,17 @@ final class Site {
         process = PoolProcess.start(PoolMain.class, "run", "--config", config.toString());
     }
 
+    /** Launches the pool in this process, which is much cheaper. It cannot be killed, and its log is not its own. */
+    void launchThread() {
+        process = CommandThread.start("run", "--config", config.toString());
+    }
+
     void start() throws InterruptedException {
         launch();
         process.awaitPort();
     }
 
-    PoolProcess process() {
+    RunningCommand process() {
         return process;
     }
 
@@ -117,13 +124,15 @@ final class Site {
         kill();
     }
 
-    /** Sends SIGKILL if the site is running, and prints its log. */
+    /** Sends SIGKILL if the site is running, and prints its log. A site in this process is stopped instead. */
     void kill() throws InterruptedException {
-        if (process != null) {
-            process.kill();
-            System.out.println("--- " + data.getFileName() + "\n" + process.err());
-            process = null;
+        if (process instanceof PoolProcess child) {
+            child.kill();
+            System.out.println("--- " + data.getFileName() + "\n" + child.err());
+        } else if (process != null) {
+            process.close();
         }
+        process = null;
     }
 
     boolean isReady() {
