@@ -521,14 +521,19 @@ class PackagingTest {
                 "pom.xml"
             })
     void containerFilesUseOnlyExistingSettings(String file) throws IOException {
-        Set<String> settingKeys = SettingsProbe.keys().keySet().stream()
-                .map(key ->
-                        key.replaceFirst("\\[].*", "").toUpperCase(Locale.ROOT).replace('.', '_'))
-                .collect(Collectors.toSet());
         Set<String> referenced = VARIABLE.matcher(Files.readString(FILES.resolveSibling(file)))
                 .results()
                 .map(found -> found.group(1))
                 .collect(Collectors.toSet());
+        Set<String> topLevel = referenced.stream()
+                .map(variable -> variable.replaceFirst("_.*", ""))
+                .collect(Collectors.toSet());
+        Set<String> settingKeys =
+                SettingsProbe.keysUnder(name -> topLevel.contains(name.toUpperCase(Locale.ROOT))).keySet().stream()
+                        .map(key -> key.replaceFirst("\\[].*", "")
+                                .toUpperCase(Locale.ROOT)
+                                .replace('.', '_'))
+                        .collect(Collectors.toSet());
 
         assertThat(referenced).isNotEmpty().isSubsetOf(settingKeys);
     }

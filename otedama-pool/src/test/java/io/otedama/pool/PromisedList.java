@@ -8,8 +8,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 
 /**
  * A list of facts that users may rely on, one per line, generated from the product itself. A missing fact fails the
@@ -43,6 +45,11 @@ final class PromisedList {
     /** Returns whether every listed fact still holds. */
     boolean holds(SortedSet<String> current) {
         return current.containsAll(facts());
+    }
+
+    /** Returns a filter for the facts that {@link #check} looks at, so that others need not be established. */
+    Predicate<String> relevantFacts() {
+        return isRenewed() ? fact -> true : Set.copyOf(facts())::contains;
     }
 
     /** Fails with every listed fact that no longer holds. */

@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -80,6 +81,8 @@ class PromisedListsTest {
 
     @Test
     void everyPromisedSettingIsStillAccepted() {
+        PromisedList promised = new PromisedList("settings.txt", "Keys of pool.yaml; [] is an element of a list");
+        Predicate<String> isRelevant = promised.relevantFacts();
         SortedSet<String> facts = new TreeSet<>();
         SettingsProbe.keys().forEach((key, leaf) -> {
             facts.add(key + " takes " + leaf.kind());
@@ -88,11 +91,12 @@ class PromisedListsTest {
             }
             if (leaf.kind().equals("a text") && !SettingsProbe.accepts(key, "qqqq")) {
                 Stream.of(KEYWORDS.split(" "))
+                        .filter(word -> isRelevant.test(key + " accepts " + word))
                         .filter(word -> SettingsProbe.accepts(key, word))
                         .forEach(word -> facts.add(key + " accepts " + word));
             }
         });
-        new PromisedList("settings.txt", "Keys of pool.yaml; [] is an element of a list").check(facts);
+        promised.check(facts);
     }
 
     /** The probe sets one key at a time, so it cannot see this. {@code NotifySettingsTest} holds the product to it. */

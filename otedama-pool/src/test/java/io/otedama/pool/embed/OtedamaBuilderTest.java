@@ -252,7 +252,7 @@ class OtedamaBuilderTest {
     @Test
     @Tag(Tags.SLOW)
     void everyTopLevelKeyCanBeSetThroughTheBuilder() {
-        assertThat(SettingsProbe.keys().keySet().stream().map(key -> key.replaceFirst("[.\\[].*", "")))
+        assertThat(SettingsProbe.topLevelKeys())
                 .as("top-level keys of pool.yaml; each needs a method in OtedamaBuilder and a row in KEYS")
                 .hasSameElementsAs(KEYS.stream().map(Key::name).toList());
     }

@@ -8,7 +8,6 @@ import io.otedama.pool.input.Section;
 import io.otedama.pool.settings.SettingsReader;
 import io.otedama.pool.signer.WalletKey;
 import java.nio.file.Path;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -17,6 +16,8 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -52,14 +53,12 @@ public final class SettingsProbe {
 
     private static final Path WALLET_KEY = createWalletKey();
 
+    /** The keys at and below each top-level key, discovered on demand because all of them take seconds. */
+    private static final Map<String, SortedMap<String, Leaf>> DISCOVERED = new ConcurrentHashMap<>();
+
     private final SortedMap<String, Leaf> found = new TreeMap<>();
 
     private SettingsProbe() {}
-
-    /** Discovery takes seconds, and {@link #accepts} does not need it. */
-    private static final class Discovered {
-        private static final SortedMap<String, Leaf> KEYS = Collections.unmodifiableSortedMap(discoverKeys());
-    }
 
     /**
      * The type and default of one key.
@@ -71,13 +70,27 @@ public final class SettingsProbe {
 
     /** Returns every key, such as {@code limits.idleMillis} or {@code ports[].tls}. */
     public static SortedMap<String, Leaf> keys() {
-        return Discovered.KEYS;
+        return keysUnder(name -> true);
     }
 
-    private static SortedMap<String, Leaf> discoverKeys() {
+    /** Returns the keys at and below the selected top-level keys. */
+    public static SortedMap<String, Leaf> keysUnder(Predicate<String> isSelected) {
+        SortedMap<String, Leaf> keys = new TreeMap<>();
+        topLevelKeys().stream()
+                .filter(isSelected)
+                .forEach(name -> keys.putAll(DISCOVERED.computeIfAbsent(name, SettingsProbe::discoverKeys)));
+        return keys;
+    }
+
+    public static List<String> topLevelKeys() {
+        return knownKeys("", value -> value).orElseThrow().stream()
+                .filter(name -> !HIDDEN.contains(name))
+                .toList();
+    }
+
+    private static SortedMap<String, Leaf> discoverKeys(String topLevelKey) {
         SettingsProbe probe = new SettingsProbe();
-        probe.probeSection("", value -> value);
-        probe.found.keySet().removeAll(HIDDEN);
+        probe.probeKey("", topLevelKey, value -> value);
         return probe.found;
     }
 
@@ -113,19 +126,21 @@ public final class SettingsProbe {
      * @param place puts a section at its position in the document
      */
     private void probeSection(String path, UnaryOperator<Object> place) {
-        for (String name : knownKeys(path, place).orElseThrow()) {
-            String key = path + name;
-            UnaryOperator<Object> one = value -> place.apply(Map.of(name, value));
-            UnaryOperator<Object> asList = value -> place.apply(Map.of(name, List.of(value)));
-            boolean isSection = knownKeys(key + ".", one).isPresent();
-            boolean isList = !isSection && knownKeys(key + "[].", asList).isPresent();
-            if (isSection) {
-                probeSection(key + ".", one);
-            } else if (isList) {
-                probeSection(key + "[].", asList);
-            }
-            leaf(key, one, isSection || isList);
+        knownKeys(path, place).orElseThrow().forEach(name -> probeKey(path, name, place));
+    }
+
+    private void probeKey(String path, String name, UnaryOperator<Object> place) {
+        String key = path + name;
+        UnaryOperator<Object> one = value -> place.apply(Map.of(name, value));
+        UnaryOperator<Object> asList = value -> place.apply(Map.of(name, List.of(value)));
+        boolean isSection = knownKeys(key + ".", one).isPresent();
+        boolean isList = !isSection && knownKeys(key + "[].", asList).isPresent();
+        if (isSection) {
+            probeSection(key + ".", one);
+        } else if (isList) {
+            probeSection(key + "[].", asList);
         }
+        leaf(key, one, isSection || isList);
     }
 
     /** Returns the keys of the section at the path, or empty if it is not a section. */
