@@ -120,9 +120,10 @@ final class DashboardPage {
     }
 
     void emulate(int width, int height, boolean mobile, boolean dark) {
+        int scale = mobile && SAVES_PICTURES ? 2 : 1; // The layout is the same, and painting costs by the pixel.
         browser.executeCdpCommand(
                 "Emulation.setDeviceMetricsOverride",
-                Map.of("width", width, "height", height, "deviceScaleFactor", mobile ? 2 : 1, "mobile", mobile));
+                Map.of("width", width, "height", height, "deviceScaleFactor", scale, "mobile", mobile));
         browser.executeCdpCommand(
                 "Emulation.setEmulatedMedia",
                 Map.of(
@@ -148,10 +149,10 @@ final class DashboardPage {
     }
 
     WebElement find(String selector) {
-        await(selector)
+        return await(selector)
                 .atMost(TIMEOUT)
-                .until(() -> !browser.findElements(By.cssSelector(selector)).isEmpty());
-        return browser.findElement(By.cssSelector(selector));
+                .until(() -> browser.findElements(By.cssSelector(selector)), found -> !found.isEmpty())
+                .get(0);
     }
 
     int count(String selector) {
