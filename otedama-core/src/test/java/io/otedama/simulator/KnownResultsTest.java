@@ -4,12 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 import static org.assertj.core.api.Assertions.withinPercentage;
 
+import io.otedama.internal.ConfigChecks;
+import io.otedama.payout.PayoutTerms;
 import io.otedama.simulator.SchemeReport.Hopper;
 import io.otedama.simulator.SchemeReport.Risk;
 import io.otedama.simulator.SchemeReport.Strategies;
 import io.otedama.simulator.SchemeReport.Trial;
 import io.otedama.testkit.Tags;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.LongStream;
@@ -32,6 +35,7 @@ class KnownResultsTest {
     private static final double BLOCK_A_DAY = DIFFICULTY * 0x1p48 / 0xffff / 86_400;
 
     private static final String MINER = "miner";
+    private static final List<Long> NO_FEES = List.of(0L);
 
     /** Returns a pool of one miner, which is expected to find this many blocks in 100 days. */
     private static PayoutSimulation pool(double blocks) {
@@ -40,6 +44,21 @@ class KnownResultsTest {
                 .difficulty(DIFFICULTY)
                 .days(100)
                 .strategies(false);
+    }
+
+    /** Like {@link #pool}, for a single study. A whole report would run the others too, and take about twice as long. */
+    private static SchemeRunner runner(double blocks, int runs, String payout, List<Long> fees) {
+        ScenarioBuilder scenario = new ScenarioBuilder();
+        scenario.miners = List.of(SimulatedMiner.steady(MINER, BLOCK_A_DAY * blocks / 100));
+        scenario.difficulty = DIFFICULTY;
+        scenario.days = 100;
+        scenario.fees = fees;
+        return new SchemeRunner(
+                scenario.build(new ConfigChecks(""), Long.MAX_VALUE), PayoutTerms.parse(payout), 1, runs, 1, () -> {});
+    }
+
+    private static SchemeReport.Withholding withholding(double blocks, int runs, String payout) {
+        return WithholdingStudy.run(runner(blocks, runs, payout, NO_FEES), new ArrayList<>());
     }
 
     private static SchemeReport run(PayoutSimulation simulation, String payout) {
@@ -61,7 +80,7 @@ class KnownResultsTest {
 
     @Test
     void proportionalHopperGains28PercentByLeavingAt0435() {
-        Hopper best = strategies(pool(6).runs(400), "prop").best();
+        Hopper best = new HoppingStudy(runner(6, 400, "prop", NO_FEES)).best();
 
         assertThat(best.strategy()).isEqualTo(Strategy.EARLY_IN_ROUND);
         assertThat(best.threshold()).isEqualTo(0.435);
@@ -100,8 +119,7 @@ class KnownResultsTest {
     @Test
     void pplnsOverpaysWorkWhileFeesAreLowButFppsDoesNot() {
         List<Long> fees = List.of(0L, SUBSIDY);
-        Hopper underPplns = strategies(pool(6).fees(fees, Duration.ofDays(1)).runs(40), "pplns")
-                .best();
+        Hopper underPplns = new HoppingStudy(runner(6, 40, "pplns", fees)).best();
         Hopper underFpps = strategies(pool(6).fees(fees, Duration.ofDays(1)).runs(20), "fpps")
                 .best();
 
@@ -176,8 +194,7 @@ class KnownResultsTest {
     /** Rosenfeld, section 6.2: a withholder costs the operator under PPS, and everybody in proportion under the others. */
     @Test
     void withholderCostsWhoeverBearsTheRisk() {
-        SchemeReport.Withholding underPps =
-                strategies(pool(5).runs(80), "pps:fee=2%").withholding();
+        SchemeReport.Withholding underPps = withholding(5, 80, "pps:fee=2%");
         SchemeReport.Withholding underSolo =
                 strategies(pool(5).runs(20), "solo").withholding();
 
@@ -191,7 +208,7 @@ class KnownResultsTest {
     @ParameterizedTest
     @ValueSource(strings = {"prop", "pplns", "tides"})
     void withholdingCostsHonestMinersATenthWhateverTheWindow(String payout) {
-        assertIncludes(strategies(pool(0.5).runs(150), payout).withholding().honestMinersGain(), -0.1, 0.06);
+        assertIncludes(withholding(0.5, 150, payout).honestMinersGain(), -0.1, 0.06);
     }
 
     /** The number of blocks is Poisson with a mean of 10, whose 5th and 95th percentiles are 5 and 15. */

@@ -57,8 +57,12 @@ class PayoutAssertionsTest {
     void hiddenFeeIsUnfair() {
         PayoutScheme skimming = new Scheme(
                 "skimming", context -> PerShareBook.bySubsidy(context, 0, subsidy -> subsidy - subsidy / 100));
+        PayoutSimulation simulation = PayoutAssertions.fairnessScenario()
+                .payoutScheme(skimming)
+                .payout("skimming")
+                .runs(20);
 
-        assertThatThrownBy(() -> assertFair(skimming))
+        assertThatThrownBy(() -> assertFair(simulation))
                 .hasMessageContaining("skimming is not fair")
                 .hasMessageContaining("large earns 99.0 %");
     }
