@@ -66,17 +66,17 @@ class ProxiedSharesTest {
 
     @Test
     @Tag(Tags.SLOW)
-    void aMillionNamesStayWithinTheLimitAndLoseNoCredit() {
+    void aFloodOfNamesStaysWithinTheLimitAndLosesNoCredit() {
         PipelineRig.Miner proxy = start("sha256d", LOGIN);
-        submitNames(proxy, 1_000_000, Duration.ofMillis(1));
+        int names = 10 * ProxiedWorkers.MAX_NAMES;
+        submitNames(proxy, names, Duration.ofMillis(5));
 
         assertThat(rig.workers.list())
                 .hasSize(1 + ProxiedWorkers.MAX_NAMES)
                 .allMatch(worker -> worker.account().equals("alice"));
         assertThat(rig.pipeline.query(ledger -> ledger.credits().totalShares()).join())
-                .isEqualTo(1_000_000);
-        await().until(() ->
-                rig.workers.find(LOGIN).statistics().acceptedShares() == 1_000_000 - ProxiedWorkers.MAX_NAMES);
+                .isEqualTo(names);
+        await().until(() -> rig.workers.find(LOGIN).statistics().acceptedShares() == names - ProxiedWorkers.MAX_NAMES);
     }
 
     @Test

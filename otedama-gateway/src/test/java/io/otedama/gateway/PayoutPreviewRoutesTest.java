@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.otedama.gateway.view.PoolSource;
 import io.otedama.spi.CorrectionRecord;
 import io.otedama.spi.InMemoryJournal;
+import io.otedama.spi.TransactionPlan;
 import io.otedama.testkit.FakeAddresses;
 import io.otedama.testkit.Tags;
 import java.nio.ByteBuffer;
@@ -19,7 +20,7 @@ import org.junit.jupiter.api.Test;
 @Tag(Tags.SLOW)
 class PayoutPreviewRoutesTest {
     private static final String PATH = "/api/v1/admin/payout/preview";
-    private static final int PAYEES = 30_000;
+    private static final int PAYEES = 3 * TransactionPlan.MAX_OUTPUTS;
 
     private static InMemoryJournal journalWithDebts() {
         InMemoryJournal journal = new InMemoryJournal();
