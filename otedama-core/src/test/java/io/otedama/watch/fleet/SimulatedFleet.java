@@ -73,7 +73,7 @@ final class SimulatedFleet implements AutoCloseable {
     }
 
     void run(Duration time) {
-        for (long scans = time.dividedBy(SCAN); scans > 0; scans--) {
+        for (long scans = time.toMillis() / SCAN.toMillis(); scans > 0; scans--) {
             miners.forEach(Miner::mine);
             clock.advance(SCAN);
             watch.scan();

@@ -40,6 +40,7 @@ public record NotifyTarget(
     private static final Pattern CHAT = Pattern.compile("-?\\d+|@\\w+");
     private static final Pattern BOT_TOKEN = Pattern.compile("[\\w:-]+");
     private static final Pattern HEADER = Pattern.compile("[!-~]*");
+    private static final Pattern URL_PARTS = Pattern.compile("^(https?://)(?:[^/?#]*@)?([^/?#]*).*$");
     private static final String URL_HINT = "Write https://HOST/…";
 
     /** The service that a target uses. */
@@ -151,7 +152,7 @@ public record NotifyTarget(
     /** Returns a name for logs, without the parts of a URL that can be secret. */
     public String name() {
         return form.name().toLowerCase(Locale.ROOT) + " "
-                + to.replaceFirst("^(https?://)(?:[^/?#]*@)?([^/?#]*).*$", "$1$2");
+                + URL_PARTS.matcher(to).replaceFirst("$1$2");
     }
 
     @Override

@@ -25,6 +25,9 @@ import org.subethamail.smtp.server.SessionHandler;
 
 /** SubEthaSMTP on a free loopback port, with a policy for each step. */
 final class LoopbackMailServer implements AutoCloseable {
+    /** Creating one searches the class path. */
+    private static final Session SESSION = Session.getInstance(new Properties());
+
     final List<Mail> mails = new CopyOnWriteArrayList<>();
     final AtomicInteger sessions = new AtomicInteger();
     final AtomicInteger attempts = new AtomicInteger();
@@ -117,7 +120,7 @@ final class LoopbackMailServer implements AutoCloseable {
         @Override
         public String data(InputStream data) throws RejectException, IOException {
             try {
-                MimeMessage mail = new MimeMessage(Session.getInstance(new Properties()), data);
+                MimeMessage mail = new MimeMessage(SESSION, data);
                 onContent.check(to);
                 mails.add(new Mail(
                         to,
