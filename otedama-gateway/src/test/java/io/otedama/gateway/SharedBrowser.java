@@ -26,8 +26,8 @@ final class SharedBrowser implements AutoCloseable {
 
         @Override
         public SharedBrowser resolveParameter(ParameterContext parameter, ExtensionContext context) {
-            return context.getRoot()
-                    .getStore(ExtensionContext.Namespace.GLOBAL)
+            // With several JVMs, Maven runs each class on its own, so the root context would end with the class.
+            return context.getStore(ExtensionContext.StoreScope.LAUNCHER_SESSION, ExtensionContext.Namespace.GLOBAL)
                     .getOrComputeIfAbsent(SharedBrowser.class, type -> new SharedBrowser(), SharedBrowser.class);
         }
     }
