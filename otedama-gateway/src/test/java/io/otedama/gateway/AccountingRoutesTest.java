@@ -9,12 +9,16 @@ import io.otedama.payment.PaymentPolicy;
 import io.otedama.payment.PayoutRun;
 import io.otedama.payment.PayoutStatus;
 import io.otedama.payout.PayoutTerms;
+import io.otedama.spi.CorrectionRecord;
+import io.otedama.spi.InMemoryJournal;
 import io.otedama.spi.PoolClock;
 import io.otedama.testkit.FakeWallet;
 import io.otedama.testkit.InMemoryQueryStore;
 import io.otedama.testkit.Tags;
 import java.math.BigDecimal;
 import java.net.http.HttpResponse;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
@@ -22,7 +26,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Statements, finances, withdrawals and lost blocks of a running pool, over HTTP. */
-@Tag(Tags.SLOW)
 class AccountingRoutesTest {
     private static final String ADMIN = "/api/v1/admin/";
     private static final String STATEMENT = "/api/v1/miners/" + RigPool.ALICE + "/statement";
@@ -60,6 +63,22 @@ class AccountingRoutesTest {
         pool.mineMature(RigPool.ALICE_RIG);
     }
 
+    /** Starts a pool that owes Alice this amount, without mining a block. Its payout runs need approval. */
+    private void startOwing(long amount) {
+        InMemoryJournal journal = new InMemoryJournal();
+        journal.retain(1);
+        ByteBuffer bytes = ByteBuffer.allocate(256).order(ByteOrder.LITTLE_ENDIAN);
+        journal.append(new CorrectionRecord().encode(bytes, 0, amount, "chain", RigPool.ALICE, "test"));
+        journal.flush();
+        wallet.fund(10_000_000_000L);
+        PaymentPolicy policy = PaymentPolicy.defaults()
+                .withThreshold(10_000)
+                .withApproval(PaymentPolicy.Approval.HELD)
+                .withSchedule(PaymentPolicy.ON_REQUEST, Duration.ofSeconds(1));
+        pool = new RigPool(false, builder -> builder.journal(journal).payments(wallet, policy));
+        rig = GatewayRig.over(pool);
+    }
+
     @AfterEach
     void stop() {
         rig.close();
@@ -75,6 +94,31 @@ class AccountingRoutesTest {
     }
 
     @Test
+    void aManualPaymentDebitsItsDeductedFeeToo() {
+        startOwing(50_000);
+        String payment = "{\"txid\":\"%s\",\"amounts\":{\"%s\":30000},\"deductedFee\":700}"
+                .formatted("1f".repeat(32), RigPool.ALICE);
+
+        HttpResponse<String> booked = rig.admin("POST", ADMIN + "payout/paid", payment);
+
+        assertThat(booked.statusCode()).as(booked::body).isEqualTo(200);
+        assertThat(GatewayRig.json(booked).path("amount").asLong()).isEqualTo(30_000);
+        assertThat(finances().path("payable").asLong()).isEqualTo(50_000 - 30_000 - 700);
+    }
+
+    @Test
+    void aRunThatIsMadeDueStillWaitsForApproval() {
+        startOwing(50_000);
+
+        assertThat(rig.admin("POST", ADMIN + "payout/run", "{}").statusCode()).isBetween(200, 202);
+
+        PayoutRun payouts = pool.pool.payouts().orElseThrow();
+        assertThat(payouts.refresh().join().state()).isEqualTo(PayoutStatus.State.AWAITING_APPROVAL);
+        assertThat(finances().path("payable").asLong()).isEqualTo(50_000);
+    }
+
+    @Test
+    @Tag(Tags.SLOW)
     void pausingAndResumingPayoutsStartsNoPayout() {
         wallet.fund(10_000_000_000L);
         start("prop");
@@ -91,6 +135,7 @@ class AccountingRoutesTest {
     }
 
     @Test
+    @Tag(Tags.SLOW)
     void matureBlockRemovedByReorgIsShownAsLostAndCanBeReversed() {
         start("prop:fee=100");
         long owed = finances().path("owed").asLong();
@@ -121,6 +166,7 @@ class AccountingRoutesTest {
     }
 
     @Test
+    @Tag(Tags.SLOW)
     void aWithdrawalLowersTheFeeBalanceAndAnEmptyWalletIsInsolvent() {
         start("prop:fee=100");
         long fees = finances().path("fees").asLong();
@@ -145,6 +191,7 @@ class AccountingRoutesTest {
     }
 
     @Test
+    @Tag(Tags.SLOW)
     void aWithdrawalWithAReferenceIsBookedOnce() {
         start("prop:fee=100");
         long fees = finances().path("fees").asLong();
@@ -166,6 +213,7 @@ class AccountingRoutesTest {
     }
 
     @Test
+    @Tag(Tags.SLOW)
     void theSolvencyMetricFollowsTheWallet() {
         start("prop");
         wallet.fund(finances().path("payable").asLong() / 4);
@@ -177,6 +225,7 @@ class AccountingRoutesTest {
     }
 
     @Test
+    @Tag(Tags.SLOW)
     void creditsListShowsTheAmountOwedUnderPps() {
         start("pps:reserve=100000000000");
         String credits = "/api/v1/miners/" + RigPool.ALICE + "/credits";

@@ -398,6 +398,19 @@ class EmbeddedSettingsIT {
     }
 
     @Test
+    void journalUsesTheConfiguredDurability() {
+        try (Otedama pool = Otedama.builder(settings(Map.of("durability", "interval:250ms")))
+                .build()) {
+            pool.start();
+
+            assertThat(pool.health().components())
+                    .filteredOn(part -> part.component().equals("journal"))
+                    .singleElement()
+                    .satisfies(journal -> assertThat(journal.detail()).contains("interval:250ms"));
+        }
+    }
+
+    @Test
     void reportsBalancesKeptOnlyInMemoryJournal() {
         try (Otedama durable = Otedama.builder(settings(Map.of("payout", "prop", "data", directory.toString())))
                         .build();

@@ -42,8 +42,8 @@ class PrivatePoolTest {
                         .dashboard("stratumHost", "pool.example:443")
                         .build()) {
             pool.start();
-            assertThat(logsIn(pool, "x")).isFalse();
-            assertThat(logsIn(pool, SECRET + ",d=512")).isTrue();
+            assertThat(logsIn(pool, "bob.rig", "x")).isFalse();
+            assertThat(logsIn(pool, "bob.rig", SECRET + ",d=512")).isTrue();
 
             JsonNode shown = JSON.readTree(pool.dashboardUrl()
                     .orElseThrow()
@@ -58,14 +58,29 @@ class PrivatePoolTest {
         }
     }
 
-    private static boolean logsIn(Otedama pool, String password) throws IOException {
+    @Test
+    void requiresMinerPasswordInAdditionToLoginPlugin() throws IOException {
+        try (RegtestServer node = RegtestServer.start(RegtestChain.builder().build());
+                Otedama pool = Otedama.builder(
+                                Map.of("nodes", node.url(), "address", ADDRESS, "listen", "127.0.0.1:0", "http", "off"))
+                        .minerPassword(SECRET)
+                        .login("customers:url=u,password=personal")
+                        .build()) {
+            pool.start();
+            assertThat(logsIn(pool, "alice", "personal")).isFalse();
+            assertThat(logsIn(pool, "alice.password=" + SECRET, "wrong")).isFalse();
+            assertThat(logsIn(pool, "alice.password=" + SECRET, "personal")).isTrue();
+        }
+    }
+
+    private static boolean logsIn(Otedama pool, String user, String password) throws IOException {
         try (Socket socket = new Socket(
                 pool.stratumAddress().getAddress(), pool.stratumAddress().getPort())) {
             socket.setSoTimeout(60_000);
             String requests = """
                     {"id":1,"method":"mining.subscribe","params":["test"]}
-                    {"id":2,"method":"mining.authorize","params":["bob.rig","%s"]}
-                    """.formatted(password);
+                    {"id":2,"method":"mining.authorize","params":["%s","%s"]}
+                    """.formatted(user, password);
             socket.getOutputStream().write(requests.getBytes(StandardCharsets.UTF_8));
             BufferedReader lines =
                     new BufferedReader(new InputStreamReader(socket.getInputStream(), StandardCharsets.UTF_8));

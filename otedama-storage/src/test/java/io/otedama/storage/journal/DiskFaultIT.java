@@ -5,9 +5,12 @@ import static org.assertj.core.api.Assertions.fail;
 
 import io.otedama.chain.SeededRandom;
 import io.otedama.error.JournalException;
+import io.otedama.spi.CorrectionRecord;
 import io.otedama.spi.PoolClock;
 import io.otedama.storage.journal.FaultyDisk.Fault;
 import io.otedama.testkit.Tags;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
 import java.time.Duration;
 import java.util.List;
 import java.util.Random;
@@ -130,6 +133,26 @@ class DiskFaultIT {
             disk.powerLoss();
             try (FileJournal reopened = disk.openJournal(config, PoolClock.system())) {
                 assertThat(reopened.durableSequence()).as("%s", mode).isEqualTo(50);
+            }
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {1, 2, 3, 4})
+    void batchWithMoneyRecordInTheMiddleSurvivesPowerLossInWeakerModes(long seed) {
+        ByteBuffer bytes = ByteBuffer.allocate(256).order(ByteOrder.LITTLE_ENDIAN);
+        for (Durability mode : List.of(Durability.OPERATING_SYSTEM, INTERVAL)) {
+            FaultyDisk disk = new FaultyDisk(new Random(seed));
+            JournalConfig config = JournalWorkload.SMALL.withDurability(mode);
+            FileJournal journal = disk.openJournal(config, PoolClock.system());
+            journal.append(TestRecord.of(1, 1_000));
+            journal.append(new CorrectionRecord().encode(bytes, 0, 10_000, "pool:fee", "alice", "test"));
+            journal.append(TestRecord.of(3, 1_000));
+            journal.flush();
+            journal.abandon();
+            disk.powerLoss();
+            try (FileJournal reopened = disk.openJournal(config, PoolClock.system())) {
+                assertThat(reopened.durableSequence()).as("%s", mode).isEqualTo(3);
             }
         }
     }
