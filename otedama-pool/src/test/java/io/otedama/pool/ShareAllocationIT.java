@@ -51,12 +51,12 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Tag(Tags.SLOW)
 class ShareAllocationIT {
-    private static final int WARM_UP = 50_000;
+    private static final int WARM_UP = 150_000;
 
     /** A busy host makes threads wait, and waiting allocates, so the best round counts. */
-    private static final int ROUNDS = 11;
+    private static final int ROUNDS = 4;
 
-    private static final int SHARES_PER_ROUND = 100_000;
+    private static final int SHARES_PER_ROUND = 250_000;
     private static final int PIPELINED = 64;
     private static final int TOTAL = WARM_UP + ROUNDS * SHARES_PER_ROUND;
 
