@@ -117,8 +117,9 @@
     <versions.plugin.version>2.22.0</versions.plugin.version>
 
     <!-- JVM arguments of the tests: a JVM that lives for a minute is done sooner without C2, with the serial collector, and without bytecode verification; a module adds its own through test.jvm.args -->
-    <test.jvm.common>-XX:+UseSerialGC -Xmx2g -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote</test.jvm.common>
-    <test.jvm.quick>-XX:TieredStopAtLevel=1 ${test.jvm.common}</test.jvm.quick>
+    <test.jvm.quick>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xmx2g -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote</test.jvm.quick>
+    <!-- enables C2 in CI, for the modules whose tests mostly run the payout simulator; the others are no faster with it -->
+    <test.jvm.c2 />
     <test.jvm.args />
     <test.jvm.unsafe />
     <test.day>-Dotedama.lastDay=2026-12-22</test.day> <!-- pins the date, so that ageing chain definitions cannot break the tests -->
@@ -1012,11 +1013,10 @@
         <tags.excluded>long | manual</tags.excluded>
         <test.forks>2</test.forks>
         <test.pool.forks>5</test.pool.forks>
-        <!-- These JVMs compute for minutes. C2 still pays only for the hottest methods, so its thresholds are twenty times
-             the default. Escape analysis would hide allocations from the tests that forbid them. -->
-        <test.jvm.quick>-XX:Tier4InvocationThreshold=100000 -XX:Tier4MinInvocationThreshold=12000 -XX:Tier4CompileThreshold=300000 -XX:Tier4BackEdgeThreshold=800000 -XX:-DoEscapeAnalysis ${test.jvm.common}</test.jvm.quick>
-        <!-- Of a release, CI needs the jars and the manual's site. The part publishing of .ci/long checks the rest. -->
-        <release.checks>ReleasedProgramsCheck</release.checks>
+        <!-- C2 pays only for the hottest methods, so its thresholds are twenty times the default. -->
+        <test.jvm.c2>-XX:TieredStopAtLevel=4 -XX:Tier4InvocationThreshold=100000 -XX:Tier4MinInvocationThreshold=12000 -XX:Tier4CompileThreshold=300000 -XX:Tier4BackEdgeThreshold=800000</test.jvm.c2>
+        <!-- Of a release, CI needs the jars and the sites. The part publishing of .ci/long checks the rest. -->
+        <release.checks>ReleasedProgramsCheck,JavadocSiteCheck,!JavadocSiteCheck#theJars*</release.checks>
         <cyclonedx.skip>true</cyclonedx.skip>
         <maven.javadoc.skip>true</maven.javadoc.skip>
         <maven.source.skip>true</maven.source.skip>

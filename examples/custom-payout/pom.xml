@@ -17,6 +17,7 @@
     <maven.source.skip>true</maven.source.skip>
     <!-- our shared test settings need the core's test-jar, which a plug-in does not use -->
     <test.settings>${project.build.testOutputDirectory}</test.settings>
+    <test.jvm.args>${test.jvm.c2}</test.jvm.args>
   </properties>
 
   <dependencies>

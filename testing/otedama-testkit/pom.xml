@@ -11,6 +11,10 @@
   <name>Otedama Test Kit</name>
   <description>A node, a pool and miners in one JVM, a JUnit 5 extension, and the contract tests.</description>
 
+  <properties>
+    <test.jvm.args>${test.jvm.c2}</test.jvm.args>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.otedama</groupId>

@@ -2,12 +2,10 @@ package io.otedama.release;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.otedama.testkit.Tags;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Checks the release requirements that can be verified without building a release. */
@@ -17,7 +15,6 @@ class PomsTest {
     private static final List<String> PUBLISHED = Modules.names(Modules.PUBLISHED);
 
     @Test
-    @Tag(Tags.SLOW)
     void publishedPomsMeetCentralsRules() {
         assertThat(Modules.PUBLISHED.stream().flatMap(pom -> CentralRules.checkPom(pom, Modules::named).stream()))
                 .isEmpty();
