@@ -134,6 +134,8 @@
     <test.forks>1</test.forks>
     <test.unit.forks>1</test.unit.forks>
     <test.pool.forks>2</test.pool.forks>
+    <!-- unlike -Dtest, this can select a suite together with its members -->
+    <test.unit.classes>**/*Test.java,**/*Measurement.java</test.unit.classes>
     <!-- the order of the integration tests; if a long class comes last, its JVM works alone at the end -->
     <test.order>reversealphabetical</test.order>
     <!-- test output goes to target/…-reports/CLASS-output.txt, so that failures stand out in the build log -->
@@ -673,8 +675,7 @@
             <XDG_CACHE_HOME>${test.cache}</XDG_CACHE_HOME>
           </environmentVariables>
           <includes>
-            <include>**/*Test.java</include>
-            <include>**/*Measurement.java</include>
+            <include>${test.unit.classes}</include>
           </includes>
           <excludedGroups>${tags.excluded.unit}</excludedGroups>
           <additionalClasspathElements>
