@@ -63,6 +63,12 @@ module io.otedama.core {
             io.otedama.test;
     exports io.otedama.host to
             io.otedama.pool;
+    exports io.otedama.memory to
+            io.otedama.gateway,
+            io.otedama.p2p,
+            io.otedama.pool,
+            io.otedama.storage,
+            io.otedama.stratum;
     exports io.otedama.traits to
             io.otedama.gateway,
             io.otedama.pool;

@@ -1,5 +1,6 @@
 package io.otedama;
 
+import io.otedama.memory.MemoryBudget;
 import io.otedama.activity.ActivityLog;
 import io.otedama.annotation.Internal;
 import io.otedama.engine.PoolLifecycle;
@@ -80,6 +81,13 @@ public final class Pool implements AutoCloseable {
      */
     public void start() {
         lifecycle.start();
+    }
+
+    /** Returns the budget to which a server of this pool charges its clients. */
+    @Internal
+    @SuppressWarnings("exports") // for Otedama's own modules, to which that package is exported
+    public MemoryBudget memoryBudget() {
+        return lifecycle.settings().memory();
     }
 
     /** Returns the current lifecycle state. */

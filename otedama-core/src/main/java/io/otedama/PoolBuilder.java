@@ -1,5 +1,6 @@
 package io.otedama;
 
+import io.otedama.memory.MemoryBudget;
 import io.otedama.account.AccountPolicy;
 import io.otedama.annotation.Internal;
 import io.otedama.chain.Difficulty;
@@ -521,6 +522,26 @@ public final class PoolBuilder {
     /** Sets the maximum number of worker names tracked at once. The default is {@value #DEFAULT_MAX_WORKERS}. */
     public PoolBuilder maxWorkers(int workers) {
         return set(draft -> draft.maxWorkers = workers);
+    }
+
+    /**
+     * Sets the memory that clients may cause, on and off the heap: their connections, buffers and names. The default suits a pool
+     * that has the JVM to itself: three quarters of the heap above 256 MiB, and at least a quarter of the heap. Lower it if your
+     * application needs much of that heap, or runs several pools.
+     *
+     * @param bytes at least 1 MiB, and at most the heap's limit
+     */
+    public PoolBuilder memoryBudget(long bytes) {
+        setup.memoryBytes = bytes;
+        return this;
+    }
+
+    /** Makes the pool use a budget that other components share, in place of {@link #memoryBudget(long)}. */
+    @Internal
+    @SuppressWarnings("exports") // as region()
+    public PoolBuilder sharedMemoryBudget(MemoryBudget budget) {
+        setup.memory = Objects.requireNonNull(budget, "sharedMemoryBudget");
+        return this;
     }
 
     /**

@@ -1,5 +1,6 @@
 package io.otedama.engine;
 
+import io.otedama.memory.BudgetStatus;
 import io.otedama.EarningsReport;
 import io.otedama.PoolHealth;
 import io.otedama.PoolState;
@@ -130,6 +131,9 @@ final class EngineAssembly {
         this.relay = new PoolRelay(settings, health, attacks);
 
         health.add(() -> HungListeners.health(events));
+        BudgetStatus memory = new BudgetStatus(settings.memory(), meters.sink());
+        health.add(memory::health);
+        shutdown.add(Phase.REMOVE_GAUGES, memory);
         if (settings.relay != null) {
             shutdown.add(Phase.STOP_ACCEPTING_SHARES, settings.relay::onDraining);
             shutdown.add(Phase.STOP_RELAY, settings.relay);
@@ -407,6 +411,7 @@ final class EngineAssembly {
         shutdown.add(Phase.STOP_ISSUING_WORK, () -> ingress.awaitUnparked(DRAIN_MS));
         shutdown.add(Phase.DISCONNECT_MINERS, () -> ingress.stopVerifying(DRAIN_MS));
         ingress.protect(guard);
+        ingress.chargeTo(settings.memory());
         CoinFamilies.of(mining.chain())
                 .ifPresent(family -> ingress.serveFamily(
                         family.protocol(), settings.config.pipeline().validators()));

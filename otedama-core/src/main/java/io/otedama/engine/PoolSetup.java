@@ -1,5 +1,6 @@
 package io.otedama.engine;
 
+import io.otedama.memory.MemoryBudget;
 import io.otedama.MergedCoin;
 import io.otedama.PoolConfig;
 import io.otedama.account.AccountDirectory;
@@ -174,6 +175,11 @@ public final class PoolSetup implements Cloneable {
     public CoinbaseSplitSource splits = NO_SPLITS;
     public DetectionConfig detection = DetectionConfig.DEFAULT;
     public PoolClock clock = PoolClock.system();
+    public long memoryBytes = MemoryBudget.defaultBytes(Runtime.getRuntime().maxMemory());
+
+    /** A pool's own copy has one of {@link #memoryBytes}, unless it was given one. */
+    public @Nullable MemoryBudget memory;
+
     public ErrorHandler errorHandler = new LoggedErrors();
 
     /**
@@ -189,6 +195,9 @@ public final class PoolSetup implements Cloneable {
         return SafeClose.onFailure(registered, () -> {
             copy.shared().ifPresent(copy::adopt);
             copy.validate(network);
+            if (copy.memory == null) {
+                copy.memory = new MemoryBudget(memoryBytes, clock);
+            }
             if (copy.node == null) {
                 copy.node = new NoNode(Objects.requireNonNull(network));
             }
@@ -214,6 +223,7 @@ public final class PoolSetup implements Cloneable {
                     "is missing, and there is no node to detect it",
                     "Pass the upstreams' chain to network(...)");
         }
+        checks.range("memoryBudget", memoryBytes, MemoryBudget.MIN_BYTES, Runtime.getRuntime().maxMemory());
         checks.require(!frontEnds.isEmpty(), "frontEnd", "is missing", "Add a StratumServer or another front end");
         boolean hasWallet = wallet != null || walletOpener != null;
         List<ConfigProblem> configProblems = config.problems(
@@ -425,6 +435,11 @@ public final class PoolSetup implements Cloneable {
         SafeClose.closeWithTimeout(ledgerStore);
         SafeClose.close(journal);
         SafeClose.close(registration);
+    }
+
+    /** Returns the budget of a pool's own copy. */
+    public MemoryBudget memory() {
+        return Objects.requireNonNull(memory);
     }
 
     private PoolSetup copy() {

@@ -46,8 +46,8 @@ public enum Area {
     MEMORY(
             "Memory",
             "docs/guides/memory.md#memory",
-            "The `size` setting selects the JVM's options and the size of the pool's buffers. `small` is"
-                    + " meant for up to about 100 miners."),
+            "Everything that clients cause shares one memory budget, which follows from the heap. The `size` setting"
+                    + " selects the JVM's options and the size of the pool's buffers; `small` is meant for up to about 100 miners."),
     LOAD(
             "Too many shares",
             "docs/reference/miners.md#when-the-pool-is-overloaded",

@@ -61,6 +61,13 @@ public enum HealthCode {
             "the heap is too small for the recent jobs, so a block on one of them could be lost",
             "The heap is too small for the recent jobs, so a block on one of them could be lost."
                     + " Enlarge the heap with `-Xmx`, in `jvm.options` or on the `java` command line"),
+    MEMORY_FULL(
+            Area.MEMORY,
+            COMPONENTS,
+            "clients were closed or rejected because the memory budget is full",
+            "The memory budget was full within the last five minutes, so the clients with the most memory and the least"
+                    + " work were closed or rejected"),
+    MEMORY_NEARLY_FULL(Area.MEMORY, COMPONENTS, "the memory budget is nearly full"),
     SIZE_OUTGROWN(Area.MEMORY, COMPONENTS, "the pool has outgrown its size setting"),
 
     DUPLICATE_FILTER_FULL(Area.LOAD, COMPONENTS, "too many shares on this block"),

@@ -1,5 +1,6 @@
 package io.otedama.pipeline;
 
+import io.otedama.memory.MemoryBudget;
 import io.otedama.annotation.Internal;
 import io.otedama.job.CustomJobs;
 import io.otedama.job.ExtranonceAllocator;
@@ -43,6 +44,7 @@ public final class PipelineIngress implements MinerIngress {
     private final MetricsSink metrics;
     private volatile @Nullable CustomJobs customJobs;
     private volatile @Nullable Guard guard;
+    private volatile @Nullable MemoryBudget memory;
     private volatile boolean wideExtranonces = true;
     private volatile @Nullable PuzzleVerifier verifier;
     private volatile @Nullable LineProtocol lineProtocol;
@@ -72,6 +74,19 @@ public final class PipelineIngress implements MinerIngress {
     public Guard guard() {
         Guard current = guard;
         return current == null ? MinerIngress.super.guard() : current;
+    }
+
+    /** Sets the pool's memory budget. Call before the first front end is attached. */
+    @SuppressWarnings("exports") // only other packages of this module use it
+    public void chargeTo(MemoryBudget budget) {
+        memory = budget;
+    }
+
+    @Override
+    @SuppressWarnings("exports") // as in the interface
+    public MemoryBudget memoryBudget() {
+        MemoryBudget current = memory;
+        return current == null ? MinerIngress.super.memoryBudget() : current;
     }
 
     /** Allows miners to submit custom jobs of their own. Call before the first front end is attached. */

@@ -47,6 +47,12 @@ public record Source(boolean v6, long bits) {
         return new Source(v6, bits & (v6 ? IPV6_SITE_MASK : IPV4_SUBNET_MASK));
     }
 
+    /** Returns this source as an operator would write it in a ban. */
+    @Internal
+    public String network() {
+        return subject(null).toString();
+    }
+
     /**
      * Returns the subject for this source, such as {@code 203.0.113.7} or {@code 2001:db8:0:0:0:0:0:0/64}, or for one
      * worker at it if {@code worker} is not null.

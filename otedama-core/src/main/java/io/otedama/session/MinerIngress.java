@@ -1,5 +1,6 @@
 package io.otedama.session;
 
+import io.otedama.memory.MemoryBudget;
 import io.otedama.annotation.Internal;
 import io.otedama.job.CustomJobs;
 import io.otedama.security.Guard;
@@ -54,6 +55,16 @@ public interface MinerIngress {
     @Internal
     default Guard guard() {
         return Guard.withDefaults(clock(), metrics());
+    }
+
+    /**
+     * Returns the pool's memory budget, to which a front end charges its connections. The default implementation creates a new
+     * one, so call this once.
+     */
+    @Internal
+    @SuppressWarnings("exports") // for Otedama's own modules, to which that package is exported
+    default MemoryBudget memoryBudget() {
+        return MemoryBudget.ofHeap(clock());
     }
 
     /** Returns the coin family's protocol that replaces Stratum V1, or null on a Bitcoin-like chain. */

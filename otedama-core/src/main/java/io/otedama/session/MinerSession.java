@@ -1,5 +1,7 @@
 package io.otedama.session;
 
+import io.otedama.memory.Lease;
+import io.otedama.memory.Client;
 import io.otedama.account.AccountDirectory;
 import io.otedama.annotation.Internal;
 import io.otedama.chain.Difficulty;
@@ -38,6 +40,12 @@ public final class MinerSession {
 
     private static final String TOO_MANY_WORKERS = "more than " + MAX_WORKERS + " workers on one connection";
 
+    /** The memory of a session without its logins. */
+    private static final int SESSION_BYTES = 1_024;
+
+    /** The memory of a login: its worker's statistics, and its entries in the guard and in the pool's checks. */
+    static final int LOGIN_BYTES = 3_584;
+
     /** How long a former version mask is still accepted after a new one was sent. */
     private static final long MASK_GRACE_NS = 5_000_000_000L;
 
@@ -50,6 +58,8 @@ public final class MinerSession {
     private final SessionDifficulty difficulty;
 
     private final LoginReports loginReports;
+    private @Nullable Client client;
+    private @Nullable Lease memory;
     private @Nullable Firmware firmware;
     private @Nullable ClientCensus census;
     private @Nullable ProvenMinimum provenMinimum;
@@ -158,6 +168,24 @@ public final class MinerSession {
         this.census = census;
         provenMinimum = new ProvenMinimum(census, difficulty);
         census.add(clientClass(), 1);
+    }
+
+    /**
+     * Charges this session and its logins to a connection, and credits that with the session's work. Call it once, before the
+     * first login.
+     *
+     * @return false if the budget has no room; disconnect the session then
+     */
+    @Internal
+    @SuppressWarnings("exports") // for Otedama's own modules, to which that package is exported
+    public boolean chargeTo(Client payer) {
+        client = payer;
+        memory = payer.lease();
+        return reserveLogins(0);
+    }
+
+    private boolean reserveLogins(int count) {
+        return memory == null || memory.resize(SESSION_BYTES + (long) LOGIN_BYTES * count);
     }
 
     /** Returns the known properties of this client's firmware. */
@@ -373,9 +401,13 @@ public final class MinerSession {
             return reject("this connection already mines for " + currentOwner + ": open another connection for "
                     + requestedOwner);
         }
+        if (!reserveLogins(workers.size() + 1)) {
+            return reject("the pool has no memory for another login; try again later");
+        }
         Worker worker =
                 terms.workers().acquire(name, requestedOwner, terms.clock().epochMillis());
         if (worker == null) {
+            reserveLogins(workers.size());
             return reject("the pool accepts no new worker names: too many were active in the last "
                     + TimeUnit.MILLISECONDS.toDays(SessionKeeper.FORGET_MS) + " days");
         }
@@ -731,6 +763,9 @@ public final class MinerSession {
                 terms.workers().events().disconnected(worker, loginAddress);
             }
             workers.clear();
+            if (memory != null) {
+                memory.release();
+            }
         }
     }
 
@@ -753,6 +788,9 @@ public final class MinerSession {
             if (census != null) {
                 census.activityOf(readsCoinbase ? largestClass : ClientClass.STANDARD)
                         .onShare(target.work());
+            }
+            if (client != null) {
+                client.onWork(ClassActivity.hashesOf(target.work()));
             }
             reportFirstShare();
         } else if (verdict == ShareVerdict.OVERLOADED && target != null) {
