@@ -103,4 +103,8 @@ public final class DeclaredCoinbase {
         System.arraycopy(extranonce, 0, whole, offset, extranonceBytes);
         return whole;
     }
+
+    int size() {
+        return bytes.length;
+    }
 }

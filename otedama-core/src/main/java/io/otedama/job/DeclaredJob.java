@@ -43,6 +43,11 @@ public final class DeclaredJob {
         return coinbase.height();
     }
 
+    /** Returns the size of its coinbase, which {@link #forget()} does not release. */
+    public int coinbaseBytes() {
+        return coinbase.size();
+    }
+
     /** Records that the pool's node has accepted the job as a block proposal, which verifies its fees. */
     public void markVerified() {
         verified = true;

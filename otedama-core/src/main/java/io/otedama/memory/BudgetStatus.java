@@ -21,7 +21,10 @@ public final class BudgetStatus implements AutoCloseable {
     public BudgetStatus(MemoryBudget budget, MetricsSink metrics) {
         this.budget = budget;
         this.gauges = List.of(
-                metrics.gauge("memory.budget.bytes", "Memory that clients may cause, on and off the heap", budget::limitBytes),
+                metrics.gauge(
+                        "memory.budget.bytes",
+                        "Memory that clients may cause, on and off the heap",
+                        budget::limitBytes),
                 metrics.gauge("memory.used.bytes", "Part of the memory budget that is in use", budget::usedBytes));
         budget.shortages().countIn(metrics);
     }
@@ -29,17 +32,23 @@ public final class BudgetStatus implements AutoCloseable {
     /** Returns null while the budget has room. Call it at least every few minutes, because it also dates the clients' work. */
     public @Nullable ComponentHealth health() {
         budget.readClock();
-        String use = (budget.usedBytes() >> 20) + " of " + (budget.limitBytes() >> 20) + " MiB of the memory budget are in use";
+        String use = (budget.usedBytes() >> 20) + " of " + (budget.limitBytes() >> 20)
+                + " MiB of the memory budget are in use";
         Shortages shortages = budget.shortages();
         if (shortages.happenedWithin(REPORT_NS)) {
             String largest = shortages.largest().isEmpty() ? "" : ", above all from " + shortages.largest();
-            return ComponentHealth.degraded(COMPONENT, "clients were closed or rejected for lack of memory" + largest + "; " + use)
-                    .dueTo(HealthCode.MEMORY_FULL, Shortages.REMEDY + ". Otherwise ban their address, or wait until they leave.");
+            return ComponentHealth.degraded(
+                            COMPONENT, "clients were closed or rejected for lack of memory" + largest + "; " + use)
+                    .dueTo(
+                            HealthCode.MEMORY_FULL,
+                            Shortages.REMEDY + ". Otherwise ban their address, or wait until they leave.");
         }
         return budget.stayingBytes() < budget.warningBytes()
                 ? null
                 : ComponentHealth.degraded(COMPONENT, use)
-                        .dueTo(HealthCode.MEMORY_NEARLY_FULL, "Raise the heap with -Xmx, or memoryBudget if you have set it.");
+                        .dueTo(
+                                HealthCode.MEMORY_NEARLY_FULL,
+                                "Raise the heap with -Xmx, or memoryBudget if you have set it.");
     }
 
     @Override

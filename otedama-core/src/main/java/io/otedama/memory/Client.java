@@ -1,5 +1,6 @@
 package io.otedama.memory;
 
+import io.otedama.chain.Work;
 import io.otedama.security.Source;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
@@ -16,7 +17,7 @@ public final class Client extends Holder {
     private static final VarHandle HASHES = handleOf("hashes", double.class);
     private static final VarHandle LAST_WORK_NS = handleOf("lastWorkNs", long.class);
 
-    final Source source;
+    private final Source source;
     final long admittedNs;
     final Runnable closer;
     final Lease price;
@@ -47,15 +48,19 @@ public final class Client extends Holder {
         }
     }
 
+    public Source source() {
+        return source;
+    }
+
     /** Returns an empty lease for something that this connection holds. It cannot grow once the client is being closed. */
     public Lease lease() {
         return new Lease(budget, this);
     }
 
-    /** Records valid work. Call it from one thread at a time; it takes no lock and allocates nothing. */
-    public void onWork(double expectedHashes) {
+    /** Records valid work. It takes no lock and allocates nothing, so of two concurrent calls one may not count. */
+    public void onWork(Work work) {
         LAST_WORK_NS.setRelease(this, budget.recentNs());
-        HASHES.setRelease(this, hashes + expectedHashes);
+        HASHES.setRelease(this, hashes + work.hi() * 0x1p64 + (work.lo() >>> 1) * 2.0 + (work.lo() & 1));
     }
 
     /** Releases the connection's price. Call it when the connection has closed; its leases are released separately. Idempotent. */

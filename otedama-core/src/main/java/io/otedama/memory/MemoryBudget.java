@@ -208,15 +208,9 @@ public final class MemoryBudget {
 
     private boolean mayGrow(Holder holder, long moreBytes) {
         if (holder instanceof TableHolder held) {
-            return held.bytes + moreBytes <= limitBytes(held.table) && hasRoomAmongTables(held, moreBytes);
+            return held.bytes + moreBytes <= limitBytes(held.table) && tableBytes + moreBytes <= maxTableBytes();
         }
         return !(holder instanceof Client client && client.isLeaving);
-    }
-
-    /** Shares are rejected when their table cannot grow, so half of its part does not depend on the other tables. */
-    private boolean hasRoomAmongTables(TableHolder held, long moreBytes) {
-        return tableBytes + moreBytes <= maxTableBytes()
-                || (held.table == Table.SHARES && held.bytes + moreBytes <= limitBytes(Table.SHARES) / 2);
     }
 
     private boolean fits(Client client) {

@@ -93,7 +93,7 @@ final class Shedding {
         Map<Source, Long> sums = new HashMap<>();
         long total = 0;
         for (Entry entry : entries) {
-            entry.addressBytes = sums.merge(entry.client.source, entry.client.bytes, Long::sum);
+            entry.addressBytes = sums.merge(entry.client.source(), entry.client.bytes, Long::sum);
             total += entry.client.bytes;
         }
         return total;

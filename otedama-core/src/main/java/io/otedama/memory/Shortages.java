@@ -1,11 +1,11 @@
 package io.otedama.memory;
 
-import io.otedama.spi.MetricsSink.Counter;
-import io.otedama.spi.MetricsSink;
 import io.otedama.internal.Log;
 import io.otedama.internal.Plurals;
 import io.otedama.security.RepeatLog;
 import io.otedama.security.Source;
+import io.otedama.spi.MetricsSink;
+import io.otedama.spi.MetricsSink.Counter;
 import io.otedama.spi.PoolClock;
 import java.util.List;
 import java.util.Map;
@@ -14,7 +14,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Logs and counts what a budget has denied its clients. Thread-safe. */
 final class Shortages {
-    static final String REMEDY = "If these are your miners, raise the heap with -Xmx, or memoryBudget if you have set it";
+    static final String REMEDY =
+            "If these are your miners, raise the heap with -Xmx, or memoryBudget if you have set it";
 
     private final RepeatLog log = new RepeatLog(Log.of(MemoryBudget.class));
     private final String full;
@@ -35,7 +36,8 @@ final class Shortages {
         /** Call with the budget's lock. */
         static Closing of(List<Client> clients) {
             Map<Source, Long> byAddress = clients.stream()
-                    .collect(Collectors.groupingBy(client -> client.source, Collectors.summingLong(client -> client.bytes)));
+                    .collect(Collectors.groupingBy(
+                            client -> client.source(), Collectors.summingLong(client -> client.bytes)));
             return byAddress.entrySet().stream()
                     .max(Map.Entry.comparingByValue())
                     .map(most -> new Closing(clients, most.getKey().network()))
@@ -51,7 +53,8 @@ final class Shortages {
     /** A budget can outlive a pool and its metrics, so the latest pool counts. */
     void countIn(MetricsSink metrics) {
         closed = metrics.counter("memory.closed", "Connections closed because the memory budget was full");
-        refused = metrics.counter("memory.refused", "Connections and requests rejected because the memory budget was full");
+        refused = metrics.counter(
+                "memory.refused", "Connections and requests rejected because the memory budget was full");
     }
 
     void onClosed(Closing closing) {

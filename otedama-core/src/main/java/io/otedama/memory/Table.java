@@ -17,6 +17,9 @@ public enum Table {
     /** The duplicate filter, beyond its initial capacity. */
     SHARES(6),
 
+    /** The declared jobs of Stratum V2 miners whose job declaration connection has closed. */
+    DECLARED_JOBS(1),
+
     /** The blocks and messages of peer pools. */
     PEERS(4);
 

@@ -21,11 +21,7 @@ public final class ClassActivity {
 
     /** Counts the expected hashes of a valid share. */
     public void onShare(Work work) {
-        hashes.add(hashesOf(work));
-    }
-
-    static double hashesOf(Work work) {
-        return work.hi() * 0x1p64 + (work.lo() >>> 1) * 2.0 + (work.lo() & 1);
+        hashes.add(work.hi() * 0x1p64 + (work.lo() >>> 1) * 2.0 + (work.lo() & 1));
     }
 
     /**

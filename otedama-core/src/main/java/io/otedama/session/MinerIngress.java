@@ -1,8 +1,8 @@
 package io.otedama.session;
 
-import io.otedama.memory.MemoryBudget;
 import io.otedama.annotation.Internal;
 import io.otedama.job.CustomJobs;
+import io.otedama.memory.MemoryBudget;
 import io.otedama.security.Guard;
 import io.otedama.spi.JobListener;
 import io.otedama.spi.MetricsSink;

@@ -1,7 +1,5 @@
 package io.otedama.session;
 
-import io.otedama.memory.Lease;
-import io.otedama.memory.Client;
 import io.otedama.account.AccountDirectory;
 import io.otedama.annotation.Internal;
 import io.otedama.chain.Difficulty;
@@ -9,6 +7,8 @@ import io.otedama.chain.Hash256;
 import io.otedama.chain.ShareTarget;
 import io.otedama.chain.Target;
 import io.otedama.job.Job;
+import io.otedama.memory.Client;
+import io.otedama.memory.Lease;
 import io.otedama.metrics.HashrateWindow;
 import io.otedama.metrics.WorkerStatistics;
 import io.otedama.security.PasswordList;
@@ -60,6 +60,7 @@ public final class MinerSession {
     private final LoginReports loginReports;
     private @Nullable Client client;
     private @Nullable Lease memory;
+    private int addressHash;
     private @Nullable Firmware firmware;
     private @Nullable ClientCensus census;
     private @Nullable ProvenMinimum provenMinimum;
@@ -180,8 +181,15 @@ public final class MinerSession {
     @SuppressWarnings("exports") // for Otedama's own modules, to which that package is exported
     public boolean chargeTo(Client payer) {
         client = payer;
+        addressHash = payer.source().hashCode();
         memory = payer.lease();
         return reserveLogins(0);
+    }
+
+    /** Returns a hash of the miner's IP address, or 0 if the session is not charged to a connection. Set before its first share. */
+    @Internal
+    public int addressHash() {
+        return addressHash;
     }
 
     private boolean reserveLogins(int count) {
@@ -790,7 +798,7 @@ public final class MinerSession {
                         .onShare(target.work());
             }
             if (client != null) {
-                client.onWork(ClassActivity.hashesOf(target.work()));
+                client.onWork(target.work());
             }
             reportFirstShare();
         } else if (verdict == ShareVerdict.OVERLOADED && target != null) {

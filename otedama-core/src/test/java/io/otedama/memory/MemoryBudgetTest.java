@@ -2,6 +2,7 @@ package io.otedama.memory;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.otedama.chain.Work;
 import io.otedama.health.HealthCode;
 import io.otedama.metrics.InMemoryMetrics;
 import io.otedama.spi.ComponentHealth;
@@ -44,9 +45,9 @@ class MemoryBudgetTest {
             }
         }
 
-        Peer working(double hashes) {
+        Peer working(long hashes) {
             if (client != null) {
-                client.onWork(hashes);
+                client.onWork(new Work(0, hashes));
             }
             return this;
         }
@@ -68,8 +69,10 @@ class MemoryBudgetTest {
         }
     }
 
-    private List<Peer> farm(int address, int miners, double hashes) {
-        return IntStream.range(0, miners).mapToObj(i -> new Peer(address, MINER).working(hashes)).toList();
+    private List<Peer> farm(int address, int miners, long hashes) {
+        return IntStream.range(0, miners)
+                .mapToObj(i -> new Peer(address, MINER).working(hashes))
+                .toList();
     }
 
     private String healthCode() {
@@ -122,10 +125,10 @@ class MemoryBudgetTest {
 
     @Test
     void oneShareForEachConnectionNeitherDisplacesMinersNorLocksNewOnesOut() {
-        List<Peer> asics = farm(1, 200, 1e6);
-        Peer tiny = new Peer(2, MINER).working(0.001);
+        List<Peer> asics = farm(1, 200, 1_000_000_000);
+        Peer tiny = new Peer(2, MINER).working(1);
 
-        farm(3, 10 * CAPACITY, 1);
+        farm(3, 10 * CAPACITY, 1_000);
 
         assertThat(asics).allMatch(Peer::isOpen);
         assertThat(tiny.isOpen()).isTrue();
@@ -146,7 +149,7 @@ class MemoryBudgetTest {
 
     @Test
     void oldWorkProtectsNobody() {
-        Peer former = new Peer(1, 2 * MINER).working(1e9);
+        Peer former = new Peer(1, 2 * MINER).working(1_000_000_000);
         clock.advance(Duration.ofNanos(Client.RECENT_NS));
 
         farm(1, CAPACITY, 0);
@@ -178,14 +181,12 @@ class MemoryBudgetTest {
     }
 
     @Test
-    void tablesLeaveAQuarterAndCannotStarveTheDuplicateFilter() {
+    void tablesLeaveAQuarterToConnections() {
         assertThat(budget.lease(Table.NAMES).resize(6 * MIB)).isTrue();
         assertThat(budget.lease(Table.PEERS).resize(4 * MIB)).isTrue();
         assertThat(budget.lease(Table.IDLE_WORKERS).resize(2 * MIB)).isTrue();
 
         assertThat(budget.lease(Table.GUARD).resize(1)).isFalse();
-        assertThat(budget.lease(Table.SHARES).resize(3 * MIB + 1)).isFalse();
-        assertThat(budget.lease(Table.SHARES).resize(3 * MIB)).isTrue();
     }
 
     @Test
@@ -239,7 +240,9 @@ class MemoryBudgetTest {
         assertThat(healthCode()).isEqualTo(HealthCode.MEMORY_FULL.name());
         assertThat(Objects.requireNonNull(status.health()).detail()).contains("10.0.0.7");
         assertThat(metrics.snapshot().counters())
-                .containsEntry("memory.closed", peers.stream().filter(peer -> peer.isTold).count());
+                .containsEntry(
+                        "memory.closed",
+                        peers.stream().filter(peer -> peer.isTold).count());
 
         peers.forEach(Peer::onTold);
         clock.advance(Duration.ofNanos(BudgetStatus.REPORT_NS + 1));

@@ -11,6 +11,7 @@ import io.otedama.security.Misbehaviour;
 import io.otedama.spi.MetricsSink.Counter;
 import io.otedama.stratum.StratumPort.Protocol;
 import io.otedama.stratum.loop.ServerContext;
+import io.otedama.stratum.transport.ConnectionMemory;
 import io.otedama.stratum.transport.Rejections;
 import io.otedama.stratum.transport.TlsHandshakes;
 import io.otedama.stratum.v2.frame.FrameCipher;
@@ -47,6 +48,7 @@ final class ProtocolDetection extends ChannelInboundHandlerAdapter {
     private final StratumPort port;
     private final Channel channel;
     private final InetAddress address;
+    private final ConnectionMemory memory;
     private final ServerContext serverContext;
 
     /** Null if the server or this port does not serve Stratum V2. */
@@ -66,13 +68,15 @@ final class ProtocolDetection extends ChannelInboundHandlerAdapter {
     private boolean noiseStarted;
     private boolean rejected;
 
-    ProtocolDetection(ProtocolStack stack, StratumPort port, Channel channel, InetAddress address) {
+    ProtocolDetection(
+            ProtocolStack stack, StratumPort port, Channel channel, InetAddress address, ConnectionMemory memory) {
         this.stack = stack;
         this.port = port;
         this.serverContext = stack.serverContext();
         this.v2 = port.serves(Protocol.V2) ? stack.v2() : null;
         this.channel = channel;
         this.address = address;
+        this.memory = memory;
     }
 
     @Override
@@ -200,6 +204,9 @@ final class ProtocolDetection extends ChannelInboundHandlerAdapter {
             }
             default -> {} // Waits for more bytes or the timeout.
         }
+        if (!handedOver) {
+            memory.chargeProtocol(received.capacity());
+        }
         completeHandover(ctx);
     }
 
@@ -212,7 +219,8 @@ final class ProtocolDetection extends ChannelInboundHandlerAdapter {
                     "the peer started TLS, which is off on this port; use stratum+tcp:// in the miner, or a TLS port");
             return;
         }
-        SslHandler handler = serverContext.guard().admitHandshake(address) ? tls.handler(channel.alloc()) : null;
+        SslHandler handler =
+                serverContext.guard().admitHandshake(address) ? tls.handler(channel.alloc(), memory) : null;
         if (handler == null) {
             reject(serverContext.metrics().rejected, null, TOO_MANY_HANDSHAKES);
             return;

@@ -15,6 +15,7 @@ import io.otedama.stratum.loop.LineService;
 import io.otedama.stratum.loop.MinerService;
 import io.otedama.stratum.loop.ServerContext;
 import io.otedama.stratum.transport.ConnectionGate;
+import io.otedama.stratum.transport.ConnectionMemory;
 import io.otedama.stratum.transport.NewConnectionLimit;
 import io.otedama.stratum.transport.ProxyGate;
 import io.otedama.stratum.transport.TlsHandshakes;
@@ -117,12 +118,22 @@ final class ProtocolStack implements AutoCloseable {
         GuardVerdict guardVerdict = serverContext.guard().admit(address);
         Enum<?> verdict =
                 guardVerdict == GuardVerdict.ADMITTED ? serverContext.gate().enter(address) : guardVerdict;
-        if (verdict == AddressVerdict.ADMITTED) {
-            channel.pipeline().addLast(new ProtocolDetection(this, port, channel, address));
-        } else {
-            serverContext.metrics().rejected.increment();
-            ConnectionGate.reject(channel, address, verdict.name(), serverContext.log());
+        if (verdict != AddressVerdict.ADMITTED) {
+            reject(channel, address, verdict.name());
+            return;
         }
+        ConnectionMemory memory = ConnectionMemory.of(channel, address, serverContext.budget());
+        if (memory == null) {
+            serverContext.gate().leave(address);
+            reject(channel, address, ConnectionMemory.NO_ROOM);
+        } else {
+            channel.pipeline().addLast(new ProtocolDetection(this, port, channel, address, memory));
+        }
+    }
+
+    private void reject(Channel channel, InetAddress address, String reason) {
+        serverContext.metrics().rejected.increment();
+        ConnectionGate.reject(channel, address, reason, serverContext.log());
     }
 
     /**

@@ -2,6 +2,7 @@ package io.otedama.stratum;
 
 import io.otedama.chain.Difficulty;
 import io.otedama.job.CustomJobs;
+import io.otedama.memory.MemoryBudget;
 import io.otedama.metrics.InMemoryMetrics;
 import io.otedama.security.Guard;
 import io.otedama.session.IngressLane;
@@ -50,6 +51,7 @@ public final class FakeEngine implements MinerIngress {
     public volatile @Nullable MiningJob job;
     public volatile MinerAuthenticator authenticator = FakeEngine::admitUnlessBanned;
     public volatile @Nullable Guard guard;
+    public volatile @Nullable MemoryBudget memory;
     public volatile @Nullable LineProtocol lineProtocol;
     public volatile boolean perOwner;
     public volatile boolean parking;
@@ -74,7 +76,7 @@ public final class FakeEngine implements MinerIngress {
             return System.currentTimeMillis();
         }
     };
-    private final WorkerTable workers = new WorkerTable(10_000);
+    public final WorkerTable workers = new WorkerTable(10_000);
 
     private SessionTerms terms() {
         return new SessionTerms(
@@ -177,6 +179,12 @@ public final class FakeEngine implements MinerIngress {
     public Guard guard() {
         Guard configured = guard;
         return configured == null ? MinerIngress.super.guard() : configured;
+    }
+
+    @Override
+    public MemoryBudget memoryBudget() {
+        MemoryBudget configured = memory;
+        return configured == null ? MinerIngress.super.memoryBudget() : configured;
     }
 
     @Override

@@ -105,7 +105,7 @@ final class FamilyConnection extends LoopConnection<LoopJob> implements LineSink
             return Optional.of(ShareVerdict.NO_WORK.message());
         }
         if (session == null) {
-            session = loop.lane().connect(this, port);
+            session = connect(this, port);
         }
         MinerSession activeSession = session;
         if (activeSession == null) {
@@ -211,6 +211,11 @@ final class FamilyConnection extends LoopConnection<LoopJob> implements LineSink
     @Override
     protected boolean mayBeIdle() {
         return isStarted();
+    }
+
+    @Override
+    protected long heldBytes() {
+        return decoder.heldBytes();
     }
 
     @Override

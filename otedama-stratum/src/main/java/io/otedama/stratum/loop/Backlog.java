@@ -8,6 +8,9 @@ final class Backlog {
     /** What a shorter request counts as, so that the limit in bytes also limits their number. */
     private static final int MIN_REQUEST_BYTES = 64;
 
+    /** A request's callbacks, and the check of its login. */
+    private static final int OVERHEAD_BYTES = 512;
+
     private record Request(int bytes, Future<?> check, Runnable handle, Runnable abandon) {}
 
     private final ArrayDeque<Request> requests = new ArrayDeque<>(2);
@@ -29,6 +32,11 @@ final class Backlog {
 
     int bytes() {
         return bytes;
+    }
+
+    /** Returns the memory of the requests, each of which may be kept both as bytes and as text. */
+    long heldBytes() {
+        return 2L * bytes + (long) OVERHEAD_BYTES * requests.size();
     }
 
     boolean isNextReady() {

@@ -3,11 +3,15 @@ package io.otedama.stratum.loop;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
+import io.otedama.memory.Client;
 import io.otedama.security.GuardedConnection;
 import io.otedama.security.Misbehaviour;
+import io.otedama.session.MinerConnection;
 import io.otedama.session.MinerSession;
+import io.otedama.session.PortDifficulty;
 import io.otedama.session.ShareSubmission;
 import io.otedama.share.ShareVerdict;
+import io.otedama.stratum.transport.ConnectionMemory;
 import io.otedama.stratum.transport.ConnectionTimeouts;
 import io.otedama.stratum.transport.StratumLimits;
 import java.io.IOException;
@@ -54,6 +58,7 @@ public abstract class LoopConnection<J extends LoopJob> extends ProtocolHandler<
     private final Channel channel;
     private final InetAddress address;
     private final Outbound out;
+    private final ConnectionMemory memory;
     private final RequestRateLimiter rateLimiter;
     private final GuardedConnection guarded;
     private final PeerGuard guard;
@@ -86,6 +91,7 @@ public abstract class LoopConnection<J extends LoopJob> extends ProtocolHandler<
         this.channel = channel;
         this.address = address;
         this.out = out;
+        this.memory = ConnectionMemory.of(channel);
         long now = loop.beginTurn();
         this.rateLimiter = new RequestRateLimiter(limits, now);
         this.timeouts = new ConnectionTimeouts(limits, now);
@@ -100,6 +106,21 @@ public abstract class LoopConnection<J extends LoopJob> extends ProtocolHandler<
 
     public final InetAddress address() {
         return address;
+    }
+
+    /** Returns this connection's account with the memory budget. */
+    public final Client client() {
+        return memory.client();
+    }
+
+    /** Opens a session that is charged to this connection. Returns null if the pool or the memory budget has no room for it. */
+    public final @Nullable MinerSession connect(MinerConnection miner, PortDifficulty port) {
+        MinerSession session = loop.lane().connect(miner, port);
+        if (session != null && !session.chargeTo(client())) {
+            loop.lane().disconnect(session);
+            return null;
+        }
+        return session;
     }
 
     /** Returns the peer's IP address as text. */
@@ -222,6 +243,7 @@ public abstract class LoopConnection<J extends LoopJob> extends ProtocolHandler<
                 } else {
                     keepAliveIfDue(nowNs);
                     tick(nowNs);
+                    chargeMemory(); // Output may have drained without an event.
                 }
             }
         }
@@ -290,6 +312,11 @@ public abstract class LoopConnection<J extends LoopJob> extends ProtocolHandler<
     protected final void countMessage() {
         timeouts.onMessage();
         rateLimiter.onRequest(loop.nowNs());
+    }
+
+    /** Counts a message that takes as long to handle as this many others, so that later ones wait for the rate limit. */
+    public final void countExtraMessages(int count) {
+        rateLimiter.onExtraRequests(count);
     }
 
     // ---- logins
@@ -483,6 +510,14 @@ public abstract class LoopConnection<J extends LoopJob> extends ProtocolHandler<
         } else if (pending >= limits.holdOutboundBytes() && !blocked) {
             blocked = true;
             blockedSinceNs = loop.nowNs();
+        }
+        chargeMemory();
+    }
+
+    /** A shortage is not this miner's fault, so it has no penalty. */
+    private void chargeMemory() {
+        if (!closing && !memory.chargeProtocol(heldBytes() + (backlog == null ? 0 : backlog.heldBytes()))) {
+            closing = true;
         }
     }
 

@@ -8,6 +8,7 @@ import io.otedama.metrics.JobBroadcastEvent;
 import io.otedama.spi.JobListener;
 import io.otedama.spi.MetricsSink.Gauge;
 import io.otedama.spi.MiningJob;
+import io.otedama.stratum.transport.ConnectionMemory;
 import java.net.InetAddress;
 import java.util.HashMap;
 import java.util.List;
@@ -58,14 +59,14 @@ public abstract class MinerService<J extends LoopJob, L extends MinerLoop<J>> im
     protected abstract J encode(MiningJob job);
 
     /**
-     * Hands an admitted connection to the protocol, or closes it if the service is closed. Call on the connection's
+     * Hands an admitted connection to the protocol, or closes it if the service is closed or has no memory for it. Call on the connection's
      * event loop.
      */
     @SuppressWarnings("FutureReturnValueIgnored") // Nothing waits for a connection that was never served to close.
     protected final void takeOver(
             Channel channel, InetAddress address, Function<L, LoopConnection<J>> connectionFactory) {
         L loop = closed ? null : loops.get(channel.eventLoop());
-        if (loop == null) {
+        if (loop == null || ConnectionMemory.of(channel, address, context.budget()) == null) {
             context.gate().leave(address);
             channel.close();
         } else {
@@ -149,5 +150,9 @@ public abstract class MinerService<J extends LoopJob, L extends MinerLoop<J>> im
                 loops.values().stream().map(MinerLoop::close).toArray(CompletableFuture<?>[]::new);
         Timeouts.orElse(CompletableFuture.allOf(closeFutures), TimeUnit.SECONDS.toMillis(CLOSE_SECONDS), null)
                 .join();
+        onClosed();
     }
+
+    /** Releases what the protocol keeps beyond its connections. */
+    protected void onClosed() {}
 }

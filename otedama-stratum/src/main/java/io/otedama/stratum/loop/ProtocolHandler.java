@@ -75,6 +75,9 @@ abstract class ProtocolHandler<J extends LoopJob> extends ChannelInboundHandlerA
     /** Removes only this worker, because other workers mine on the same connection. */
     protected abstract void expel(GuardedWorker culprit);
 
+    /** Returns the memory that the peer's messages hold, beyond its sessions and what has a lease of its own. Allocates nothing. */
+    protected abstract long heldBytes();
+
     /** Returns whether a message has been partly received. */
     protected abstract boolean hasPartialMessage();
 

@@ -27,6 +27,7 @@ final class RequestRateLimiter {
     private @Nullable TokenBucket excessShares; // Created lazily, because few connections need it.
     private boolean tokenOwed; // The last request exceeded the limit and has not been charged yet.
     private boolean lastWasValidShare;
+    private int extraTokensOwed;
 
     RequestRateLimiter(StratumLimits limits, long nowNs) {
         this.limits = limits;
@@ -35,6 +36,12 @@ final class RequestRateLimiter {
 
     /** Returns whether the next request may be read. */
     boolean isReady(long nowNs) {
+        while (extraTokensOwed > 0) {
+            if (!requests.tryTake(1, nowNs)) {
+                return false;
+            }
+            extraTokensOwed--;
+        }
         tokenOwed = tokenOwed && !requests.tryTake(1, nowNs);
         return !tokenOwed && (lastWasValidShare || requests.waitNs(1, nowNs) == 0);
     }
@@ -43,6 +50,11 @@ final class RequestRateLimiter {
     void onRequest(long nowNs) {
         tokenOwed = !requests.tryTake(1, nowNs);
         lastWasValidShare = false;
+    }
+
+    /** Charges the current request as this many more. The next one is read when they are paid for. */
+    void onExtraRequests(int count) {
+        extraTokensOwed += count;
     }
 
     /** Returns whether the current request exceeds the limit. */

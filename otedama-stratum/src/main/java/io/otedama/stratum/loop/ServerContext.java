@@ -1,6 +1,7 @@
 package io.otedama.stratum.loop;
 
 import io.otedama.internal.Log;
+import io.otedama.memory.MemoryBudget;
 import io.otedama.security.Guard;
 import io.otedama.security.RepeatLog;
 import io.otedama.session.MinerIngress;
@@ -18,6 +19,7 @@ public record ServerContext(
         MinerIngress ingress,
         ConnectionGate gate,
         Guard guard,
+        MemoryBudget budget,
         ServerMetrics metrics,
         RepeatLog log) {
     public static ServerContext of(StratumLimits limits, MinerIngress ingress, ConnectionGate gate) {
@@ -26,6 +28,7 @@ public record ServerContext(
                 ingress,
                 gate,
                 ingress.guard(),
+                ingress.memoryBudget(),
                 new ServerMetrics(ingress.metrics()),
                 new RepeatLog(Log.of(ServerContext.class)));
     }

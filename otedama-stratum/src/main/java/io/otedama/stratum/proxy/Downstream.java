@@ -7,6 +7,7 @@ import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.WriteBufferWaterMark;
 import io.netty.handler.timeout.IdleStateEvent;
 import io.otedama.chain.Difficulty;
+import io.otedama.internal.ByteArrays;
 import io.otedama.security.MinerPassword;
 import io.otedama.security.StrikeCounter;
 import io.otedama.security.StrikeVerdict;
@@ -14,6 +15,7 @@ import io.otedama.security.WorkerNames;
 import io.otedama.session.PasswordOptions;
 import io.otedama.stratum.client.sv2.Sv2Job;
 import io.otedama.stratum.loop.PeerGuard;
+import io.otedama.stratum.transport.ConnectionMemory;
 import io.otedama.stratum.transport.ConnectionTimeouts;
 import io.otedama.stratum.transport.LineDecoder;
 import io.otedama.stratum.transport.LineSink;
@@ -37,8 +39,15 @@ final class Downstream extends ChannelInboundHandlerAdapter implements LineSink 
 
     private static final int MAX_USER_CHARS = 255;
 
+    /** A miner's encrypted connection to the pool. */
+    private static final int UPLINK_BYTES = 10 * 1_024;
+
+    /** The buffer that the connections of an event loop share. */
+    private static final ThreadLocal<byte[]> LINE_BUFFER = ThreadLocal.withInitial(() -> new byte[0]);
+
     private final Channel channel;
     private final ProxyContext context;
+    private final ConnectionMemory memory;
     private final DownstreamShares shares;
     private final StrikeCounter strikes;
 
@@ -46,7 +55,10 @@ final class Downstream extends ChannelInboundHandlerAdapter implements LineSink 
     private final ConnectionTimeouts timeouts;
     private MinerProfile profile = MinerProfile.UNKNOWN;
     private @Nullable Uplink uplink;
-    private @Nullable DownstreamRequest pendingLogin;
+
+    /** The start of the response to the login that waits for its channel. The parsed request can be far larger. */
+    private byte @Nullable [] pendingLogin;
+
     private @Nullable Difficulty sentDifficulty;
     private @Nullable ProxyJob lastJob;
     private String remark = "";
@@ -56,15 +68,23 @@ final class Downstream extends ChannelInboundHandlerAdapter implements LineSink 
 
     private boolean hasSlot;
 
-    Downstream(Channel channel, ProxyContext context) {
+    Downstream(Channel channel, ProxyContext context, ConnectionMemory memory) {
         StratumLimits limits = context.limits();
         this.channel = channel;
         this.context = context;
+        this.memory = memory;
         this.strikes = PeerGuard.newStrikeCounter(limits, System.nanoTime());
         this.decoder = new LineDecoder(
-                limits.maxLineBytes(), limits.maxPendingInboundBytes(), new byte[limits.maxLineBytes()]);
+                limits.maxLineBytes(), limits.maxPendingInboundBytes(), lineBuffer(limits.maxLineBytes()));
         this.timeouts = new ConnectionTimeouts(limits, System.nanoTime());
-        this.shares = new DownstreamShares(context, channel.eventLoop());
+        this.shares = new DownstreamShares(context, channel.eventLoop(), memory.client());
+    }
+
+    private static byte[] lineBuffer(int bytes) {
+        if (LINE_BUFFER.get().length < bytes) {
+            LINE_BUFFER.set(new byte[bytes]);
+        }
+        return LINE_BUFFER.get();
     }
 
     @Override
@@ -80,6 +100,8 @@ final class Downstream extends ChannelInboundHandlerAdapter implements LineSink 
                 != ConnectionTimeouts.Timeout.NO) {
             logRejection("a connection", "timed out; the proxy serves Stratum V1 without TLS");
             close();
+        } else {
+            flush(); // Output may have drained without an event.
         }
     }
 
@@ -153,12 +175,18 @@ final class Downstream extends ChannelInboundHandlerAdapter implements LineSink 
 
     @Override
     public void channelReadComplete(ChannelHandlerContext ctx) {
-        ctx.flush();
+        flush();
+    }
+
+    private void flush() {
+        channel.flush();
+        long loginBytes = (uplink == null ? 0 : UPLINK_BYTES) + (pendingLogin == null ? 0 : pendingLogin.length);
+        memory.chargeProtocol(decoder.heldBytes() + shares.heldBytes() + loginBytes);
     }
 
     @Override
     public boolean isReady() {
-        return true; // The miners belong to the operator, so there is no rate limit.
+        return channel.isOpen(); // The miners belong to the operator, so there is no rate limit.
     }
 
     @Override
@@ -221,7 +249,7 @@ final class Downstream extends ChannelInboundHandlerAdapter implements LineSink 
                     "the proxy has reached its limit of " + context.config().maxMachines() + " miners");
         } else {
             respondToLogin(V1Replies.otherError("asked again"));
-            pendingLogin = request;
+            pendingLogin = request.encodeResponse(new byte[0]);
             if (existing == null) {
                 PasswordOptions options = PasswordOptions.parse(request.text(0), request.text(1));
                 profile = profile.withOptions(options);
@@ -273,7 +301,7 @@ final class Downstream extends ChannelInboundHandlerAdapter implements LineSink 
 
     private void respondToLogin(byte[] response) {
         if (pendingLogin != null) {
-            reply(pendingLogin, response);
+            write(pendingLogin.length == 0 ? pendingLogin : ByteArrays.concat(pendingLogin, response));
             pendingLogin = null;
         }
     }
@@ -317,7 +345,7 @@ final class Downstream extends ChannelInboundHandlerAdapter implements LineSink 
     private void runOnLoop(Runnable task) {
         channel.eventLoop().execute(() -> {
             task.run();
-            channel.flush();
+            flush();
         });
     }
 }

@@ -9,6 +9,7 @@ import io.otedama.chain.Hash256;
 import io.otedama.chain.Hex;
 import io.otedama.chain.ShareTarget;
 import io.otedama.internal.RecentMap;
+import io.otedama.memory.Client;
 import io.otedama.pow.PowHasher;
 import io.otedama.share.ShareVerdict;
 import io.otedama.stratum.client.sv2.Sv2ClientBuilder;
@@ -36,19 +37,22 @@ final class DownstreamShares {
 
     private final ProxyConfig config;
     private final EventLoop loop;
+    private final Client client;
     private final ProxyCounters tally;
     private final PowHasher hasher;
     private final Map<String, ProxyJob> jobs = RecentMap.byAge(MAX_JOBS);
     private final List<Runnable> batch = new ArrayList<>();
     private final byte[] hash = new byte[Hash256.BYTES];
+    private long jobBytes;
     private int mask;
     private int sentMask = WIDEST_MASK; // A miner that never negotiates a mask rolls these bits.
 
     private boolean withoutTransactions; // Whether the last job had no transactions.
 
-    DownstreamShares(ProxyContext context, EventLoop loop) {
+    DownstreamShares(ProxyContext context, EventLoop loop, Client client) {
         this.config = context.config();
         this.loop = loop;
+        this.client = client;
         this.tally = context.tally();
         this.hasher = config.algorithm().newHasher();
     }
@@ -107,7 +111,13 @@ final class DownstreamShares {
                 newBlock || addsTransactions,
                 new HashSet<>());
         jobs.put(proxyJob.id(), proxyJob);
+        jobBytes = jobs.values().stream().mapToLong(ProxyJob::heldBytes).sum();
         return proxyJob;
+    }
+
+    /** Returns the memory of the jobs and of the shares that wait to be forwarded. */
+    long heldBytes() {
+        return jobBytes + (long) ProxyJob.SHARE_BYTES * batch.size();
     }
 
     /** Validates and forwards a share, and returns the response for the miner. */
@@ -159,9 +169,13 @@ final class DownstreamShares {
                 && !upstream.networkTarget().isMetBy(hash, 0)) {
             return V1Replies.verdict(ShareVerdict.LOW_DIFFICULTY);
         }
-        if (!job.isNew(header.hash())) {
+        jobBytes -= job.heldBytes();
+        boolean isNew = job.isNew(header.hash());
+        jobBytes += job.heldBytes();
+        if (!isNew) {
             return V1Replies.verdict(ShareVerdict.DUPLICATE);
         }
+        client.onWork(job.minerTarget().work());
         if (upstream.target().isMetBy(hash, 0) || upstream.networkTarget().isMetBy(hash, 0)) {
             enqueue(() -> uplink.submit(upstream, job.connectionId(), extranonce, time, nonce, rolled, tally));
         }

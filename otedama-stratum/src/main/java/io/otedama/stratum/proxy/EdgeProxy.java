@@ -9,9 +9,12 @@ import io.netty.util.concurrent.GlobalEventExecutor;
 import io.otedama.error.ConfigurationException;
 import io.otedama.internal.Libraries;
 import io.otedama.internal.Log;
+import io.otedama.memory.MemoryBudget;
 import io.otedama.security.AddressVerdict;
 import io.otedama.security.RepeatLog;
+import io.otedama.spi.PoolClock;
 import io.otedama.stratum.transport.ConnectionGate;
+import io.otedama.stratum.transport.ConnectionMemory;
 import io.otedama.stratum.transport.EventLoops;
 import io.otedama.stratum.transport.StratumLimits;
 import io.otedama.stratum.transport.TcpListener;
@@ -39,6 +42,7 @@ public final class EdgeProxy implements AutoCloseable {
     private final ProxyConfig config;
     private final StratumLimits limits;
     private final ConnectionGate gate;
+    private final MemoryBudget budget;
     private final Duration keepAliveInterval;
     private final Duration failbackInterval;
     private final ProxyCounters tally;
@@ -71,9 +75,25 @@ public final class EdgeProxy implements AutoCloseable {
      * @param failbackInterval the approximate interval between attempts to fail back to a pool with higher priority
      */
     EdgeProxy(ProxyConfig config, StratumLimits limits, Duration keepAliveInterval, Duration failbackInterval) {
+        this(config, limits, keepAliveInterval, failbackInterval, budgetOfHeap());
+    }
+
+    /** A proxy keeps no block templates, so its miners may take half of a small heap. */
+    private static MemoryBudget budgetOfHeap() {
+        long heapBytes = Runtime.getRuntime().maxMemory();
+        return new MemoryBudget(Math.max(heapBytes / 2, MemoryBudget.defaultBytes(heapBytes)), PoolClock.system());
+    }
+
+    EdgeProxy(
+            ProxyConfig config,
+            StratumLimits limits,
+            Duration keepAliveInterval,
+            Duration failbackInterval,
+            MemoryBudget budget) {
         Libraries.requireNetty(EdgeProxy.class);
         this.config = config;
         this.limits = limits;
+        this.budget = budget;
         this.gate = new ConnectionGate(limits, List.of());
         this.tally = new ProxyCounters(config.maxMachines());
         this.keepAliveInterval = keepAliveInterval;
@@ -107,8 +127,14 @@ public final class EdgeProxy implements AutoCloseable {
             ConnectionGate.reject(channel, address, verdict.name(), context.log());
             return;
         }
+        ConnectionMemory memory = ConnectionMemory.of(channel, address, budget);
+        if (memory == null) {
+            gate.leave(address);
+            ConnectionGate.reject(channel, address, ConnectionMemory.NO_ROOM, context.log());
+            return;
+        }
         minerChannels.add(channel);
-        Downstream downstream = new Downstream(channel, context);
+        Downstream downstream = new Downstream(channel, context, memory);
         ScheduledFuture<?> ticks = channel.eventLoop().scheduleWithFixedDelay(downstream::tick, 1, 1, TimeUnit.SECONDS);
         channel.closeFuture().addListener(closed -> {
             ticks.cancel(false);

@@ -34,6 +34,21 @@ record ProxyJob(
     /** The maximum number of shares per job that are checked for duplicates; beyond it, only the pool detects them. */
     private static final int MAX_SEEN = 4_096;
 
+    /** A remembered header hash, or a share in a batch. */
+    static final int SHARE_BYTES = 96;
+
+    private static final int JOB_BYTES = 512;
+    private static final int HASH_BYTES = 56;
+
+    /** Returns the memory of this job. */
+    long heldBytes() {
+        return JOB_BYTES
+                + upstream.coinbasePrefix().length
+                + upstream.coinbaseSuffix().length
+                + (long) HASH_BYTES * upstream.merkleBranch().size()
+                + (long) SHARE_BYTES * seenHeaders.size();
+    }
+
     /** Returns the extranonce to submit to the pool. */
     byte[] extranonce(byte[] extranonce2) {
         return ByteArrays.concat(new byte[upstream.extranonceSize() - extranonce2.length], extranonce2);

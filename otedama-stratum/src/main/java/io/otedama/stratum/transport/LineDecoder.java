@@ -85,6 +85,11 @@ public final class LineDecoder {
         return pending == null ? 0 : pending.readableBytes();
     }
 
+    /** Returns the size of the buffer that holds them. */
+    public int heldBytes() {
+        return pending == null ? 0 : pending.capacity();
+    }
+
     /** Releases the pending bytes. Call when the connection has closed. */
     public void release() {
         if (pending != null) {

@@ -80,13 +80,13 @@ public final class TlsHandshakes implements AutoCloseable {
      *
      * @return null if too many handshakes are in progress
      */
-    public @Nullable SslHandler handler(ByteBufAllocator allocator) {
+    public @Nullable SslHandler handler(ByteBufAllocator allocator, ConnectionMemory memory) {
         if (inProgress.incrementAndGet() > maxInProgress) {
             inProgress.decrementAndGet();
             failed.increment();
             return null;
         }
-        SslHandler handler = context.newHandler(allocator, executor);
+        SslHandler handler = new ChargedTlsHandler(context.newEngine(allocator), executor, memory);
         handler.setHandshakeTimeoutMillis(handshakeMillis);
         handler.setCloseNotifyFlushTimeoutMillis(CLOSE_NOTIFY_MILLIS);
         handler.handshakeFuture().addListener(result -> {

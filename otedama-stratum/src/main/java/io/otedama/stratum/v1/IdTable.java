@@ -18,6 +18,7 @@ import org.agrona.collections.IntArrayList;
 final class IdTable {
     static final long NO_ID = Long.MIN_VALUE;
     private static final long FIRST_SLOT = NO_ID + 1;
+    private static final int SLOT_BYTES = 56;
 
     private static final class Slot {
         private byte[] id = {};
@@ -27,6 +28,7 @@ final class IdTable {
     private final int maxSlots;
     private final List<Slot> slots = new ArrayList<>();
     private final IntArrayList free = new IntArrayList();
+    private int heldBytes;
 
     /** @param maxSlots the maximum number of ids stored at once */
     IdTable(int maxSlots) {
@@ -35,6 +37,11 @@ final class IdTable {
 
     boolean isFull() {
         return slots.size() - free.size() >= maxSlots;
+    }
+
+    /** Returns the memory of the slots, which are kept for reuse. */
+    int heldBytes() {
+        return heldBytes;
     }
 
     /** Returns the token for an id. Call {@link #release} once the response has been written. */
@@ -73,11 +80,13 @@ final class IdTable {
         if (free.isEmpty()) {
             free.addInt(slots.size());
             slots.add(new Slot());
+            heldBytes += SLOT_BYTES;
         }
         int index = free.popInt();
         Slot slot = slots.get(index);
         slot.length = to - from;
         if (slot.id.length < slot.length) {
+            heldBytes += slot.length - slot.id.length;
             slot.id = new byte[slot.length];
         }
         System.arraycopy(line, from, slot.id, 0, slot.length);

@@ -251,13 +251,13 @@ final class V1Connection extends LoopConnection<EncodedJob> implements LineSink,
 
     private @Nullable MinerSession openSession() {
         if (session == null) {
-            session = loop.lane().connect(this, port);
+            session = connect(this, port);
         }
         return session;
     }
 
     private void rejectAsFull(long token) {
-        guard().logRejection("the pool is stopping or has no free extranonce1");
+        guard().logRejection("the pool is stopping, or has no memory or no free extranonce1");
         out.reply(token, V1Replies.POOL_FULL);
         loop.context().metrics().rejected.increment();
         drop();
@@ -462,6 +462,11 @@ final class V1Connection extends LoopConnection<EncodedJob> implements LineSink,
     @Override
     protected void expel(GuardedWorker culprit) {
         warn();
+    }
+
+    @Override
+    protected long heldBytes() {
+        return (long) decoder.heldBytes() + out.ids().heldBytes() + shares.heldBytes();
     }
 
     @Override

@@ -63,6 +63,11 @@ final class V1Shares {
         }
     }
 
+    /** Returns the memory of the queue of pending submits, which never shrinks. */
+    int heldBytes() {
+        return Long.BYTES * inFlight.capacity();
+    }
+
     void excuseUnknownWorkers() {
         excusesUnknownWorkers = true;
     }

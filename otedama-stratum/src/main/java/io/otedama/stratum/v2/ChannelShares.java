@@ -1,5 +1,6 @@
 package io.otedama.stratum.v2;
 
+import io.otedama.chain.ShareTarget;
 import io.otedama.internal.ByteArrays;
 import io.otedama.job.Job;
 import io.otedama.session.ShareSubmission;
@@ -9,6 +10,7 @@ import io.otedama.stratum.v2.message.MiningMessages.SubmitSharesError;
 import io.otedama.stratum.v2.message.SubmittedShare;
 import java.nio.ByteBuffer;
 import java.util.Locale;
+import org.agrona.collections.LongArrayQueue;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,6 +22,7 @@ final class ChannelShares {
     private final V2Outbound out;
     private final ChannelTable channels;
     private final V2Connection connection;
+    private int queueBytes;
 
     ChannelShares(V2Connection connection) {
         this.connection = connection;
@@ -67,14 +70,17 @@ final class ChannelShares {
         submission.token = (submission.jobNumber << 32) | share.sequenceNumber;
         ShareVerdict verdict = connection.submit(channel.session(), submission);
         if (verdict == ShareVerdict.PENDING) {
+            queueBytes -= heldBytes(channel);
             channel.inFlight.addLong(loop.nowNs());
+            queueBytes += heldBytes(channel);
         } else {
             respond(channel, submission.token, verdict);
         }
     }
 
-    private static boolean findCustomJob(MiningChannel channel, ShareSubmission submission) {
-        Job job = channel.customJobs.get((int) submission.jobNumber);
+    private boolean findCustomJob(MiningChannel channel, ShareSubmission submission) {
+        CustomJobTable jobs = connection.customJobTable;
+        Job job = jobs == null ? null : jobs.find(channel, submission.jobNumber);
         if (job == null) {
             return false;
         }
@@ -82,6 +88,15 @@ final class ChannelShares {
         submission.jobNumber = job.number();
         submission.minTime = 0; // The custom job's own minimum time applies.
         return true;
+    }
+
+    /** Returns by how much the channels' queues of pending submits have grown. They never shrink. */
+    int heldBytes() {
+        return queueBytes;
+    }
+
+    private static int heldBytes(MiningChannel channel) {
+        return Long.BYTES * (channel.inFlight.capacity() - LongArrayQueue.MIN_CAPACITY);
     }
 
     /** Handles the verdict on a pending submit. */
@@ -94,7 +109,11 @@ final class ChannelShares {
         loop.context().metrics().recordVerdict(verdict);
         long sequence = token & 0xffffffffL;
         if (verdict.isAccepted()) {
-            channel.acknowledgement.add(sequence, channel.session().targetFor(token >>> 32), loop.nowNs());
+            ShareTarget target = channel.session().targetFor(token >>> 32);
+            channel.acknowledgement.add(sequence, target, loop.nowNs());
+            if (connection.declarer != null && target != null) {
+                connection.declarer.onWork(target.work());
+            }
             if (channel.acknowledgement.isFull(loop.shared.settings().acknowledgedShares())) {
                 acknowledge(channel);
             }
@@ -123,6 +142,7 @@ final class ChannelShares {
     void onChannelClosed(MiningChannel channel) {
         acknowledge(channel);
         connection.forgetSubmits(channel.inFlight.size());
+        queueBytes -= heldBytes(channel);
     }
 
     private void acknowledge(MiningChannel channel) {

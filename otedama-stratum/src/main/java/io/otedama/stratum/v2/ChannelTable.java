@@ -17,6 +17,8 @@ final class ChannelTable {
     /** The ID of the group for channels with a longer extranonce. */
     static final long WIDE_GROUP = 2;
 
+    private static final int SPARSE_FACTOR = 16;
+
     private final Long2ObjectHashMap<MiningChannel> byId = new Long2ObjectHashMap<>();
     private final int maxChannels;
     private long nextId = WIDE_GROUP + 1;
@@ -49,13 +51,21 @@ final class ChannelTable {
         if (channel != null) {
             return List.of(channel);
         }
-        return id > WIDE_GROUP
-                ? List.of()
-                : all().stream().filter(member -> member.group() == id).toList();
+        return isGroup(id)
+                ? all().stream().filter(member -> member.group() == id).toList()
+                : List.of();
+    }
+
+    static boolean isGroup(long id) {
+        return id == GROUP || id == WIDE_GROUP;
     }
 
     void remove(MiningChannel channel) {
         byId.remove(channel.id);
+        // A table that stayed large would hold memory that no channel pays for, and slow every iteration.
+        if (byId.capacity() > SPARSE_FACTOR * (byId.size() + 1)) {
+            byId.compact();
+        }
     }
 
     boolean isEmpty() {

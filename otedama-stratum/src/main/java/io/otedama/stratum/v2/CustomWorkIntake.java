@@ -28,7 +28,7 @@ final class CustomWorkIntake {
 
     private final RepeatLog log;
     private final V2Outbound out;
-    private final ChannelTable channels;
+    private final V2Connection connection;
     private final ChannelJobs channelJobs;
     private final JobTokens tokens;
     private final DeclaredJobTable declared;
@@ -36,14 +36,15 @@ final class CustomWorkIntake {
     private @Nullable JobRequest deferred;
     private long jobCounter;
 
-    CustomWorkIntake(V2Loop loop, V2Outbound out, ChannelTable channels, ChannelJobs channelJobs) {
+    CustomWorkIntake(V2Connection connection) {
+        V2Loop loop = connection.loop;
+        this.connection = connection;
         this.tokens = loop.shared.tokens();
         this.declared = loop.shared.declarations().jobs();
         this.customJobs = loop.customJobs();
         this.log = loop.context().log();
-        this.out = out;
-        this.channels = channels;
-        this.channelJobs = channelJobs;
+        this.out = connection.out;
+        this.channelJobs = connection.jobs;
     }
 
     void handle(SetCustomMiningJob request, long nowNs) {
@@ -86,7 +87,7 @@ final class CustomWorkIntake {
 
     /** Returns the addressed channel, or the channels of the addressed group, that mine custom jobs. */
     private List<MiningChannel> customJobChannels(long channelId) {
-        return channels.resolve(channelId).stream()
+        return connection.resolve(channelId).stream()
                 .filter(channel -> channel.selectsWork)
                 .toList();
     }
@@ -112,14 +113,30 @@ final class CustomWorkIntake {
         try {
             Job job = factory.make(request.work, request.declared);
             long id = ID_BIT | jobCounter++; // The job has the same ID on all channels.
-            for (MiningChannel channel : targets) {
-                channelJobs.assignCustom(channel, job);
-                channel.customJobs.put((int) id, job);
+            if (!table().add(targets, id, job, request.coinbaseBytes())) {
+                reject(
+                        request.message,
+                        ErrorCodes.STALE_CHAIN_TIP); // The reference client retries only after this code.
+                return;
             }
+            targets.forEach(channel -> channelJobs.assignCustom(channel, job));
+            connection.declarer = tokens.issuedTo(request.message.miningJobToken());
             out.send(new SetCustomMiningJobSuccess(request.message.channelId(), request.message.requestId(), id));
         } catch (CustomWorkException e) {
             reject(request.message, e.errorCode());
         }
+    }
+
+    private CustomJobTable table() {
+        if (connection.customJobTable == null) {
+            connection.customJobTable = new CustomJobTable(connection.client());
+        }
+        return connection.customJobTable;
+    }
+
+    /** Returns the memory of the deferred request, whose outputs are kept twice. */
+    int heldBytes() {
+        return deferred == null ? 0 : CustomJobTable.JOB_BYTES + 2 * deferred.coinbaseBytes();
     }
 
     private static CustomWork toCustomWork(SetCustomMiningJob request) {
@@ -145,5 +162,10 @@ final class CustomWorkIntake {
             SetCustomMiningJob message,
             CustomWork work,
             @Nullable DeclaredJob declared,
-            long sinceNs) {}
+            long sinceNs) {
+        /** A job keeps the coinbase of its declaration too, even after that has left its table. */
+        int coinbaseBytes() {
+            return message.coinbaseTxOutputs().length + (declared == null ? 0 : declared.coinbaseBytes());
+        }
+    }
 }

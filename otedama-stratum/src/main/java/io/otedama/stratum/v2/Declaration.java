@@ -5,10 +5,10 @@ import io.otedama.chain.Hash256;
 import io.otedama.chain.RawTransaction;
 import io.otedama.chain.Sha256d;
 import io.otedama.chain.TemplateTransaction;
-import io.otedama.internal.MemoryBudget;
 import io.otedama.job.CustomWorkException;
 import io.otedama.job.DeclaredCoinbase;
 import io.otedama.job.DeclaredJob;
+import io.otedama.memory.Lease;
 import io.otedama.stratum.v2.message.DeclarationMessages.DeclareMiningJob;
 import io.otedama.stratum.v2.message.ErrorCodes;
 import java.util.HashMap;
@@ -35,7 +35,7 @@ final class Declaration {
     private static final int ID_BYTES = 80;
     private static final int TRANSACTION_BYTES = 200;
 
-    final MemoryBudget.Lease memory;
+    final Lease memory;
     final long requestId;
     private final DeclareMiningJob request;
     private final List<Hash256> wtxids;
@@ -85,8 +85,8 @@ final class Declaration {
         }
     }
 
-    Declaration(DeclareMiningJob request, long nowNs, MemoryBudget budget) {
-        memory = budget.lease();
+    Declaration(DeclareMiningJob request, long nowNs, Lease memory) {
+        this.memory = memory;
         requestId = request.requestId();
         this.request = request;
         wtxids = request.wtxidList();
@@ -128,7 +128,8 @@ final class Declaration {
         }
         DeclaredCoinbase coinbase = coinbase();
         // Prefer the template's copies, so that each is stored once however many miners declare it.
-        Map<Hash256, TemplateTransaction> proposed = byWtxid(template == null ? List.of() : template.transactions());
+        Map<Hash256, TemplateTransaction> proposed =
+                byWtxid(template == null || wtxids.isEmpty() ? List.of() : template.transactions());
         Map<Hash256, TemplateTransaction> declared =
                 byWtxid(previousJob == null ? List.of() : previousJob.transactions());
         for (int i = 0; i < found.length; i++) {

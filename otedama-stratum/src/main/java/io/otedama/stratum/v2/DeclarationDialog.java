@@ -34,11 +34,14 @@ class DeclarationDialog implements Dialog {
     final JobTokens tokens;
     final CustomJobs customJobs;
     final RepeatLog log;
+    private final int holder;
     private boolean hasToken;
 
-    DeclarationDialog(V2Loop loop, V2Outbound out, CustomJobs customJobs) {
-        this.out = out;
+    DeclarationDialog(V2Connection connection, CustomJobs customJobs) {
+        V2Loop loop = connection.loop;
+        this.out = connection.out;
         this.tokens = loop.shared.tokens();
+        this.holder = tokens.register(connection.client());
         this.customJobs = customJobs;
         this.log = loop.context().log();
     }
@@ -53,7 +56,7 @@ class DeclarationDialog implements Dialog {
         switch (message.type()) {
             case ALLOCATE_MINING_JOB_TOKEN -> {
                 long requestId = message.read(AllocateMiningJobToken.class).requestId();
-                out.send(new AllocateMiningJobTokenSuccess(requestId, tokens.issue(), outputs()));
+                out.send(new AllocateMiningJobTokenSuccess(requestId, issueToken(), outputs()));
                 hasToken = true;
             }
             case DECLARE_MINING_JOB -> onDeclareJob(message.read(DeclareMiningJob.class));
@@ -65,6 +68,15 @@ class DeclarationDialog implements Dialog {
             }
         }
         return true;
+    }
+
+    final byte[] issueToken() {
+        return tokens.issue(holder);
+    }
+
+    @Override
+    public void closeAll() {
+        tokens.unregister(holder);
     }
 
     void onDeclareJob(DeclareMiningJob request) {

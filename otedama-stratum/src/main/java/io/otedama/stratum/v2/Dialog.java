@@ -10,6 +10,11 @@ import io.otedama.stratum.v2.message.MessageReader;
  * the event loop.
  */
 interface Dialog {
+    /** Returns the memory that the peer's messages hold without a lease of their own. Allocates nothing. */
+    default int heldBytes() {
+        return 0;
+    }
+
     /**
      * Handles one core protocol message.
      *

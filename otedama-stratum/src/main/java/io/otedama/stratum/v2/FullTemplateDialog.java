@@ -3,12 +3,12 @@ package io.otedama.stratum.v2;
 import io.otedama.chain.BlockHeader;
 import io.otedama.chain.BlockTemplate;
 import io.otedama.chain.Hash256;
-import io.otedama.error.MemoryShortage;
 import io.otedama.error.NodeException;
 import io.otedama.job.CoinbaseVerdict;
 import io.otedama.job.CustomJobs;
 import io.otedama.job.DeclaredBlocks;
 import io.otedama.job.DeclaredJob;
+import io.otedama.memory.Client;
 import io.otedama.security.TokenBucket;
 import io.otedama.spi.FoundBlock;
 import io.otedama.stratum.v2.Declaration.RejectedException;
@@ -55,7 +55,7 @@ final class FullTemplateDialog extends DeclarationDialog {
     private static final int MAX_ACCEPTED = 3;
 
     /** Reading pauses while this many declarations are being parsed or validated. */
-    private static final int MAX_IN_PROGRESS = 4;
+    private static final int MAX_IN_PROGRESS = FairQueue.MIN_SHARE;
 
     /** How long to wait for the node's validation, or for a block that the miner's node received first. */
     private static final long MAX_WAIT_NS = 5_000_000_000L;
@@ -74,6 +74,7 @@ final class FullTemplateDialog extends DeclarationDialog {
 
     private static final String COINBASE_TOO_HIGH = "bad-cb-amount";
 
+    private final Client client;
     private final DeclaredBlocks blocks;
 
     private final DeclarationWorkers workers;
@@ -88,15 +89,16 @@ final class FullTemplateDialog extends DeclarationDialog {
 
     private record Accepted(ByteBuffer token, DeclaredJob job) {}
 
-    /** @param loopExecutor runs a task on the event loop and flushes its output */
-    FullTemplateDialog(V2Loop loop, V2Outbound out, CustomJobs jobs, DeclaredBlocks blocks, Executor loopExecutor) {
-        super(loop, out, jobs);
+    FullTemplateDialog(V2Connection connection, CustomJobs jobs, DeclaredBlocks blocks) {
+        super(connection, jobs);
+        V2Loop loop = connection.loop;
+        this.client = connection.client();
         this.blocks = blocks;
 
         this.workers = loop.shared.declarations();
 
         this.nowNs = loop::nowNs;
-        this.loopExecutor = loopExecutor;
+        this.loopExecutor = connection::runOnLoop;
 
         this.validationLimiter = new TokenBucket(VALIDATION_BURST, 1, loop.nowNs());
     }
@@ -112,7 +114,7 @@ final class FullTemplateDialog extends DeclarationDialog {
 
     @Override
     void onDeclareJob(DeclareMiningJob request) {
-        Declaration declaration = new Declaration(request, nowNs.getAsLong(), workers.pendingMemory());
+        Declaration declaration = new Declaration(request, nowNs.getAsLong(), client.lease());
         if (!tokens.isValid(request.miningJobToken())) {
             reject(declaration, ErrorCodes.INVALID_MINING_JOB_TOKEN, "");
             return;
@@ -141,7 +143,7 @@ final class FullTemplateDialog extends DeclarationDialog {
         if (!reserveOrReject(declaration, arrived)) {
             return;
         }
-        boolean queued = declaration.memory.offer(workers::submitParse, () -> {
+        boolean queued = declaration.memory.offer(this::submitParse, () -> {
             try {
                 DeclaredJob job = task.call();
                 resumeOnLoop(declaration, d -> onParsed(d, job));
@@ -157,12 +159,15 @@ final class FullTemplateDialog extends DeclarationDialog {
         }
     }
 
+    private boolean submitParse(Runnable task) {
+        return workers.submitParse(client.source(), task);
+    }
+
     /** Uses {@code stale-chain-tip}, so that the client retries. */
     private boolean reserveOrReject(Declaration declaration, List<byte[]> arrived) {
         if (declaration.reserve(arrived)) {
             return true;
         }
-        log.warn("declared jobs", "too many job declarations are in progress. " + MemoryShortage.advice());
         reject(declaration, ErrorCodes.STALE_CHAIN_TIP, "too many job declarations are in progress");
         return false;
     }
@@ -220,7 +225,8 @@ final class FullTemplateDialog extends DeclarationDialog {
             declaration.validationRequested = true;
             if (!validationLimiter.tryTake(1, nowNs.getAsLong())
                     || !declaration.memory.offer(
-                            workers::submitValidation, () -> validateWithNode(declaration, job, tip))) {
+                            request -> workers.submitValidation(client.source(), request),
+                            () -> validateWithNode(declaration, job, tip))) {
                 decideWithoutNode(declaration, job);
             }
         }
@@ -275,9 +281,9 @@ final class FullTemplateDialog extends DeclarationDialog {
 
     private void accept(Declaration declaration, DeclaredJob job) {
         complete(declaration);
-        byte[] token = tokens.issue();
+        byte[] token = issueToken();
         BlockTemplate tip = customJobs.template();
-        workers.jobs().add(token, job, declaration.jobBytes(), tip == null ? 0 : tip.height());
+        workers.jobs().add(token, job, declaration.jobBytes(), tip == null ? 0 : tip.height(), client);
         accepted.addFirst(new Accepted(ByteBuffer.wrap(token), job));
         if (accepted.size() > MAX_ACCEPTED) {
             workers.jobs().remove(accepted.removeLast().token);
@@ -315,7 +321,9 @@ final class FullTemplateDialog extends DeclarationDialog {
 
     @Override
     public void closeAll() {
+        super.closeAll();
         List.copyOf(pending.values()).forEach(this::complete);
+        accepted.forEach(job -> workers.jobs().keepWithoutClient(job.token));
     }
 
     /** Validates the declarations that were waiting for the pool to reach their height. */
@@ -367,7 +375,7 @@ final class FullTemplateDialog extends DeclarationDialog {
         List<Accepted> recent = List.copyOf(accepted);
         // The miner supplies the bits, and could claim an easy target.
         boolean bitsMatch = tip != null && tip.bits() == header.bits();
-        if (!bitsMatch || !workers.submitParse(() -> submitBlock(recent, extranonce, header))) {
+        if (!bitsMatch || !submitParse(() -> submitBlock(recent, extranonce, header))) {
             log.info(
                     "own work",
                     "a solution on " + header.previousBlock()

@@ -4,7 +4,6 @@ import io.otedama.chain.Hash256;
 import io.otedama.chain.ShareTarget;
 import io.otedama.chain.Target;
 import io.otedama.internal.ByteArrays;
-import io.otedama.job.Job;
 import io.otedama.job.WideCoinbase;
 import io.otedama.security.GuardedWorker;
 import io.otedama.session.MinerConnection;
@@ -20,15 +19,11 @@ import io.otedama.stratum.v2.frame.FrameWriter;
 import io.otedama.stratum.v2.message.MiningMessages.SubmitSharesSuccess;
 import java.math.BigDecimal;
 import java.util.Objects;
-import org.agrona.collections.Int2ObjectCache;
 import org.agrona.collections.LongArrayQueue;
 import org.jspecify.annotations.Nullable;
 
 /** One Stratum V2 mining channel: an engine session and its channel id. Confined to the event loop. */
 final class MiningChannel implements MinerConnection {
-    /** The number of recent custom jobs to keep; a miner that sends more has moved on from the oldest. */
-    private static final int MAX_CUSTOM_JOBS = 16;
-
     final long id;
     final boolean extended;
 
@@ -45,9 +40,6 @@ final class MiningChannel implements MinerConnection {
     final LongArrayQueue inFlight = new LongArrayQueue();
 
     final AcknowledgementBatch acknowledgement = new AcknowledgementBatch();
-
-    /** The miner's most recent custom jobs, by ID. */
-    final Int2ObjectCache<Job> customJobs = new Int2ObjectCache<>(1, MAX_CUSTOM_JOBS, evicted -> {});
 
     /** Null for an extended channel. */
     final @Nullable FixedRoot fixedRoot;

@@ -3,6 +3,7 @@ package io.otedama.stratum.v2;
 import io.otedama.chain.ShareTarget;
 import io.otedama.chain.Target;
 import io.otedama.job.WideCoinbase;
+import io.otedama.memory.Lease;
 import io.otedama.security.AddressVerdict;
 import io.otedama.security.GuardedWorker;
 import io.otedama.security.RepeatLog;
@@ -41,6 +42,9 @@ final class MiningDialog implements Dialog {
     private static final String TOO_MANY_CHANNELS = "too-many-channels";
     private static final String COINBASE_TOO_LARGE = "coinbase-too-large-for-firmware";
 
+    /** A channel without its session. */
+    private static final int CHANNEL_BYTES = 768;
+
     private final V2Loop loop;
     private final V2Outbound out;
     private final V2Connection connection;
@@ -48,9 +52,13 @@ final class MiningDialog implements Dialog {
     private final ChannelJobs jobs;
     private final ChannelShares shares;
     private final CustomWorkIntake customWork;
+    private final Lease channelMemory;
     private final SubmittedShare share = new SubmittedShare();
     private final String userAgent;
     private final boolean selectsWork;
+
+    /** The open channels, and those whose login is being checked. */
+    private int sessions;
 
     /** Null until the client has negotiated the extension. */
     private @Nullable WorkerNameDecoder workerNames;
@@ -68,7 +76,8 @@ final class MiningDialog implements Dialog {
         this.shares = connection.shares;
         this.userAgent = userAgent;
         this.selectsWork = selectsWork;
-        this.customWork = new CustomWorkIntake(loop, out, channels, jobs);
+        this.customWork = new CustomWorkIntake(connection);
+        this.channelMemory = connection.client().lease();
     }
 
     /**
@@ -108,6 +117,11 @@ final class MiningDialog implements Dialog {
                 channels.find(message.u32("channel_id")) != null;
             default -> false;
         };
+    }
+
+    @Override
+    public int heldBytes() {
+        return shares.heldBytes() + customWork.heldBytes();
     }
 
     @Override
@@ -212,12 +226,18 @@ final class MiningDialog implements Dialog {
             return null;
         }
         boolean withinRateLimit = loop.context().guard().admitChannel(connection.address());
-        MinerSession session = withinRateLimit ? loop.lane().connect(channel, connection.port) : null;
+        MinerSession session =
+                withinRateLimit && reserveChannels(sessions + 1) ? connection.connect(channel, connection.port) : null;
+        sessions += session == null ? 0 : 1;
         if (session == null) {
-            loop.shared.gate().leave(connection.address());
+            releaseSlot();
             rejectInTurn(requestId, withinRateLimit ? POOL_FULL : "channels-opened-too-fast");
         }
         return session;
+    }
+
+    private boolean reserveChannels(int count) {
+        return channelMemory.resize((long) CHANNEL_BYTES * count);
     }
 
     /** Gives the channel its worker. On failure, ends the session, responds to the request and returns false. */
@@ -392,17 +412,21 @@ final class MiningDialog implements Dialog {
 
     /** Closes a channel, or all of a group. */
     private void close(CloseChannel request) {
-        channels.resolve(request.channelId()).forEach(this::close);
+        connection.resolve(request.channelId()).forEach(this::close);
     }
 
     @Override
     public void closeAll() {
         channels.copy().forEach(this::close);
+        channelMemory.release();
     }
 
     private void close(MiningChannel channel) {
         shares.onChannelClosed(channel);
         channels.remove(channel);
+        if (connection.customJobTable != null) {
+            connection.customJobTable.onChannelClosed(channel);
+        }
         releaseChannel(channel);
     }
 
@@ -446,6 +470,12 @@ final class MiningDialog implements Dialog {
 
     private void disconnect(MinerSession session) {
         loop.lane().disconnect(session);
+        sessions--;
+        releaseSlot();
+    }
+
+    private void releaseSlot() {
         loop.shared.gate().leave(connection.address());
+        reserveChannels(sessions);
     }
 }

@@ -3,11 +3,10 @@ package io.otedama.stratum.v2;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
-import io.otedama.error.MemoryShortage;
 import io.otedama.internal.Log;
-import io.otedama.internal.MemoryBudget;
 import io.otedama.job.CustomJobs;
 import io.otedama.job.DeclaredBlocks;
+import io.otedama.memory.Client;
 import io.otedama.security.GuardedWorker;
 import io.otedama.security.Misbehaviour;
 import io.otedama.session.PortDifficulty;
@@ -35,6 +34,7 @@ import io.otedama.stratum.v2.message.SetupFlags;
 import io.otedama.stratum.v2.message.WorkerNameDecoder;
 import java.net.InetAddress;
 import java.util.Arrays;
+import java.util.List;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -49,6 +49,9 @@ import org.jspecify.annotations.Nullable;
 final class V2Connection extends LoopConnection<LoopJob> implements FrameSink {
     private static final Log LOG = Log.of(V2Connection.class);
 
+    /** Visiting this many channels takes about as long as an ordinary message. */
+    private static final int CHANNELS_PER_MESSAGE = 16;
+
     final V2Loop loop;
     final V2Outbound out;
 
@@ -59,8 +62,15 @@ final class V2Connection extends LoopConnection<LoopJob> implements FrameSink {
     final ChannelShares shares;
     final ChannelJobs jobs;
 
+    /** Null until the miner sets its first custom job. */
+    @Nullable
+    CustomJobTable customJobTable;
+
+    /** The job declaration connection of the latest custom job, which has no shares of its own; null if there is none. */
+    @Nullable
+    Client declarer;
+
     private final FrameDecoder decoder;
-    private final MemoryBudget.Lease frameMemory;
     private final MessageReader reader = new MessageReader();
     private Dialog dialog;
     private boolean awaitingFirstMessage;
@@ -76,7 +86,6 @@ final class V2Connection extends LoopConnection<LoopJob> implements FrameSink {
         this.port = port;
         this.loop = loop;
         this.out = out;
-        this.frameMemory = loop.shared.declarations().frameMemory().lease();
         this.decoder = new FrameDecoder(in, Sv2Settings.MAX_PAYLOAD_BYTES, loop.buffers, this);
         this.channels = new ChannelTable(loop.shared.settings().maxChannels());
         this.shares = new ChannelShares(this);
@@ -87,7 +96,7 @@ final class V2Connection extends LoopConnection<LoopJob> implements FrameSink {
     }
 
     /** Runs a task on the event loop and flushes its output, unless the connection is closing. Thread-safe. */
-    private void runOnLoop(Runnable task) {
+    void runOnLoop(Runnable task) {
         loop.execute(() -> {
             if (!isClosing()) {
                 loop.beginTurn();
@@ -95,6 +104,14 @@ final class V2Connection extends LoopConnection<LoopJob> implements FrameSink {
                 flushAndResume();
             }
         });
+    }
+
+    /** Returns the channel with this ID, or the channels of the group with this ID, whose scan counts against the rate limit. */
+    List<MiningChannel> resolve(long channelId) {
+        if (ChannelTable.isGroup(channelId)) {
+            countExtraMessages(channels.size() / CHANNELS_PER_MESSAGE);
+        }
+        return channels.resolve(channelId);
     }
 
     // ---- reading
@@ -171,17 +188,6 @@ final class V2Connection extends LoopConnection<LoopJob> implements FrameSink {
         // Garbage sent in place of a handshake is detected only at the first frame.
         guard().reportMisbehaviour(isStarted() ? Misbehaviour.MALFORMED : Misbehaviour.FAILED_HANDSHAKE);
         drop();
-    }
-
-    /** A shortage is not this miner's fault, so it has no penalty. */
-    @Override
-    public boolean reserve(int bytes) {
-        if (frameMemory.resize(bytes)) {
-            return true;
-        }
-        guard().logRejection("too many large Stratum V2 messages are arriving at once. " + MemoryShortage.advice());
-        drop();
-        return false;
     }
 
     private void strike(String problem) {
@@ -313,6 +319,11 @@ final class V2Connection extends LoopConnection<LoopJob> implements FrameSink {
     }
 
     @Override
+    protected long heldBytes() {
+        return (long) decoder.heldBytes() + dialog.heldBytes();
+    }
+
+    @Override
     protected boolean hasPartialMessage() {
         return decoder.hasPartialFrame();
     }
@@ -326,7 +337,9 @@ final class V2Connection extends LoopConnection<LoopJob> implements FrameSink {
     protected void release() {
         dialog.closeAll();
         decoder.close();
-        frameMemory.release();
+        if (customJobTable != null) {
+            customJobTable.close();
+        }
     }
 
     /**
@@ -403,10 +416,10 @@ final class V2Connection extends LoopConnection<LoopJob> implements FrameSink {
             }
             out.send(new SetupConnectionSuccess(Protocol.VERSION, 0));
             if (flags == 0 || blocks == null) {
-                dialog = new DeclarationDialog(loop, out, custom);
+                dialog = new DeclarationDialog(V2Connection.this, custom);
             } else {
                 decoder.maxPayloadBytes(FullTemplateDialog.MAX_PAYLOAD_BYTES);
-                dialog = new FullTemplateDialog(loop, out, custom, blocks, V2Connection.this::runOnLoop);
+                dialog = new FullTemplateDialog(V2Connection.this, custom, blocks);
             }
         }
 

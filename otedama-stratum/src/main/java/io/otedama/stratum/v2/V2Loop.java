@@ -15,7 +15,6 @@ import io.otedama.stratum.v2.frame.FrameBuffers;
 import io.otedama.stratum.v2.frame.FrameWriter;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** The Stratum V2 state of one event loop, including the buffers that its connections share. */
@@ -32,7 +31,16 @@ final class V2Loop extends MinerLoop<LoopJob> {
             JobTokens tokens,
             DeclarationWorkers declarations,
             ConnectionGate gate,
-            AtomicBoolean isOldFirmwareLogged) {}
+            AtomicBoolean isOldFirmwareLogged) {
+        static Shared of(ServerContext context, Sv2Settings settings) {
+            return new Shared(
+                    settings,
+                    new JobTokens(context.clock()),
+                    new DeclarationWorkers(context.budget()),
+                    context.gate().newNestedGate(settings.maxChannelsPerAddress(), settings.maxChannelsInAll()),
+                    new AtomicBoolean());
+        }
+    }
 
     final Shared shared;
     final FrameBuffers buffers = new FrameBuffers();
@@ -41,7 +49,7 @@ final class V2Loop extends MinerLoop<LoopJob> {
     private final Sha256d sha = new Sha256d();
     private final byte[] pair = new byte[2 * Hash256.BYTES];
 
-    private V2Loop(EventLoop eventLoop, ServerContext context, Shared shared) {
+    V2Loop(EventLoop eventLoop, ServerContext context, Shared shared) {
         super(eventLoop, context);
         this.shared = shared;
     }
@@ -50,15 +58,6 @@ final class V2Loop extends MinerLoop<LoopJob> {
     @Nullable
     CustomJobs customJobs() {
         return shared.settings().jobDeclaration() ? context().ingress().customJobs() : null;
-    }
-
-    /** Returns a factory for the loops of one server. */
-    static Function<EventLoop, V2Loop> factory(ServerContext context, Sv2Settings settings) {
-        ConnectionGate gate =
-                context.gate().newNestedGate(settings.maxChannelsPerAddress(), settings.maxChannelsInAll());
-        Shared shared = new Shared(
-                settings, new JobTokens(context.clock()), new DeclarationWorkers(), gate, new AtomicBoolean());
-        return eventLoop -> new V2Loop(eventLoop, context, shared);
     }
 
     /**

@@ -13,15 +13,28 @@ import java.util.List;
 
 /** Serves Stratum V2 connections on a set of event loops. */
 public final class V2Service extends MinerService<LoopJob, V2Loop> {
+    private final DeclaredJobTable declaredJobs;
+
     /** Opens a lane into the engine for each loop. */
     public V2Service(ServerContext context, Sv2Settings settings, List<EventLoop> eventLoops) {
-        super("v2", context, eventLoops, V2Loop.factory(context, settings));
+        this(context, V2Loop.Shared.of(context, settings), eventLoops);
+    }
+
+    private V2Service(ServerContext context, V2Loop.Shared shared, List<EventLoop> eventLoops) {
+        super("v2", context, eventLoops, eventLoop -> new V2Loop(eventLoop, context, shared));
+        this.declaredJobs = shared.declarations().jobs();
     }
 
     /** Encodes nothing in advance, because each connection encrypts its own copy anyway. */
     @Override
     protected LoopJob encode(MiningJob job) {
+        declaredJobs.onHeight(job.height());
         return new LoopJob(job);
+    }
+
+    @Override
+    protected void onClosed() {
+        declaredJobs.close();
     }
 
     /**

@@ -66,7 +66,7 @@ public final class FrameDecoder extends ChannelInboundHandlerAdapter {
     }
 
     /** Returns the memory held for an incomplete frame, in bytes, both encrypted and decrypted. */
-    int heldBytes() {
+    public int heldBytes() {
         return (pending == null ? 0 : pending.capacity()) + payload.length;
     }
 
@@ -175,12 +175,7 @@ public final class FrameDecoder extends ChannelInboundHandlerAdapter {
 
     private void onChunk(int sealedBytes, int chunk) throws FrameException {
         if (payload.length < decryptedBytes + chunk) {
-            int capacity = Math.min(length, 2 * decryptedBytes + chunk);
-            if (!sink.reserve(capacity)) {
-                closed = true;
-                return;
-            }
-            payload = Arrays.copyOf(payload, capacity);
+            payload = Arrays.copyOf(payload, Math.min(length, 2 * decryptedBytes + chunk));
         }
         decrypt(sealedBytes, payload, decryptedBytes, chunk);
         decryptedBytes += chunk;
@@ -188,7 +183,6 @@ public final class FrameDecoder extends ChannelInboundHandlerAdapter {
             byte[] framePayload = payload;
             payload = EMPTY;
             decryptedBytes = 0;
-            sink.reserve(0);
             deliver(framePayload);
         }
     }

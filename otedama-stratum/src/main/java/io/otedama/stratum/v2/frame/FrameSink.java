@@ -18,16 +18,6 @@ public interface FrameSink {
      */
     void onFrame(int extensionType, int messageType, byte[] payload, int offset, int length);
 
-    /**
-     * Asks for the memory in which a frame of several chunks is collected.
-     *
-     * @param bytes the new total; 0 once the frame is complete
-     * @return false if the sink has closed the connection instead
-     */
-    default boolean reserve(int bytes) {
-        return true;
-    }
-
     /** Reports that the stream can no longer be decoded. No more frames follow, and the connection must be closed. */
     void onFrameError(FrameException error);
 }
