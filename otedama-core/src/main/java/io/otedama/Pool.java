@@ -1,6 +1,5 @@
 package io.otedama;
 
-import io.otedama.memory.MemoryBudget;
 import io.otedama.activity.ActivityLog;
 import io.otedama.annotation.Internal;
 import io.otedama.engine.PoolLifecycle;
@@ -14,6 +13,7 @@ import io.otedama.error.PoolException;
 import io.otedama.event.PoolEvent;
 import io.otedama.event.PoolListener;
 import io.otedama.history.CurrentQuery;
+import io.otedama.memory.MemoryBudget;
 import io.otedama.metrics.Fleet;
 import io.otedama.payment.PayoutRun;
 import io.otedama.security.Guard;

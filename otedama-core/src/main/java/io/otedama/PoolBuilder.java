@@ -1,6 +1,5 @@
 package io.otedama;
 
-import io.otedama.memory.MemoryBudget;
 import io.otedama.account.AccountPolicy;
 import io.otedama.annotation.Internal;
 import io.otedama.chain.Difficulty;
@@ -15,6 +14,7 @@ import io.otedama.event.PoolListener;
 import io.otedama.internal.Providers;
 import io.otedama.job.ExtranonceLayout;
 import io.otedama.job.FollowerConfig;
+import io.otedama.memory.MemoryBudget;
 import io.otedama.payment.PaymentPolicy;
 import io.otedama.payout.PayoutScheme;
 import io.otedama.payout.PayoutTerms;

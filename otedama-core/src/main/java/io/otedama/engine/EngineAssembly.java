@@ -1,6 +1,5 @@
 package io.otedama.engine;
 
-import io.otedama.memory.BudgetStatus;
 import io.otedama.EarningsReport;
 import io.otedama.PoolHealth;
 import io.otedama.PoolState;
@@ -27,6 +26,7 @@ import io.otedama.job.JobFactory;
 import io.otedama.job.JobPublisher;
 import io.otedama.job.JobTable;
 import io.otedama.job.TemplateFollower;
+import io.otedama.memory.BudgetStatus;
 import io.otedama.merged.MergedMining;
 import io.otedama.metrics.Fleet;
 import io.otedama.metrics.RejectedLogin;
@@ -263,6 +263,7 @@ final class EngineAssembly {
         shutdown.add(Phase.RECORD_LAST_BLOCKS, () -> drain(pipeline));
         shutdown.add(Phase.STOP_PIPELINE, accounting::stopSnapshots);
         shutdown.add(Phase.STOP_PIPELINE, pipeline);
+        shutdown.add(Phase.STOP_PIPELINE, accounting::releaseFilter);
         JournalBackup backup = settings.journal.backup();
         shutdown.add(Phase.BACK_UP_LAST_RECORDS, backup::stop);
         health.add(backup::health);

@@ -21,6 +21,8 @@ import io.otedama.event.PoolEvent;
 import io.otedama.internal.FutureResults;
 import io.otedama.internal.LittleEndian;
 import io.otedama.internal.SafeClose;
+import io.otedama.memory.Lease;
+import io.otedama.memory.Table;
 import io.otedama.operator.AccountScope;
 import io.otedama.operator.OwnerLimits;
 import io.otedama.pipeline.BooksGate;
@@ -81,6 +83,7 @@ final class PoolAccounting {
     private final ErrorHandler errors;
     private final Accounting accounting;
     private final DuplicateFilter filter;
+    private final Lease filterMemory;
     private final SharePipeline pipeline;
     private final @Nullable LedgerStore ledgerStore;
     private final @Nullable SnapshotKeeper snapshots;
@@ -115,6 +118,8 @@ final class PoolAccounting {
         PipelineConfig sizes = settings.config.pipeline();
         this.filter = new DuplicateFilter(sizes.duplicateCapacity(), sizes.maxSharesPerBlock());
         filter.reserve(Runtime.getRuntime().maxMemory() / 2);
+        this.filterMemory = settings.memory().lease(Table.SHARES);
+        filter.limitGrowth(settings.memory().limitBytes(Table.SHARES), filterMemory::force);
         this.pipeline = new SharePipeline(
                 sizes, pow, settings.journal, accounting, filter, settings.clock, metrics, errors, retention());
         if (!settings.upstreams.usesOwnNodes() || settings.mainPool != null) {
@@ -417,6 +422,11 @@ final class PoolAccounting {
 
     void stopProjections() {
         coins.forEach(RunningCoin::stopProjection);
+    }
+
+    /** Returns the duplicate filter's memory to the budget, which can outlive the pool. */
+    void releaseFilter() {
+        filterMemory.release();
     }
 
     void stopSnapshots() {

@@ -285,9 +285,9 @@ final class PoolHealthCheck implements AutoCloseable {
         } else if (pipeline.refusals().isFilterFull()) {
             health = ComponentHealth.degraded(
                             PIPELINE,
-                            "too many shares on this block: the duplicate filter is full, so all shares are rejected "
-                                    + "until the next block")
-                    .dueTo(HealthCode.DUPLICATE_FILTER_FULL, "Raise the share difficulty.");
+                            "too many shares on this block: the duplicate filter is full, so shares are rejected "
+                                    + "until the next block, first those of the addresses that sent most")
+                    .dueTo(HealthCode.DUPLICATE_FILTER_FULL, "Raise the share difficulty, or the heap with -Xmx.");
         } else {
             health = overload.orElseGet(() -> ComponentHealth.up(PIPELINE, "accepting shares"));
         }

@@ -1,6 +1,5 @@
 package io.otedama.engine;
 
-import io.otedama.memory.MemoryBudget;
 import io.otedama.MergedCoin;
 import io.otedama.PoolConfig;
 import io.otedama.account.AccountDirectory;
@@ -29,6 +28,7 @@ import io.otedama.internal.MinimumVersion;
 import io.otedama.internal.SafeClose;
 import io.otedama.job.ExtranonceLayout;
 import io.otedama.job.FollowerConfig;
+import io.otedama.memory.MemoryBudget;
 import io.otedama.metrics.InMemoryMetrics;
 import io.otedama.payment.PaymentPolicy;
 import io.otedama.payout.PayoutScheme;
@@ -223,7 +223,11 @@ public final class PoolSetup implements Cloneable {
                     "is missing, and there is no node to detect it",
                     "Pass the upstreams' chain to network(...)");
         }
-        checks.range("memoryBudget", memoryBytes, MemoryBudget.MIN_BYTES, Runtime.getRuntime().maxMemory());
+        checks.range(
+                "memoryBudget",
+                memoryBytes,
+                MemoryBudget.MIN_BYTES,
+                Runtime.getRuntime().maxMemory());
         checks.require(!frontEnds.isEmpty(), "frontEnd", "is missing", "Add a StratumServer or another front end");
         boolean hasWallet = wallet != null || walletOpener != null;
         List<ConfigProblem> configProblems = config.problems(

@@ -1,6 +1,7 @@
 package io.otedama.pipeline;
 
 import io.otedama.chain.Hash256;
+import io.otedama.chain.Work;
 import io.otedama.job.Job;
 import io.otedama.job.UpstreamWork;
 import io.otedama.payout.ReserveBudget;
@@ -17,6 +18,7 @@ import java.util.Objects;
 final class DedupeStage implements Stage {
     private final DuplicateFilter filter;
     private final SourceTips tips;
+    private final FilterQuota quota = new FilterQuota();
     private final Refusals rejections;
     private final ReserveBudget budget;
 
@@ -44,6 +46,9 @@ final class DedupeStage implements Stage {
             return;
         }
         if (event.kind == ShareEvent.Kind.RECORD) {
+            if (!filter.keeps(job.previousBlock())) {
+                quota.onNewTip();
+            }
             tips.onJob(job);
             if (!job.previousBlock().equals(fullTip)) {
                 rejections.setFilterFull(false);
@@ -55,7 +60,7 @@ final class DedupeStage implements Stage {
         } else if (event.verdict.isAccepted() && tips.hasEvictedSharesOf(job)) {
             event.verdict = ShareVerdict.STALE;
         } else if (event.verdict.isAccepted()) {
-            ShareVerdict verdict = switch (filter.add(job.previousBlock(), event.candidate.headerHash)) {
+            ShareVerdict verdict = switch (add(event, job)) {
                 case NEW -> ShareVerdict.ACCEPTED;
                 case DUPLICATE -> ShareVerdict.DUPLICATE;
                 case FULL -> ShareVerdict.DUPLICATE_FILTER_FULL;
@@ -75,6 +80,18 @@ final class DedupeStage implements Stage {
                         Objects.requireNonNull(event.candidate.target).work(), subsidy, job.coinbaseValue() - subsidy);
             }
         }
+    }
+
+    private DuplicateFilter.Result add(ShareEvent event, Job job) {
+        Hash256 tip = job.previousBlock();
+        int address = event.session == null ? 0 : event.session.addressHash();
+        Work work = Objects.requireNonNull(event.candidate.target).work();
+        boolean hasRoom = quota.admits(address, work, filter.size(tip), filter.capacity());
+        DuplicateFilter.Result result = filter.add(tip, event.candidate.headerHash, hasRoom);
+        if (result == DuplicateFilter.Result.NEW) {
+            quota.onAdmitted(address, work);
+        }
+        return result;
     }
 
     private static void forward(ShareEvent event, Job job) {

@@ -1,11 +1,11 @@
 package io.otedama.pipeline;
 
-import io.otedama.memory.MemoryBudget;
 import io.otedama.annotation.Internal;
 import io.otedama.job.CustomJobs;
 import io.otedama.job.ExtranonceAllocator;
 import io.otedama.job.Job;
 import io.otedama.job.JobTable;
+import io.otedama.memory.MemoryBudget;
 import io.otedama.pow.ProofOfWork;
 import io.otedama.security.Guard;
 import io.otedama.session.ClientCensus;

@@ -3,6 +3,7 @@ package io.otedama.share;
 import io.otedama.annotation.Internal;
 import io.otedama.chain.Hash256;
 import java.util.Arrays;
+import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -10,7 +11,8 @@ import org.jspecify.annotations.Nullable;
  * {@value #BLOCKS_KEPT} chain tips, because a reorganisation can return to an earlier tip. Hashes are never evicted: a
  * full set rejects further shares. Confined to the pipeline thread.
  *
- * <p>The sets of old tips are cleared and reused, so nothing is allocated in steady state.
+ * <p>The sets of old tips are cleared and reused, so nothing is allocated in steady state. If the sets have grown
+ * beyond their {@linkplain #limitGrowth limit}, the oldest give up their memory, and reject all shares from then on.
  */
 @Internal
 public final class DuplicateFilter {
@@ -27,10 +29,17 @@ public final class DuplicateFilter {
     private static final int MAX_ENTRY_BYTES = 24;
 
     private final int initialCapacity;
+    private final int maxCapacity;
+    private final long initialBytes;
+    private long maxGrowthBytes = Long.MAX_VALUE / 2;
+    private LongConsumer onGrowth = bytes -> {};
 
     // Ordered by most recent use as the tip. A block that becomes the tip again moves to the front and is evicted last.
     private final @Nullable Hash256[] blocks = new Hash256[BLOCKS_KEPT];
     private final HashSegments[] sets = new HashSegments[BLOCKS_KEPT];
+
+    /** Stands in for a set that has given up its memory. It is always full, because it could not detect a duplicate. */
+    private final HashSegments dropped = new HashSegments(0);
 
     /**
      * The set for the next block. It is cleared incrementally with every share, so that a new block does not have to
@@ -46,6 +55,8 @@ public final class DuplicateFilter {
      */
     public DuplicateFilter(int initialCapacity, int maxCapacity) {
         this.initialCapacity = initialCapacity;
+        this.maxCapacity = maxCapacity;
+        this.initialBytes = HashSegments.bytesFor(initialCapacity);
         Arrays.setAll(sets, i -> new HashSegments(maxCapacity));
         spare = new HashSegments(maxCapacity);
     }
@@ -68,6 +79,53 @@ public final class DuplicateFilter {
         spare.reset(initialCapacity);
     }
 
+    /**
+     * Sets the memory that the sets may take beyond their initial capacity. Older sets keep to half of it. The caller keeps the
+     * current one to its {@link #capacity()}, because a replay must not lose a share.
+     *
+     * @param listener receives the bytes in use whenever they change
+     */
+    public void limitGrowth(long maxBytes, LongConsumer listener) {
+        maxGrowthBytes = maxBytes;
+        onGrowth = listener;
+    }
+
+    /** Returns how many shares of one previous block fit into the memory. The initial capacity is at most three quarters of it. */
+    public long capacity() {
+        return Math.max(HashSegments.capacityOf(initialBytes + maxGrowthBytes), initialCapacity / 3 * 4L + 4);
+    }
+
+    /** Returns the number of shares on this previous block. */
+    public int size(Hash256 previousBlock) {
+        int i = find(previousBlock);
+        return i < 0 ? 0 : sets[i].size();
+    }
+
+    /** Drops the spare set and then those of the oldest tips, but neither that of the current tip nor the one in use. */
+    private void enforceLimit(HashSegments inUse) {
+        if (grownBytes() > maxGrowthBytes / 2 && grownBytes(spare) > 0) {
+            spare = new HashSegments(maxCapacity);
+        }
+        for (int i = BLOCKS_KEPT - 1; i > 0 && grownBytes() > maxGrowthBytes / 2; i--) {
+            if (!sets[i].equals(inUse) && grownBytes(sets[i]) > 0) {
+                sets[i] = dropped;
+            }
+        }
+        onGrowth.accept(grownBytes());
+    }
+
+    private long grownBytes() {
+        long bytes = grownBytes(spare);
+        for (HashSegments set : sets) {
+            bytes += grownBytes(set);
+        }
+        return bytes;
+    }
+
+    private long grownBytes(HashSegments set) {
+        return Math.max(0, set.bytes() - initialBytes);
+    }
+
     /** Makes this previous block the current tip. A block that is already tracked keeps its set. */
     public void onPreviousBlock(Hash256 previousBlock) {
         int index = find(previousBlock);
@@ -80,7 +138,7 @@ public final class DuplicateFilter {
             HashSegments evicted = set;
             set = spare;
             set.reset(initialCapacity);
-            spare = evicted;
+            spare = evicted.equals(dropped) ? new HashSegments(maxCapacity) : evicted;
         }
         System.arraycopy(blocks, 0, blocks, 1, from);
         System.arraycopy(sets, 0, sets, 1, from);
@@ -95,12 +153,23 @@ public final class DuplicateFilter {
 
     /** Adds a header hash (32 bytes, internal order) of a share on that previous block. */
     public Result add(Hash256 previousBlock, byte[] headerHash) {
+        return add(previousBlock, headerHash, true);
+    }
+
+    /** Like {@link #add(Hash256, byte[])}, but without room a hash that is no duplicate finds the set {@link Result#FULL}. */
+    public Result add(Hash256 previousBlock, byte[] headerHash, boolean hasRoom) {
         int i = find(previousBlock);
         if (i < 0) {
             return Result.BLOCK_FORGOTTEN;
         }
         spare.clearSome(SLOTS_CLEARED_PER_SHARE);
-        return sets[i].add(headerHash);
+        HashSegments set = sets[i];
+        long bytes = set.bytes();
+        Result result = set.add(headerHash, hasRoom);
+        if (set.bytes() != bytes) {
+            enforceLimit(set);
+        }
+        return result;
     }
 
     /** Removes the hash of a share that could not be recorded. */

@@ -82,6 +82,10 @@ final class FingerprintSet {
         return true;
     }
 
+    int slots() {
+        return slots.length;
+    }
+
     private void grow() {
         long[] old = slots;
         slots = new long[old.length * 2];
@@ -105,7 +109,7 @@ final class FingerprintSet {
         return (int) ((fingerprint * 0x9e3779b97f4a7c15L) >>> 32) & (slots.length - 1);
     }
 
-    private static int slotsFor(int capacity) {
+    static int slotsFor(int capacity) {
         int slots = MIN_SLOTS;
         while (slots * 3L < capacity * 4L + 4) {
             slots *= 2;

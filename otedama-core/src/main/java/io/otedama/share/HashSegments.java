@@ -22,6 +22,7 @@ final class HashSegments {
     private final FingerprintSet[] segments = new FingerprintSet[SEGMENTS];
     private final int maxCapacity;
     private int size;
+    private long bytes = bytesFor(0);
     private int nextSegmentToClear;
 
     HashSegments(int maxCapacity) {
@@ -34,6 +35,8 @@ final class HashSegments {
         for (FingerprintSet segment : segments) {
             segment.reset(segmentCapacity(capacity));
         }
+        bytes = (long) Long.BYTES
+                * Arrays.stream(segments).mapToLong(FingerprintSet::slots).sum();
         size = 0;
         nextSegmentToClear = 0;
     }
@@ -54,12 +57,30 @@ final class HashSegments {
         return capacity == 0 ? 0 : mean + mean / 8 + 1;
     }
 
-    Result add(byte[] hash) {
-        Result result = segmentOf(hash).add(fingerprint(hash), size < maxCapacity);
+    /** Returns the size of a set that was reset for this capacity, and has not grown. */
+    static long bytesFor(int capacity) {
+        return (long) Long.BYTES * SEGMENTS * FingerprintSet.slotsFor(segmentCapacity(capacity));
+    }
+
+    /** Returns how many hashes a set holds before it grows beyond this size. */
+    static long capacityOf(long bytes) {
+        long slots = Long.highestOneBit(bytes / Long.BYTES);
+        return slots * 2 / 3; // Three quarters of the slots, less the eighth by which a segment may exceed the mean.
+    }
+
+    Result add(byte[] hash, boolean hasRoom) {
+        FingerprintSet segment = segmentOf(hash);
+        int slots = segment.slots();
+        Result result = segment.add(fingerprint(hash), hasRoom && size < maxCapacity);
         if (result == Result.NEW) {
             size++;
+            bytes += (long) Long.BYTES * (segment.slots() - slots);
         }
         return result;
+    }
+
+    long bytes() {
+        return bytes;
     }
 
     void remove(byte[] hash) {

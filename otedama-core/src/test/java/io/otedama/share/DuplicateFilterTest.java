@@ -9,6 +9,7 @@ import io.otedama.share.DuplicateFilter.Result;
 import java.lang.management.ManagementFactory;
 import java.util.HashSet;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 
 /** Rule 14: no header hash is credited twice. */
@@ -54,6 +55,30 @@ class DuplicateFilterTest {
     }
 
     @Test
+    void growthKeepsToItsLimitAndADroppedSetRejectsEveryShare() {
+        long limit = 1 << 20;
+        AtomicLong grown = new AtomicLong();
+        DuplicateFilter filter = new DuplicateFilter(1_000, 1 << 24);
+        filter.limitGrowth(limit, grown::set);
+
+        for (int b = 1; b <= 6; b++) {
+            filter.onPreviousBlock(block(b));
+            for (int i = 0; i < filter.capacity(); i++) {
+                filter.add(block(b), hash(i));
+            }
+            assertThat(filter.size(block(b))).isEqualTo(filter.capacity());
+            assertThat(grown.get()).isBetween(limit / 2, limit);
+        }
+
+        assertThat(filter.add(block(6), hash(7), false)).isEqualTo(Result.DUPLICATE);
+        assertThat(filter.add(block(6), hash(-1), false)).isEqualTo(Result.FULL);
+        filter.onPreviousBlock(block(5));
+        assertThat(filter.add(block(5), hash(7)))
+                .as("credited before its set was dropped")
+                .isEqualTo(Result.FULL);
+    }
+
+    @Test
     void rule14_fullSetRejectsWithoutEvicting() {
         DuplicateFilter filter = new DuplicateFilter(0, 1000);
         filter.onPreviousBlock(block(1));
@@ -88,7 +113,7 @@ class DuplicateFilterTest {
                 } else {
                     Result expected =
                             model.contains(key) ? Result.DUPLICATE : model.size() >= max ? Result.FULL : Result.NEW;
-                    assertThat(set.add(hash))
+                    assertThat(set.add(hash, true))
                             .as("round %d step %d", round, step)
                             .isEqualTo(expected);
                     if (expected == Result.NEW) {
@@ -132,11 +157,11 @@ class DuplicateFilterTest {
     @Test
     void rule14_allZeroHashIsHandledLikeAnyOther() {
         HashSegments set = new HashSegments(10);
-        assertThat(set.add(new byte[32])).isEqualTo(Result.NEW);
-        assertThat(set.add(new byte[32])).isEqualTo(Result.DUPLICATE);
+        assertThat(set.add(new byte[32], true)).isEqualTo(Result.NEW);
+        assertThat(set.add(new byte[32], true)).isEqualTo(Result.DUPLICATE);
         set.remove(new byte[32]);
         assertThat(set.size()).isZero();
-        assertThat(set.add(new byte[32])).isEqualTo(Result.NEW);
+        assertThat(set.add(new byte[32], true)).isEqualTo(Result.NEW);
     }
 
     @Test
