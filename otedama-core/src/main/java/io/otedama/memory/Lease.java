@@ -25,6 +25,14 @@ public final class Lease {
         return budget.resize(this, newBytes, false);
     }
 
+    /**
+     * Like {@link #resize}, for a request that can be rejected. A large client without recent work is refused while the budget
+     * is nearly full, where {@code resize} would get it closed.
+     */
+    public boolean request(long newBytes) {
+        return budget.request(this, newBytes);
+    }
+
     /** Sets the size even if there is no room, for memory that cannot be refused, such as names that are in the journal. */
     public void force(long newBytes) {
         budget.resize(this, newBytes, true);

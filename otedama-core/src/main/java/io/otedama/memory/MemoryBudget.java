@@ -179,6 +179,23 @@ public final class MemoryBudget {
         return thresholdBytes() - stepBytes;
     }
 
+    boolean request(Lease lease, long newBytes) {
+        if (wouldHoard(lease, newBytes)) {
+            shortages.onRefused();
+            return false;
+        }
+        return resize(lease, newBytes, false);
+    }
+
+    private synchronized boolean wouldHoard(Lease lease, long newBytes) {
+        long moreBytes = newBytes - lease.bytes;
+        return moreBytes > 0
+                && stayingBytes() + moreBytes > targetBytes()
+                && lease.holder instanceof Client client
+                && client.bytes + moreBytes > Shedding.ORDINARY_BYTES
+                && client.hashrate(readClock()) == 0;
+    }
+
     boolean resize(Lease lease, long newBytes, boolean isForced) {
         Shortages.Closing closing;
         boolean isGranted;

@@ -148,6 +148,18 @@ class MemoryBudgetTest {
     }
 
     @Test
+    void aLargeRequestIsRejectedWithoutClosingItsClientUnlessThatHasWorked() {
+        farm(1, CAPACITY / 2, 0);
+        Peer idle = new Peer(2, MINER);
+        Peer worker = new Peer(3, MINER).working(1);
+
+        assertThat(idle.lease().request(LIMIT / 2 - MIB)).isFalse();
+        assertThat(worker.lease().request(LIMIT / 2 - MIB)).isTrue();
+
+        assertThat(List.of(idle, worker)).allMatch(Peer::isOpen);
+    }
+
+    @Test
     void oldWorkProtectsNobody() {
         Peer former = new Peer(1, 2 * MINER).working(1_000_000_000);
         clock.advance(Duration.ofNanos(Client.RECENT_NS));

@@ -100,10 +100,14 @@ final class ProtocolDetection extends ChannelInboundHandlerAdapter {
      */
     @Override
     public void channelInactive(ChannelHandlerContext ctx) {
-        if (encrypted && buffered == null && !rejected && !channel.eventLoop().isShuttingDown()) {
+        if (encrypted && buffered == null && !isClosedByServer()) {
             log("the peer left after the TLS handshake without a request; " + CHECK_CERTIFICATE);
         }
         ctx.fireChannelInactive();
+    }
+
+    private boolean isClosedByServer() {
+        return rejected || memory.isAborted() || channel.eventLoop().isShuttingDown();
     }
 
     private void log(String reason) {
@@ -149,7 +153,7 @@ final class ProtocolDetection extends ChannelInboundHandlerAdapter {
      * itself closes are not reported.
      */
     private void onHandshakeAbandoned(String reason) {
-        if (!rejected && !handedOver && !channel.eventLoop().isShuttingDown()) {
+        if (!handedOver && !isClosedByServer()) {
             rejected = true;
             log(reason);
             serverContext.guard().onMisbehaviour(address, null, Misbehaviour.ABANDONED_HANDSHAKE);

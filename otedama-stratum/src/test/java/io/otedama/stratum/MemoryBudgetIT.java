@@ -3,6 +3,11 @@ package io.otedama.stratum;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.otedama.spi.Admission;
+import io.otedama.session.LoginQueue;
+import java.util.concurrent.CountDownLatch;
+import io.otedama.stratum.v2.message.MiningMessages.SetCustomMiningJobError;
+import io.otedama.stratum.v2.message.ErrorCodes;
 import io.otedama.chain.BlockTemplate;
 import io.otedama.chain.CompactSize;
 import io.otedama.chain.Hash256;
@@ -103,7 +108,7 @@ class MemoryBudgetIT extends TlsServerTest {
             }
             assertThat(budget.usedBytes()).isLessThanOrEqualTo(LIMIT);
         }
-        await().until(() -> engine.counter("memory.closed") > 0);
+        await().until(() -> engine.counter("memory.closed") + engine.counter("memory.refused") > 0);
         mineOneShare();
     }
 
@@ -174,24 +179,38 @@ class MemoryBudgetIT extends TlsServerTest {
     }
 
     @Test
-    void customJobsBeyondTheBudgetCloseTheirConnection() throws IOException {
+    void customJobsBeyondTheBudgetAreRejected() throws IOException {
         byte[] token = allocateToken(declarator());
+        V2Peer peer = selectingMiner();
+        long channel = openExtended(peer, "stranger").channelId();
 
-        flood(1, () -> {
-            V2Peer peer = selectingMiner();
-            for (int i = 0; i < 4; i++) {
-                long channel = openExtended(peer, "stranger").channelId();
-                for (int k = 0; k < 16; k++) {
-                    V2Peer.Frame response =
-                            peer.send(customJob(channel, token, 65_000)).read();
-                    if (response == null || response.type() == MessageType.SET_CUSTOM_MINING_JOB_ERROR) {
-                        return;
+        flood(15, () -> peer.send(customJob(channel, token, 65_000)).read());
+
+        assertThat(peer.send(customJob(channel, token, 65_000)).expect(SetCustomMiningJobError.class).errorCode())
+                .isEqualTo(ErrorCodes.STALE_CHAIN_TIP);
+    }
+
+    @Test
+    void requestsBehindASlowLoginAreClosed() throws IOException {
+        CountDownLatch never = new CountDownLatch(1);
+        closeAfterTest(never::countDown);
+        engine.authenticator = closeAfterTest(new LoginQueue(
+                (user, password) -> {
+                    try {
+                        never.await();
+                    } catch (InterruptedException e) {
+                        Thread.currentThread().interrupt();
                     }
-                }
-            }
-        });
+                    return Admission.refused("stopped");
+                },
+                "slow",
+                System::nanoTime));
+        String requests = "{\"id\":1,\"method\":\"mining.authorize\",\"params\":[\"a\",\"x\"]}\n"
+                + ("{\"id\":2,\"method\":\"" + "x".repeat(15_000) + "\"}\n").repeat(4);
 
-        await().until(() -> budget.usedBytes() < LIMIT / 8);
+        flood(64, () -> connect().sendRaw(requests));
+
+        await().until(() -> openConnections() <= LIMIT / requests.length());
     }
 
     @Test

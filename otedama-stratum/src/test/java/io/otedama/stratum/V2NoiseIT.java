@@ -140,7 +140,7 @@ class V2NoiseIT extends V2ServerTest {
         MinerSocket v1 = connect();
         v1.request("{\"id\":1,\"method\":\"mining.subscribe\",\"params\":[\"test/1\"]}");
         V2Peer plain = miner(0);
-        assertThat(started.connections()).isEqualTo(4);
+        Awaitility.await().until(() -> started.connections() == 4); // Nothing shows when the undecided one is admitted.
         for (V2Peer peer : List.of(noise, undecided, plain)) {
             peer.close();
         }

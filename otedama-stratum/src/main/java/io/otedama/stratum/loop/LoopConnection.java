@@ -180,7 +180,7 @@ public abstract class LoopConnection<J extends LoopJob> extends ProtocolHandler<
     }
 
     protected final boolean isClosing() {
-        return closing;
+        return closing || memory.isAborted();
     }
 
     @SuppressWarnings("FutureReturnValueIgnored") // handlerRemoved handles the close.
@@ -296,7 +296,7 @@ public abstract class LoopConnection<J extends LoopJob> extends ProtocolHandler<
     }
 
     private boolean canHandleRequest() {
-        return !closing
+        return !isClosing()
                 && inFlightSubmits < limits.maxInFlightSubmits()
                 && hasRoom()
                 && !isParked()

@@ -42,6 +42,7 @@ public final class ConnectionMemory {
     private long protocolBytes;
     private long tlsBytes;
     private long chargedBytes;
+    private boolean isAborted;
 
     private ConnectionMemory(Channel channel, Client client) {
         this.channel = channel;
@@ -56,7 +57,7 @@ public final class ConnectionMemory {
             return existing;
         }
         Client client =
-                budget.admit(address, CONNECTION_BYTES, () -> Threads.offer(channel.eventLoop(), () -> abort(channel)));
+                budget.admit(address, CONNECTION_BYTES, () -> Threads.offer(channel.eventLoop(), () -> abortIfOpen(channel)));
         if (client == null) {
             return null;
         }
@@ -66,9 +67,17 @@ public final class ConnectionMemory {
         return memory;
     }
 
+    /** A connection that was refused has no account, and is closed already. */
+    private static void abortIfOpen(Channel channel) {
+        if (channel.isOpen()) {
+            abort(channel);
+        }
+    }
+
     /** Closes from the socket's end of the pipeline, because TLS would keep its buffers while it waits to send a last record. */
     @SuppressWarnings("FutureReturnValueIgnored") // The close future releases the memory.
     private static void abort(Channel channel) {
+        of(channel).isAborted = true;
         ChannelHandlerContext first = channel.pipeline().firstContext();
         (first == null ? channel : first).close();
     }
@@ -76,6 +85,11 @@ public final class ConnectionMemory {
     /** Returns the account of a channel that has been admitted. */
     public static ConnectionMemory of(Channel channel) {
         return Objects.requireNonNull(channel.attr(KEY).get(), "the connection has not been admitted");
+    }
+
+    /** Returns whether the connection was closed for lack of memory, which must not count against its peer. */
+    public boolean isAborted() {
+        return isAborted;
     }
 
     public Client client() {

@@ -50,7 +50,7 @@ final class CustomJobTable {
      */
     boolean add(List<MiningChannel> channels, long id, Job job, int coinbaseBytes) {
         Entry entry = new Entry(id, job, (long) JOB_BYTES + coinbaseBytes);
-        if (!memory.resize(heldBytes() + entry.bytes + (long) CHANNEL_BYTES * channels.size())) {
+        if (!memory.request(heldBytes() + entry.bytes + (long) CHANNEL_BYTES * channels.size())) {
             return false;
         }
         jobBytes += entry.bytes;

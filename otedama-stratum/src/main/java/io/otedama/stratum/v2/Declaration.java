@@ -96,7 +96,7 @@ final class Declaration {
 
     /** Reserves the memory for this declaration and the transactions that have just arrived. Returns false if there is none. */
     boolean reserve(List<byte[]> arrived) {
-        return memory.resize(jobBytes()
+        return memory.request(jobBytes()
                 + request.excessData().length
                 + (long) ID_BYTES * wtxids.size()
                 + arrived.stream()
