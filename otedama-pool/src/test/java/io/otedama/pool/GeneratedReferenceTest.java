@@ -2,6 +2,9 @@ package io.otedama.pool;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.stream.Collectors;
+import java.util.TreeSet;
+import java.util.List;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.otedama.health.HealthCode;
 import io.otedama.testkit.Tags;
@@ -60,7 +63,14 @@ class GeneratedReferenceTest {
 
     @Test
     void metrics(@TempDir Path directory) throws Exception {
-        assertCurrent("docs/reference/metrics.md", MetricsPage.text(RegisteredMetrics.ofEveryKindOfPool(directory)));
+        List<RegisteredMetrics.Metric> metrics = RegisteredMetrics.ofEveryKindOfPool(directory);
+
+        // Before the page is renewed. PromisedRunTest sees the labels too, but only those of one kind of pool.
+        new PromisedList("registered-metrics.txt", "Metrics of every kind of pool, and their types")
+                .check(metrics.stream()
+                        .map(metric -> metric.name() + " " + metric.type())
+                        .collect(Collectors.toCollection(TreeSet::new)));
+        assertCurrent("docs/reference/metrics.md", MetricsPage.text(metrics));
     }
 
     private static void assertCurrent(String name, String generated) throws IOException {

@@ -28,6 +28,7 @@ final class MetricsPage {
             new Section("Miners and connections", "pool_hashrate|workers|sessions|stratum", ""),
             new Section("Accounts and money", "accounts|ledger|outcome", ""),
             new Section("Pipeline and journal", "pipeline|journal|backup", ""),
+            new Section("Memory", "memory", "See docs/guides/memory.md#the-memory-budget."),
             new Section("Guard and alarms", "guard|security", "See docs/concepts/guard.md."),
             new Section(
                     "Upstream pools",
