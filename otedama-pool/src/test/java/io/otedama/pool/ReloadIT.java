@@ -3,6 +3,7 @@ package io.otedama.pool;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.otedama.pool.testkit.CommandThread;
 import io.otedama.internal.Directories;
 import io.otedama.node.regtest.RegtestServer;
 import io.otedama.pool.console.ExitCode;
@@ -77,26 +78,32 @@ class ReloadIT extends HandoverTest {
     @Test
     @Tag(Tags.LONG)
     void clusterFollowerResumesAndReportsItsSettings() throws Exception {
-        String cluster = "replica: {name: %s, members: [a@127.0.0.1:" + FreePort.find() + ", b@127.0.0.1:"
-                + FreePort.find() + "]}";
+        String leader = "a@127.0.0.1:" + FreePort.find();
+        String cluster = "replica: {name: %s, members: [" + leader + ", b@127.0.0.1:" + FreePort.find() + "]}";
         String leaderData = "--data=" + directory.resolve("leader");
+        String witnessData = "--data=" + directory.resolve("witness");
         String key = CommandRun.of("replica", "found", leaderData).out().get(0).replaceFirst(".*[ =]", "");
-        CommandRun join = CommandRun.of("replica", "join", "--data=" + directory.resolve("data"), key);
-        assertThat(join.exitCode()).as(join.err()).isZero();
+        for (String data : List.of("--data=" + directory.resolve("data"), witnessData)) {
+            CommandRun join = CommandRun.of("replica", "join", data, key);
+            assertThat(join.exitCode()).as(join.err()).isZero();
+        }
         writeSettings(cluster.formatted("a"));
         start(leaderData, "--listen=127.0.0.1:0").awaitPort();
-        // With a vote, suspending the follower would cost the leader its quorum, and the follower could be elected.
-        String followerSettings = cluster.formatted("b, votes: false");
-        writeSettings(followerSettings);
-        PoolProcess follower = start(http);
-        follower.awaitErr("ready to take over");
+        // Without a third vote, suspending the follower would cost the leader its quorum, and the follower could be elected.
+        try (CommandThread witness =
+                CommandThread.start("replica", "witness", "w@127.0.0.1:" + FreePort.find(), witnessData, "--ask", leader)) {
+            witness.awaitLine("replica: w votes");
+            writeSettings(cluster.formatted("b"));
+            PoolProcess follower = start(http);
+            follower.awaitErr("ready to take over");
 
-        failAfterHandover(follower);
+            failAfterHandover(follower);
 
-        awaitHealth("RELOAD_FAILED");
-        writeSettings(followerSettings, "payuot: solo");
-        awaitHealth("SETTINGS_INVALID");
-        assertThat(follower.out()).contains("replica: b follows").doesNotContain("replica: b leads");
+            awaitHealth("RELOAD_FAILED");
+            writeSettings(cluster.formatted("b"), "payuot: solo");
+            awaitHealth("SETTINGS_INVALID");
+            assertThat(follower.out()).contains("replica: b follows").doesNotContain("replica: b leads");
+        }
     }
 
     /** The service is not restarted after the exit code for invalid settings, but those on disk are not the old pool's. */
