@@ -878,7 +878,10 @@
                           skipped.add(path);
                         }
                       }
-                      log.warn("This build skips the tests of " + String.join(", ", skipped) + ". Add -Pci or -pl to run them.");
+                      // The default goal of the profile lint runs no tests at all.
+                      if (!session.getGoals().isEmpty()) {
+                        log.warn("This build skips the tests of " + String.join(", ", skipped) + ". Add -Pci or -pl to run them.");
+                      }
                     }
                   </source>
                 </configuration>
