@@ -25,7 +25,6 @@ import io.otedama.payment.PaymentPlanner.Owed;
 import io.otedama.payout.PayoutTerms;
 import io.otedama.region.JournalRole;
 import io.otedama.spi.JournalSource;
-import io.otedama.spi.LedgerSnapshot;
 import io.otedama.spi.LedgerStore;
 import io.otedama.spi.PoolClock;
 import java.util.ArrayList;
@@ -196,7 +195,7 @@ public final class OfflineLedger {
 
     /** Returns the SHA-256 of the serialised ledger; equal ledgers have equal digests. */
     public Hash256 digest() {
-        return LedgerSnapshot.digest(accounting.state());
+        return accounting.digest();
     }
 
     /** Returns the name of the pool that wrote the journal. */

@@ -8,6 +8,8 @@ import io.otedama.ledger.CreditBook;
 import io.otedama.ledger.Ledger;
 import io.otedama.ledger.PaymentBook;
 import io.otedama.ledger.PostingListener;
+import io.otedama.ledger.StateBytes;
+import io.otedama.ledger.StateWriter;
 import io.otedama.payout.BlockWeights;
 import io.otedama.payout.CreditedShare;
 import io.otedama.payout.PayoutBook;
@@ -25,7 +27,6 @@ import io.otedama.spi.FundsRecord;
 import io.otedama.spi.JobRecord;
 import io.otedama.spi.JoinRecord;
 import io.otedama.spi.JournalSource;
-import io.otedama.spi.LedgerSnapshot;
 import io.otedama.spi.OpeningBalancesRecord;
 import io.otedama.spi.OverpaymentRecord;
 import io.otedama.spi.PaymentIntentRecord;
@@ -91,7 +92,7 @@ public final class Accounting implements AutoCloseable {
 
     public Accounting(JournalSource journal, PostingListener postings) {
         state = new LedgerState(journal, postings);
-        credited = new CreditedShare(state.workers::name);
+        credited = new CreditedShare(state.workers::keptName);
         remoteCredits = new RemoteCredits(state);
         isPrimaryCoin = journal.isPoolPaid();
     }
@@ -624,7 +625,7 @@ public final class Accounting implements AutoCloseable {
      * @param recordSequence the sequence of the record that holds the expected digest
      */
     void requireDigest(Hash256 digest, long recordSequence) {
-        if (!digest.equals(LedgerSnapshot.digest(state()))) {
+        if (!digest.equals(digest())) {
             throw new IllegalStateException("record " + recordSequence
                     + " stores a ledger digest that differs from the replayed ledger at record " + state.lastSequence);
         }
@@ -785,7 +786,19 @@ public final class Accounting implements AutoCloseable {
      * {@link LedgerRules} is still written in its old format.
      */
     public byte[] state() {
-        return state.write();
+        StateWriter out = new StateWriter();
+        write(out);
+        return out.toBytes();
+    }
+
+    /** Writes the bytes of {@link #state()}; see {@link StateBytes}. */
+    public void write(StateWriter out) {
+        state.write(out);
+    }
+
+    /** Returns the digest of {@link #state()}, without holding those bytes. */
+    public Hash256 digest() {
+        return StateBytes.digest(this::write);
     }
 
     /**

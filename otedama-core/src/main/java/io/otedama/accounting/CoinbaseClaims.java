@@ -81,8 +81,10 @@ public record CoinbaseClaims(List<Claim> claims, long computedAt) {
                 account < accounting.accounts().size();
                 account++) {
             long debt = paysDebts ? accounting.ledger().balance(account, Bucket.PAYABLE) : 0;
-            Claim claim = new Claim(account, accounting.accounts().name(account), shares.get(account), debt);
-            if (claim.total() >= MIN_OUTPUT && accounting.accounts().isMiner(account)) {
+            long share = shares.get(account);
+            if (Math.addExact(share, debt) >= MIN_OUTPUT
+                    && accounting.accounts().isMiner(account)) {
+                Claim claim = new Claim(account, accounting.accounts().name(account), share, debt);
                 allowed(claim, accounting.customers().find(claim.address)).ifPresent(claims::add);
             }
         }

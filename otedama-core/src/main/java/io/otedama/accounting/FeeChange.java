@@ -95,6 +95,12 @@ public final class FeeChange {
 
     /** Returns a sentence without a full stop; empty if the accounts have no unsettled work. */
     public Optional<String> describe(Network chain) {
+        Map<String, BigInteger> weights = new HashMap<>();
+        nextBlock.miners().forEach((account, own) -> {
+            if (increases.containsKey(account)) {
+                weights.put(account, own);
+            }
+        });
         List<String> affected = new ArrayList<>();
         BigInteger value = BigInteger.ZERO;
         BigInteger commission = BigInteger.ZERO;
@@ -103,7 +109,7 @@ public final class FeeChange {
         for (Map.Entry<String, Integer> increase : increases.entrySet()) {
             String account = increase.getKey();
             BigInteger ownValue = BigInteger.valueOf(upstream.getOrDefault(account, 0L));
-            BigInteger ownWeight = nextBlock.miners().getOrDefault(account, BigInteger.ZERO);
+            BigInteger ownWeight = weights.getOrDefault(account, BigInteger.ZERO);
             BigInteger ownHeld = BigInteger.valueOf(heldCredits.getOrDefault(account, 0L));
             if (ownValue.signum() > 0 || ownWeight.signum() > 0 || ownHeld.signum() > 0) {
                 affected.add(account);

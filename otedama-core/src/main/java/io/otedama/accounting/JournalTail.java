@@ -38,7 +38,7 @@ final class JournalTail implements ShareTail, LostWorkListener.Source, AutoClose
     JournalTail(SchemeTails.Source source, LongSupplier lastOwnShare) {
         this.source = source;
         this.lastOwnShare = lastOwnShare;
-        this.share = new CreditedShare(source.owners()::name);
+        this.share = new CreditedShare(source.owners()::keptName);
         this.firstPause = source.pauses().firstRetained();
     }
 

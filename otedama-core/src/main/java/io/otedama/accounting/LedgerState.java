@@ -139,9 +139,9 @@ final class LedgerState {
     }
 
     /** See {@link Accounting#state()}. */
-    byte[] write() {
+    void write(StateWriter out) {
         int format = rules.version();
-        StateWriter out = new StateWriter().putInt(format).putLong(lastSequence);
+        out.putInt(format).putLong(lastSequence);
         out.putLong(bootNumber).putText(poolName).putHash(genesis);
         accounts.write(out);
         workers.write(out);
@@ -149,7 +149,6 @@ final class LedgerState {
         if (!earnings.isEmpty()) {
             earnings.write(out);
         }
-        return out.toBytes();
     }
 
     /** See {@link Accounting#restore}. */

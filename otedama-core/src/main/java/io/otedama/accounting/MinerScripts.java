@@ -5,10 +5,12 @@ import io.otedama.account.Payout;
 import io.otedama.account.RegisteredAccount;
 import io.otedama.chain.Address;
 import io.otedama.chain.Network;
+import io.otedama.internal.NameIndex;
 import io.otedama.security.WorkerNames;
 import io.otedama.spi.PaymentOutput;
-import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -18,6 +20,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /** A snapshot of the ledger's miners that finds whom a transaction output may pay. */
@@ -28,10 +31,10 @@ public final class MinerScripts {
     private final Map<Integer, String> names;
 
     /**
-     * One script has several accounts if miners used different encodings of its address and those accounts have not
-     * been merged yet.
+     * The hash of each address account's script, followed by its number, in ascending order. One script has several accounts if
+     * miners used different encodings of its address and those accounts have not been merged yet.
      */
-    private final Map<ByteBuffer, List<Integer>> byScript = new HashMap<>();
+    private final long[] byScript;
 
     private final Map<String, List<Integer>> byPayoutAddress = new HashMap<>();
     private final Map<Integer, RegisteredAccount> customers = new HashMap<>();
@@ -41,10 +44,14 @@ public final class MinerScripts {
     public MinerScripts(Network network, Map<Integer, String> names, Customers customers) {
         this.network = network;
         this.names = names;
+        LongStream.Builder addresses = LongStream.builder();
         names.forEach((account, name) -> {
             RegisteredAccount customer = customers.find(name);
             if (customer == null || customer.isAddress()) {
-                addAddress(account, script(name, network));
+                byte[] script = script(name, network);
+                if (script.length > 0) {
+                    addresses.add(key(script) + account);
+                }
             } else {
                 named.put(name, account);
                 this.customers.put(account, customer);
@@ -54,13 +61,28 @@ public final class MinerScripts {
                                 .add(account));
             }
         });
+        byScript = addresses.build().toArray();
+        Arrays.sort(byScript);
     }
 
-    private void addAddress(int account, byte[] script) {
-        if (script.length > 0) {
-            byScript.computeIfAbsent(ByteBuffer.wrap(script), key -> new ArrayList<>())
-                    .add(account);
+    private static long key(byte[] script) {
+        return (long) NameIndex.hash(new String(script, StandardCharsets.ISO_8859_1)) << Integer.SIZE;
+    }
+
+    private List<Integer> accounts(byte[] script) {
+        long key = key(script);
+        int found = Arrays.binarySearch(byScript, key);
+        List<Integer> accounts = new ArrayList<>();
+        for (int i = found < 0 ? -found - 1 : found; i < byScript.length; i++) {
+            int account = (int) byScript[i];
+            if (byScript[i] != key + account) {
+                break;
+            }
+            if (Arrays.equals(script(account), script)) {
+                accounts.add(account);
+            }
         }
+        return List.copyOf(accounts);
     }
 
     /** Returns the output script for an account name; empty if the name is not an address. */
@@ -85,12 +107,12 @@ public final class MinerScripts {
 
     /** Returns the accounts of the address that an output pays; empty if it has none. */
     public List<Integer> accounts(PaymentOutput output) {
-        return byScript.getOrDefault(ByteBuffer.wrap(output.script()), List.of());
+        return accounts(output.script());
     }
 
     /** Returns the accounts of all spellings of an address. */
     public List<Integer> accounts(String address) {
-        return byScript.getOrDefault(ByteBuffer.wrap(script(address, network)), List.of());
+        return accounts(script(address, network));
     }
 
     public String ticker() {

@@ -1,16 +1,19 @@
 package io.otedama.accounting;
 
+import io.otedama.internal.ComputedMap;
 import io.otedama.ledger.AccountTable;
 import io.otedama.payout.BlockWeights;
 import io.otedama.payout.PayoutBook;
 import java.math.BigInteger;
+import java.util.BitSet;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 
 /**
  * The weights by which a block found now would be divided, read without changing the ledger or ending a round.
  *
- * @param miners the weight of each miner's account
+ * @param miners the weight of each miner's account, for iteration: a lookup takes linear time
  * @param retained the weight that nobody has earned and that the reserve would keep
  * @param total the sum of all weights, including the pool's own
  */
@@ -26,12 +29,22 @@ public record PendingWeights(Map<String, BigInteger> miners, BigInteger retained
     }
 
     private static PendingWeights of(Accounting accounting, BlockWeights weights) {
-        Map<String, BigInteger> miners = new HashMap<>();
+        BitSet weighed = new BitSet();
+        Map<Integer, BigInteger> ofMerged = new HashMap<>();
         weights.forEach((weight, account) -> {
+            int owner = accounting.ledger().owner(account);
             if (account >= AccountTable.FIRST_MINER) {
-                String owner = accounting.accounts().name(accounting.ledger().owner(account));
-                miners.merge(owner, weight, BigInteger::add);
+                weighed.set(owner);
             }
+            if (owner != account) {
+                ofMerged.merge(owner, weight, BigInteger::add);
+            }
+        });
+        int[] owners = weighed.stream().toArray();
+        List<String> names = accounting.accounts().namesSoFar();
+        Map<String, BigInteger> miners = ComputedMap.of(owners.length, i -> {
+            BigInteger own = owners[i] >= AccountTable.FIRST_MINER ? weights.weight(owners[i]) : BigInteger.ZERO;
+            return Map.entry(names.get(owners[i]), own.add(ofMerged.getOrDefault(owners[i], BigInteger.ZERO)));
         });
         return new PendingWeights(miners, weights.retained(), weights.total());
     }

@@ -88,7 +88,7 @@ final class RewardFees {
     }
 
     private void add(int account, long net, long fee, boolean isCharged) {
-        if (accounts.isMiner(account)) {
+        if (accounts.isMiner(account) && (net != 0 || fee != 0 || isCharged)) {
             Part part = byMiner.computeIfAbsent(account, key -> new Part());
             part.net += net;
             part.fee += fee;

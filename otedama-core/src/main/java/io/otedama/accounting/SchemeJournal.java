@@ -32,7 +32,7 @@ public final class SchemeJournal implements JournalSource, ShareOwners {
 
     private final SchemeTails tails =
             new SchemeTails(new SchemeTails.Source(this, this, new PayoutPauses(), new TailReader()), 0);
-    private final CreditedShare credited = new CreditedShare(this::name);
+    private final CreditedShare credited = new CreditedShare(this::keptName);
     private final CreditedShare later = new CreditedShare();
     private long replacedAt = Long.MAX_VALUE;
 
@@ -97,7 +97,7 @@ public final class SchemeJournal implements JournalSource, ShareOwners {
     }
 
     @Override
-    public String name(int workerId) {
+    public String keptName(int workerId) {
         return workers.get(workerId).name();
     }
 

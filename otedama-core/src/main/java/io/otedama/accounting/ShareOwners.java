@@ -5,6 +5,6 @@ interface ShareOwners {
     /** Returns the account number of a worker. */
     int account(int workerId);
 
-    /** Returns the name of a worker; empty if the journal never registered it. */
-    String name(int workerId);
+    /** Returns the name of a worker; empty if the journal never registered it. Only the first call for it allocates. */
+    String keptName(int workerId);
 }

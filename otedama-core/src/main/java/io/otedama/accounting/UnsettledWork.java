@@ -7,15 +7,17 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.IntUnaryOperator;
 
 /**
  * The work that upstream pools have not paid for yet. Immutable, so that adding up its many hours does not have to
  * occupy the ledger's thread.
  *
  * @param periods the expected value of each ledger account's work, for every unsettled period of every earnings account
- * @param owners the name of the miner who owns each ledger account
+ * @param names the names of the accounts
+ * @param owners maps an account to the one that it was merged into, or to itself
  */
-public record UnsettledWork(List<BlockWeights> periods, Map<Integer, String> owners) {
+public record UnsettledWork(List<BlockWeights> periods, List<String> names, IntUnaryOperator owners) {
     /** Must be called on the thread that owns {@code accounting}. Takes at most one pass over the accounts. */
     public static UnsettledWork of(Accounting accounting) {
         return of(accounting, accounting.earnings().accounts());
@@ -54,16 +56,10 @@ public record UnsettledWork(List<BlockWeights> periods, Map<Integer, String> own
     }
 
     private static UnsettledWork of(Accounting accounting, List<EarningsAccount> upstreams) {
-        List<BlockWeights> periods = unsettledPeriods(upstreams);
-        if (periods.isEmpty()) {
-            return new UnsettledWork(periods, Map.of());
-        }
-        AccountTable accounts = accounting.accounts();
-        Map<Integer, String> owners = new HashMap<>();
-        for (int account = AccountTable.FIRST_MINER; account < accounts.size(); account++) {
-            owners.put(account, accounts.name(accounting.ledger().owner(account)));
-        }
-        return new UnsettledWork(periods, owners);
+        return new UnsettledWork(
+                unsettledPeriods(upstreams),
+                accounting.accounts().namesSoFar(),
+                accounting.ledger().ownersSoFar());
     }
 
     /** Returns each miner's expected value before the pool fee, in base units. */
@@ -71,9 +67,8 @@ public record UnsettledWork(List<BlockWeights> periods, Map<Integer, String> own
         Map<String, BigInteger> values = new HashMap<>();
         for (BlockWeights period : periods) {
             period.forEach((value, account) -> {
-                String owner = owners.get(account);
-                if (owner != null) {
-                    values.merge(owner, value, BigInteger::add);
+                if (account >= AccountTable.FIRST_MINER && account < names.size()) {
+                    values.merge(names.get(owners.applyAsInt(account)), value, BigInteger::add);
                 }
             });
         }

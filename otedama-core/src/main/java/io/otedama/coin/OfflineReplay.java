@@ -123,7 +123,7 @@ public final class OfflineReplay {
     public Optional<Hash256> digestAt(long sequence) {
         return runTo(sequence, accounting -> false).map(accounting -> {
             try (accounting) {
-                return LedgerSnapshot.digest(accounting.state());
+                return accounting.digest();
             }
         });
     }

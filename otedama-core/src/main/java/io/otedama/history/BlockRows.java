@@ -41,6 +41,7 @@ final class BlockRows {
 
     private final Map<Hash256, StoredBlock> blocks = new LinkedHashMap<>();
     private final Map<Hash256, StoredCredits> credits = new LinkedHashMap<>();
+    private int creditRows;
 
     BlockRows(Accounting accounting) {
         this.accounting = accounting;
@@ -113,7 +114,9 @@ final class BlockRows {
         StoredCredits row = credits(hash, current.owed(), current.direct());
         boolean hasNoCredits = row.credits().isEmpty();
         if (previous != null || !hasNoCredits) {
-            credits.put(hash, row);
+            StoredCredits replaced = credits.put(hash, row);
+            creditRows += row.credits().size()
+                    - (replaced == null ? 0 : replaced.credits().size());
         }
         if (hasNoCredits) {
             lastShares.remove(hash);
@@ -140,12 +143,21 @@ final class BlockRows {
     /** Sums amounts by owning account, because accounts may have been merged since the block was found. */
     private Map<Integer, Long> byOwner(AccountAmounts amounts) {
         TreeMap<Integer, Long> owners = new TreeMap<>();
-        amounts.forEach((account, amount) -> owners.merge(accounting.ledger().owner(account), amount, Math::addExact));
+        amounts.forEach((account, amount) -> {
+            if (amount != 0) {
+                owners.merge(accounting.ledger().owner(account), amount, Math::addExact);
+            }
+        });
         return owners;
     }
 
     List<StoredBlock> blocks() {
         return List.copyOf(blocks.values());
+    }
+
+    /** Returns the number of accounts in all {@link #credits()}. */
+    int creditRows() {
+        return creditRows;
     }
 
     List<StoredCredits> credits() {
@@ -156,5 +168,6 @@ final class BlockRows {
     void clear() {
         blocks.clear();
         credits.clear();
+        creditRows = 0;
     }
 }

@@ -41,7 +41,7 @@ import org.jspecify.annotations.Nullable;
  * the {@link WriteSchedule}.
  */
 public final class StoreFollower implements AutoCloseable {
-    /** The maximum number of records in one transaction, not counting shares that add to the same total. */
+    /** A transaction ends at this number of records and rows, not counting shares that add to the same total. */
     public static final int MAX_BATCH_RECORDS = 65_536;
 
     /** The maximum number of records in one transaction, including all shares. */

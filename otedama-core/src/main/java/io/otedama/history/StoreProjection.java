@@ -7,8 +7,8 @@ import io.otedama.ledger.CreditBook;
 import io.otedama.ledger.FeeListener;
 import io.otedama.ledger.PostingCause;
 import io.otedama.ledger.PostingListener;
+import io.otedama.ledger.StateBytes;
 import io.otedama.ledger.StateReader;
-import io.otedama.ledger.StateWriter;
 import io.otedama.spi.AccountRecord;
 import io.otedama.spi.EntryEvent;
 import io.otedama.spi.EntrySum;
@@ -42,6 +42,9 @@ import org.jspecify.annotations.Nullable;
 public final class StoreProjection {
     /** Format 1 ends before the uptime and the fractions of fees. Format 2 has less of the uptime. */
     private static final int STATE_FORMAT = 3;
+
+    /** What a new worker adds to the {@link #batchSize}: it usually brings an account, and each row has its own names. */
+    private static final int WORKER_SIZE = 8;
 
     /** The records that accompany any stream of shares. Unless they cause a posting, nobody waits for their rows. */
     private static final Set<RecordType> ROUTINE_RECORDS = EnumSet.of(
@@ -169,7 +172,9 @@ public final class StoreProjection {
     }
 
     private void addEntry(StoredEntry entry) {
-        entries.computeIfAbsent(entry.event(), key -> new EntrySum()).add(entry);
+        EntrySum sum = entries.computeIfAbsent(entry.event(), key -> new EntrySum());
+        int lines = sum.size();
+        batchSize += sum.add(entry).size() - lines;
     }
 
     private void addWork(RecordView record) {
@@ -237,12 +242,14 @@ public final class StoreProjection {
 
     /** Serialises the projection as of {@link #position}, for {@link #restore}. Call right after a batch was taken. */
     public byte[] state() {
-        StateWriter out = new StateWriter().putInt(STATE_FORMAT);
-        out.putLong(batchStart.sequence()).putHash(batchStart.digest()).putBytes(accounting.state());
-        rounds.write(out);
-        uptime.write(out);
-        postings.withheld().write(out);
-        return out.toBytes();
+        int ledgerBytes = StateBytes.length(accounting::write);
+        return StateBytes.of(out -> {
+            out.putInt(STATE_FORMAT).putLong(batchStart.sequence()).putHash(batchStart.digest());
+            accounting.write(out.putInt(ledgerBytes));
+            rounds.write(out);
+            uptime.write(out, accounting);
+            postings.withheld().write(out);
+        });
     }
 
     /**
@@ -263,7 +270,7 @@ public final class StoreProjection {
         if (format == 2) {
             uptime.readLastSlots(in, accounting);
         } else if (format > 2) {
-            uptime.read(in);
+            uptime.read(in, accounting);
         }
         if (format > 1) {
             postings.withheld().read(in);
@@ -310,9 +317,12 @@ public final class StoreProjection {
         return accounting.lastSequence() - batchStart.sequence();
     }
 
-    /** Like {@link #batchSequences}, but counts the shares that add to the same total as one. */
+    /**
+     * Like {@link #batchSequences}, but follows the memory that the batch needs: shares that add to the same total count as one,
+     * and the rows that a record causes for each account are added.
+     */
     int batchSize() {
-        return batchSize;
+        return batchSize + WORKER_SIZE * workers.size() + blocks.creditRows() + uptime.size();
     }
 
     /** Returns whether nothing but the totals of the open round and of the hashrate history has changed. */

@@ -2,6 +2,9 @@ package io.otedama.history;
 
 import io.otedama.account.RegisteredAccount;
 import io.otedama.accounting.Accounting;
+import io.otedama.history.UptimeTable.Counted;
+import io.otedama.internal.IdTable;
+import io.otedama.internal.LongRows;
 import io.otedama.ledger.AccountTable;
 import io.otedama.ledger.StateReader;
 import io.otedama.ledger.StateWriter;
@@ -17,14 +20,14 @@ import io.otedama.spi.WorkerRecord;
 import io.otedama.watch.fleet.FleetWatch;
 import io.otedama.watch.fleet.WorkerUptime;
 import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.BitSet;
 import java.util.Comparator;
-import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
-import org.agrona.collections.Int2ObjectHashMap;
+import java.util.stream.IntStream;
 
 /**
  * Adds each {@link WorkerUptime} up by account and day, in quarter-hours. A quarter-hour is counted once the journal has a later share or
@@ -49,43 +52,23 @@ public final class UptimeRows {
     /** The fleet watch dismisses workers well before this. The limit holds even for those whose marks it has lost. */
     private static final int MAX_LONG_GONE = 2 * FleetWatch.MAX_LONG_GONE;
 
-    private static final int NO_ID = -1;
+    // The columns of a count.
+    private static final int ONLINE = 0;
+    private static final int EXPECTED = 1;
+
+    private static final int HALF_SLOT_MILLIS = (int) (SLOT_MILLIS / 2);
 
     private final ShareRecord share = new ShareRecord();
+    private final UptimeTable workers = new UptimeTable();
 
-    /** By name, because a worker gets another id when it changes a merged-mining address. */
-    private final Map<String, Counted> workers = new LinkedHashMap<>();
+    /** By account, the lost time that rounding to quarter-hours has left over, plus half of one so that it is not negative. */
+    private final IdTable remainders = new IdTable();
 
-    /** A cache of {@link #workers}. */
-    private final Int2ObjectHashMap<Counted> byId = new Int2ObjectHashMap<>();
+    /** By day and account. */
+    private final Map<Long, LongRows> counts = new TreeMap<>();
 
-    /** By account, the lost time that rounding to quarter-hours has left over. */
-    private final Map<Integer, Long> remainders = new TreeMap<>();
-
-    private final Map<Key, Count> counts = new HashMap<>();
+    private int countedRows;
     private long openSlot;
-
-    private static final class Counted {
-        private final WorkerUptime uptime;
-        private int id = NO_ID;
-
-        /** The first slot that has not been counted. */
-        private long nextSlot;
-
-        private boolean isGone;
-
-        Counted(WorkerUptime uptime, long nextSlot) {
-            this.uptime = uptime;
-            this.nextSlot = nextSlot;
-        }
-    }
-
-    private record Key(long day, int account) {}
-
-    private static final class Count {
-        private long online;
-        private long expected;
-    }
 
     /** Call for every record, after the ledger has applied it. */
     public void apply(RecordView record, Accounting accounting) {
@@ -95,9 +78,10 @@ public final class UptimeRows {
             RecordView inner =
                     record.type() == RecordType.MERGED ? MergedRecord.of(record).record() : record;
             if (inner.type() == RecordType.WORKER_MARK && openSlot > 0) {
-                onMark(WorkerMarkRecord.of(inner).mark());
+                onMark(WorkerMarkRecord.of(inner).mark(), accounting);
             } else if (inner.type() == RecordType.WORKER && record.type() == RecordType.MERGED) {
-                dismiss(MergedName.worker(WorkerRecord.of(inner).workerName())); // It no longer mines this coin.
+                // It no longer mines this coin.
+                dismiss(MergedName.worker(WorkerRecord.of(inner).workerName()), accounting);
             }
             return;
         }
@@ -115,7 +99,11 @@ public final class UptimeRows {
         if (isShare) {
             share.wrap(record);
             double hashes = share.workHi() * 0x1p64 + (share.workLo() >>> 1) * 2.0 + (share.workLo() & 1);
-            worker(share.workerId(), accounting).uptime.onShare(record.epochMillis(), hashes);
+            int row = row(share.workerId(), accounting);
+            Counted worker = workers.load(row);
+            worker.id = share.workerId();
+            worker.uptime.onShare(record.epochMillis(), hashes);
+            workers.save(row, worker);
         }
     }
 
@@ -123,39 +111,52 @@ public final class UptimeRows {
         return Math.floorDiv(epochMillis, SLOT_MILLIS);
     }
 
-    private Counted worker(int id, Accounting accounting) {
-        Counted worker = byId.get(id);
-        if (worker == null) {
-            worker = worker(MergedName.worker(accounting.workers().name(id)));
-            byId.put(id, worker);
+    private int row(int id, Accounting accounting) {
+        int row = workers.find(id);
+        if (row == UptimeTable.ABSENT) {
+            row = row(MergedName.worker(accounting.workers().name(id)), id, accounting);
+            workers.link(id, row);
         }
-        worker.id = id;
-        return worker;
+        return row;
     }
 
-    private Counted worker(String name) {
-        return workers.computeIfAbsent(name, key -> new Counted(new WorkerUptime(openSlot * SLOT_MILLIS), openSlot));
+    private int row(String name, int id, Accounting accounting) {
+        int row = workers.find(name, accounting);
+        return row != UptimeTable.ABSENT
+                ? row
+                : workers.add(name, id, new WorkerUptime(openSlot * SLOT_MILLIS), openSlot, accounting);
+    }
+
+    private void setId(int row, int id) {
+        Counted worker = workers.load(row);
+        worker.id = id;
+        workers.save(row, worker);
     }
 
     /** A replay that starts at a snapshot sees no share of the workers that were dead by then. */
     private void recallMarks(Accounting accounting) {
-        accounting.registry().workerMarks().all().forEach(this::onMark);
+        accounting.registry().workerMarks().all().forEach(mark -> onMark(mark, accounting));
     }
 
-    private void onMark(WorkerMark mark) {
-        if (workers.containsKey(mark.worker()) || (!mark.isHealthy() && !mark.dismissed())) {
-            worker(mark.worker()).uptime.onMark(mark);
+    private void onMark(WorkerMark mark, Accounting accounting) {
+        if ((!mark.isHealthy() && !mark.dismissed()) || workers.find(mark.worker(), accounting) != UptimeTable.ABSENT) {
+            int row = row(mark.worker(), UptimeTable.NO_ID, accounting);
+            Counted worker = workers.load(row);
+            worker.uptime.onMark(mark);
+            workers.save(row, worker);
         }
     }
 
-    private void dismiss(String worker) {
-        onMark(new WorkerMark(worker, false, true, 0, 0, 0));
+    private void dismiss(String worker, Accounting accounting) {
+        onMark(new WorkerMark(worker, false, true, 0, 0, 0), accounting);
     }
 
     private void stepBackTo(long slot) {
-        for (Counted worker : workers.values()) {
+        for (int row = 0; row < workers.size(); row++) {
+            Counted worker = workers.load(row);
             worker.uptime.shift((slot - openSlot) * SLOT_MILLIS);
             worker.nextSlot += slot - openSlot;
+            workers.save(row, worker);
         }
         openSlot = slot;
     }
@@ -164,8 +165,10 @@ public final class UptimeRows {
         findIds(accounting);
         long gapDays = Math.max(MIN_GAP_DAYS, Math.min(MAX_GAP_DAYS, MAX_GAP_ROWS / (workers.size() + 1)));
         long firstGapSlot = end - gapDays * SLOTS_PER_DAY;
-        for (Counted worker : workers.values()) {
-            int account = worker.id == NO_ID
+        BitSet gone = new BitSet();
+        for (int row = 0; row < workers.size(); row++) {
+            Counted worker = workers.load(row);
+            int account = worker.id == UptimeTable.NO_ID
                     ? AccountTable.POOL
                     : accounting.ledger().owner(accounting.workers().account(worker.id));
             long afterShare = slotOf(worker.uptime.lastMillis()) + (worker.uptime.hasShare() ? 1 : 0);
@@ -179,18 +182,20 @@ public final class UptimeRows {
                 var unused = takeLostMs(worker, Math.min(until, firstGapSlot), isDown);
                 count(worker, account, until, isDown);
             }
-            worker.isGone = !isMiner || isDismissed || retiredSlot <= end;
+            workers.save(row, worker);
+            gone.set(row, !isMiner || isDismissed || retiredSlot <= end);
         }
-        removeGone(end * SLOT_MILLIS - FleetWatch.LONG_GONE_MS);
+        addLongGone(gone, end * SLOT_MILLIS - FleetWatch.LONG_GONE_MS);
+        workers.remove(gone, accounting);
     }
 
     /** Finds the latest id of each worker that is known only from a mark. */
     private void findIds(Accounting accounting) {
-        if (workers.values().stream().anyMatch(worker -> worker.id == NO_ID)) {
+        if (IntStream.range(0, workers.size()).anyMatch(row -> workers.load(row).id == UptimeTable.NO_ID)) {
             accounting.workers().names().forEach((id, name) -> {
-                Counted worker = workers.get(MergedName.worker(name));
-                if (worker != null && !worker.uptime.hasShare()) {
-                    worker.id = id;
+                int row = workers.find(MergedName.worker(name), accounting);
+                if (row != UptimeTable.ABSENT && !workers.load(row).uptime.hasShare()) {
+                    setId(row, id);
                 }
             });
         }
@@ -207,9 +212,11 @@ public final class UptimeRows {
             long day = Math.floorDiv(worker.nextSlot, SLOTS_PER_DAY);
             long to = Math.min(end, (day + 1) * SLOTS_PER_DAY);
             long slots = to - worker.nextSlot;
-            Count count = counts.computeIfAbsent(new Key(day, account), key -> new Count());
-            count.online += slots - toSlots(account, takeLostMs(worker, to, isDown));
-            count.expected += slots;
+            LongRows ofDay = counts.computeIfAbsent(day, key -> new LongRows(2));
+            long online = slots - toSlots(account, takeLostMs(worker, to, isDown));
+            countedRows += ofDay.get(account, EXPECTED) == 0 ? 1 : 0;
+            ofDay.set(account, ONLINE, ofDay.get(account, ONLINE) + online);
+            ofDay.set(account, EXPECTED, ofDay.get(account, EXPECTED) + slots);
         }
     }
 
@@ -223,21 +230,30 @@ public final class UptimeRows {
         if (lostMs % SLOT_MILLIS == 0) {
             return lostMs / SLOT_MILLIS;
         }
-        long totalMs = lostMs + remainders.getOrDefault(account, 0L);
+        long totalMs = lostMs + remainder(account);
         long slots = slotOf(totalMs + SLOT_MILLIS / 2);
-        remainders.put(account, totalMs - slots * SLOT_MILLIS);
+        setRemainder(account, totalMs - slots * SLOT_MILLIS);
         return slots;
     }
 
-    private void removeGone(long longAgoMillis) {
-        workers.values().stream()
-                .filter(worker -> !worker.isGone && worker.uptime.lastMillis() < longAgoMillis)
-                .sorted(Comparator.comparingLong(worker -> -worker.uptime.lastMillis()))
+    private long remainder(int account) {
+        int stored = remainders.get(account);
+        return stored == IdTable.ABSENT ? 0 : stored - HALF_SLOT_MILLIS;
+    }
+
+    private void setRemainder(int account, long millis) {
+        remainders.put(account, (int) millis + HALF_SLOT_MILLIS);
+    }
+
+    private void addLongGone(BitSet gone, long longAgoMillis) {
+        long[] lastMillis = new long[workers.size()];
+        Arrays.setAll(lastMillis, row -> workers.load(row).uptime.lastMillis());
+        IntStream.range(0, lastMillis.length)
+                .filter(row -> !gone.get(row) && lastMillis[row] < longAgoMillis)
+                .boxed()
+                .sorted(Comparator.comparingLong(row -> -lastMillis[row]))
                 .skip(MAX_LONG_GONE)
-                .forEach(worker -> worker.isGone = true);
-        if (workers.values().removeIf(worker -> worker.isGone)) {
-            byId.values().removeIf(worker -> worker.isGone);
-        }
+                .forEach(gone::set);
     }
 
     /** Returns what has been counted since the last call. */
@@ -246,41 +262,63 @@ public final class UptimeRows {
             return List.of();
         }
         List<StoredUptime> rows = new ArrayList<>();
-        counts.forEach((key, count) -> rows.add(
-                new StoredUptime(accounting.accounts().name(key.account), key.day, count.online, count.expected)));
+        for (int account = 0; account < accounting.accounts().size(); account++) {
+            String name = null;
+            for (Map.Entry<Long, LongRows> day : counts.entrySet()) {
+                long expected = day.getValue().get(account, EXPECTED);
+                if (expected > 0) {
+                    name = name == null ? accounting.accounts().name(account) : name;
+                    rows.add(new StoredUptime(name, day.getKey(), day.getValue().get(account, ONLINE), expected));
+                }
+            }
+        }
         clear();
         return rows;
     }
 
+    /** Returns the number of rows that {@link #take} would return. */
+    int size() {
+        return countedRows;
+    }
+
     void clear() {
         counts.clear();
+        countedRows = 0;
     }
 
-    void write(StateWriter out) {
-        out.putLong(openSlot);
-        out.putAll(workers, (name, worker) -> {
-            worker.uptime.write(out.putText(name));
+    void write(StateWriter out, Accounting accounting) {
+        out.putLong(openSlot).putInt(workers.size());
+        for (int row = 0; row < workers.size(); row++) {
+            Counted worker = workers.load(row);
+            worker.uptime.write(out.putText(workers.name(row, accounting)));
             out.putLong(worker.nextSlot).putInt(worker.id);
-        });
-        out.putAll(remainders, (account, millis) -> out.putInt(account).putLong(millis));
+        }
+        out.putInt(remainders.size());
+        for (int account : remainders.ids()) {
+            out.putInt(account).putLong(remainder(account));
+        }
     }
 
-    void read(StateReader in) {
+    void read(StateReader in, Accounting accounting) {
         openSlot = in.getLong();
         for (int i = in.getInt(); i > 0; i--) {
             String name = in.getText();
-            Counted worker = new Counted(WorkerUptime.read(in), in.getLong());
-            worker.id = in.getInt();
-            workers.put(name, worker);
+            WorkerUptime uptime = WorkerUptime.read(in);
+            long nextSlot = in.getLong();
+            workers.add(name, in.getInt(), uptime, nextSlot, accounting);
         }
-        remainders.putAll(in.getMap(in::getInt, in::getLong));
+        for (int i = in.getInt(); i > 0; i--) {
+            setRemainder(in.getInt(), in.getLong());
+        }
     }
 
     /** Reads the released state, which has the slot of each worker's last share within a week, and the latest dismissals. */
     void readLastSlots(StateReader in, Accounting accounting) {
         openSlot = in.getLong();
-        in.getMap(in::getLong, in::getLong).keySet().forEach(id -> worker(id.intValue(), accounting));
-        in.getList(in::getText).forEach(this::dismiss);
+        in.getMap(in::getLong, in::getLong)
+                .keySet()
+                .forEach(id -> setId(row(id.intValue(), accounting), id.intValue()));
+        in.getList(in::getText).forEach(name -> dismiss(name, accounting));
         recallMarks(accounting);
     }
 }

@@ -1,6 +1,7 @@
 package io.otedama.history;
 
 import io.otedama.accounting.Accounting;
+import io.otedama.internal.IdTable;
 import io.otedama.ledger.AccountTable;
 import io.otedama.ledger.FeeListener;
 import io.otedama.ledger.StateReader;
@@ -11,7 +12,6 @@ import io.otedama.spi.RecordView;
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.TreeMap;
 
 /** Collects the fees on the credits of one record, for their statement lines. Not thread-safe. */
 final class WithheldFees implements FeeListener {
@@ -25,7 +25,7 @@ final class WithheldFees implements FeeListener {
     private final Map<Integer, Credit> shares = new HashMap<>();
 
     /** The fractions of per-share fees by account. Without them, a small miner's fee would always round to 0. */
-    private final Map<Integer, Integer> remainders = new HashMap<>();
+    private final IdTable remainders = new IdTable();
 
     @Override
     public void onReward(int account, long net, long fee) {
@@ -35,7 +35,7 @@ final class WithheldFees implements FeeListener {
     @Override
     public void onShares(int account, long net, long fee, int remainder, int divisor) {
         // The divisor changes with the pool's fee, and what is carried must stay below one base unit.
-        int carried = Math.min(remainders.getOrDefault(account, 0), divisor - 1) + remainder;
+        int carried = Math.min(Math.max(0, remainders.get(account)), divisor - 1) + remainder;
         remainders.put(account, carried % divisor);
         shares.merge(account, new Credit(net, fee + carried / divisor), Credit::plus);
     }
@@ -82,12 +82,15 @@ final class WithheldFees implements FeeListener {
     }
 
     void write(StateWriter out) {
-        out.putAll(
-                new TreeMap<>(remainders),
-                (account, remainder) -> out.putInt(account).putInt(remainder));
+        out.putInt(remainders.size());
+        for (int account : remainders.ids()) {
+            out.putInt(account).putInt(remainders.get(account));
+        }
     }
 
     void read(StateReader in) {
-        remainders.putAll(in.getMap(in::getInt, in::getInt));
+        for (int i = in.getInt(); i > 0; i--) {
+            remainders.put(in.getInt(), in.getInt());
+        }
     }
 }

@@ -11,26 +11,54 @@ public final class IdTable {
     /** The value of an id that has none. */
     public static final int ABSENT = -1;
 
-    /** Limits the array to 4 MB. */
+    /** Limits the array to 4 MB, unless at least half of it is in use. */
     private static final int DENSE_IDS = 1 << 20;
 
     private final Int2IntHashMap sparse = new Int2IntHashMap(ABSENT);
-    private int[] dense = new int[0];
+
+    /** Holds each value plus one, so that its zeros are absent ids. */
+    private final IntColumn dense = new IntColumn();
+
+    private int denseLimit;
+    private int size;
 
     public int get(int id) {
-        return id >= 0 && id < dense.length ? dense[id] : sparse.get(id);
+        int stored = dense.get(id);
+        return stored != 0 ? stored - 1 : sparse.get(id);
     }
 
     public void put(int id, int value) {
-        if (id < 0 || id >= DENSE_IDS) {
+        if (get(id) == ABSENT) {
+            size++;
+        }
+        if (id < 0 || id >= Math.max(DENSE_IDS, 2L * size) || sparse.containsKey(id)) {
             sparse.put(id, value);
-            return;
+        } else {
+            dense.set(id, value + 1);
+            denseLimit = Math.max(denseLimit, id + 1);
         }
-        int length = dense.length;
-        if (id >= length) {
-            dense = Arrays.copyOf(dense, Math.max(64, 2 * Integer.highestOneBit(id)));
-            Arrays.fill(dense, length, dense.length, ABSENT);
+    }
+
+    /** Returns the ids that have a value, in ascending order. */
+    public int[] ids() {
+        int[] ids = new int[size];
+        int count = 0;
+        for (int id = 0; id < denseLimit; id++) {
+            if (dense.get(id) != 0) {
+                ids[count++] = id;
+            }
         }
-        dense[id] = value;
+        if (!sparse.isEmpty()) {
+            for (int id : sparse.keySet()) {
+                ids[count++] = id;
+            }
+            Arrays.sort(ids);
+        }
+        return ids;
+    }
+
+    /** Returns the number of ids that have a value. */
+    public int size() {
+        return size;
     }
 }

@@ -1,11 +1,9 @@
 package io.otedama.ledger;
 
 import io.otedama.annotation.Internal;
-import java.util.ArrayList;
-import java.util.Collections;
-import java.util.HashMap;
+import io.otedama.internal.NameIndex;
+import io.otedama.internal.NameList;
 import java.util.List;
-import java.util.Map;
 
 /**
  * Assigns numbers to account names, in order of first appearance in the journal. Accounts are never removed, and the
@@ -48,13 +46,12 @@ public final class AccountTable {
     private static final List<String> POOL_ACCOUNT_NAMES =
             List.of("pool:fee", "pool:reserve", "pool:rounding", "chain");
 
-    private final List<String> names = new ArrayList<>(POOL_ACCOUNT_NAMES);
-    private final Map<String, Integer> byName = new HashMap<>();
+    private final NameList names = new NameList();
+    private final NameIndex byName = new NameIndex();
+    private int unassigned = NameIndex.ABSENT;
 
     public AccountTable() {
-        for (int i = 0; i < POOL_ACCOUNT_NAMES.size(); i++) {
-            byName.put(POOL_ACCOUNT_NAMES.get(i), i);
-        }
+        POOL_ACCOUNT_NAMES.forEach(this::acquire);
     }
 
     /** Whether the name belongs to one of the pool's own accounts, which are never paid out to a miner. */
@@ -64,35 +61,40 @@ public final class AccountTable {
 
     /** Whether the account is a miner's rather than one of the pool's own. */
     public boolean isMiner(int account) {
-        return account >= FIRST_MINER && !name(account).equals(UNASSIGNED);
+        return account >= FIRST_MINER && require(account) != unassigned;
     }
 
     /** Returns the number of an account, creating the account if the name is new. */
     public int acquire(String name) {
-        Integer existing = byName.get(name);
-        if (existing != null) {
-            return existing;
+        int account = find(name);
+        if (account == NameIndex.ABSENT) {
+            account = names.append(name);
+            byName.add(name);
+            unassigned = name.equals(UNASSIGNED) ? account : unassigned;
         }
-        names.add(name);
-        byName.put(name, names.size() - 1);
-        return names.size() - 1;
+        return account;
     }
 
     /** Returns the number of the account with this name, or -1 if there is none. */
     public int find(String name) {
-        return byName.getOrDefault(name, -1);
+        return byName.find(name, names::get);
     }
 
     /**
-     * Returns the name of an account.
+     * Returns the name of an account, as a new string.
      *
      * @throws IllegalArgumentException if the number has not been assigned
      */
     public String name(int account) {
+        return names.get(require(account));
+    }
+
+    /** Returns the number if it has been assigned, and throws otherwise. */
+    int require(int account) {
         if (account < 0 || account >= names.size()) {
             throw new IllegalArgumentException("there is no account " + account);
         }
-        return names.get(account);
+        return account;
     }
 
     /** Returns the number of accounts. They are numbered from 0. */
@@ -102,12 +104,17 @@ public final class AccountTable {
 
     /** Returns a live view of the account names, indexed by account number. */
     public List<String> names() {
-        return Collections.unmodifiableList(names);
+        return names;
+    }
+
+    /** Returns the account names so far as an immutable list, without copying each of them. */
+    public List<String> namesSoFar() {
+        return names.share();
     }
 
     /** Compares two accounts by name, which is the stable key for breaking ties. */
     public int compare(int a, int b) {
-        return name(a).compareTo(name(b));
+        return names.compare(require(a), require(b));
     }
 
     public void write(StateWriter out) {
@@ -115,6 +122,8 @@ public final class AccountTable {
     }
 
     public void read(StateReader in) {
-        in.getList(in::getText).forEach(this::acquire);
+        for (int i = in.getInt(); i > 0; i--) {
+            acquire(in.getText());
+        }
     }
 }

@@ -3,6 +3,8 @@ package io.otedama.ledger;
 import io.otedama.annotation.Internal;
 import io.otedama.chain.Work;
 import io.otedama.internal.IdTable;
+import io.otedama.internal.IntColumn;
+import io.otedama.internal.LongRows;
 import java.util.Arrays;
 
 /**
@@ -14,9 +16,9 @@ import java.util.Arrays;
 @Internal
 public final class CreditBook {
     private final IdTable rowByWorker = new IdTable();
-    private int[] workerIds = new int[64];
+    private final IntColumn workerIds = new IntColumn();
     private final WorkSums work = new WorkSums(); // Indexed by row.
-    private long[] shares = new long[64];
+    private final LongRows shares = new LongRows(1);
     private int rows;
 
     private long totalShares;
@@ -27,7 +29,7 @@ public final class CreditBook {
     public void credit(int workerId, long workHi, long workLo) {
         int row = row(workerId);
         work.add(row, workHi, workLo);
-        shares[row]++;
+        shares.page(row)[shares.offset(row)]++;
         totalShares++;
     }
 
@@ -38,7 +40,7 @@ public final class CreditBook {
 
     public long shares(int workerId) {
         int row = rowByWorker.get(workerId);
-        return row < 0 ? 0 : shares[row];
+        return row < 0 ? 0 : shares.get(row, 0);
     }
 
     public Work totalWork() {
@@ -56,7 +58,9 @@ public final class CreditBook {
 
     /** Returns the ids of all workers with credit, in the order of their first share. */
     public int[] workers() {
-        return Arrays.copyOf(workerIds, rows);
+        int[] ids = new int[rows];
+        Arrays.setAll(ids, workerIds::get);
+        return ids;
     }
 
     /**
@@ -69,7 +73,7 @@ public final class CreditBook {
         long count = 0;
         for (int i = 0; i < rows; i++) {
             sum = sum.plus(work.work(i));
-            count += shares[i];
+            count += shares.get(i, 0);
         }
         if (!sum.equals(totalWork()) || count != totalShares) {
             throw new IllegalStateException("credited " + sum + " in " + count + " shares, but the total is "
@@ -80,7 +84,7 @@ public final class CreditBook {
     public void write(StateWriter out) {
         out.putInt(rows);
         for (int i = 0; i < rows; i++) {
-            out.putInt(workerIds[i]).putWork(work.work(i)).putLong(shares[i]);
+            out.putInt(workerIds.get(i)).putWork(work.work(i)).putLong(shares.get(i, 0));
         }
     }
 
@@ -89,8 +93,8 @@ public final class CreditBook {
         for (int i = in.getInt(); i > 0; i--) {
             int row = row(in.getInt());
             work.add(row, in.getLong(), in.getLong());
-            shares[row] = in.getLong();
-            totalShares += shares[row];
+            shares.set(row, 0, in.getLong());
+            totalShares += shares.get(row, 0);
         }
     }
 
@@ -99,12 +103,7 @@ public final class CreditBook {
         if (row >= 0) {
             return row;
         }
-        if (rows == workerIds.length) {
-            workerIds = Arrays.copyOf(workerIds, rows * 2);
-
-            shares = Arrays.copyOf(shares, rows * 2);
-        }
-        workerIds[rows] = workerId;
+        workerIds.set(rows, workerId);
         rowByWorker.put(workerId, rows);
         return rows++;
     }

@@ -1,9 +1,11 @@
 package io.otedama.ledger;
 
 import io.otedama.annotation.Internal;
+import io.otedama.internal.LongRows;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.IntUnaryOperator;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -29,17 +31,25 @@ import org.jspecify.annotations.Nullable;
 @Internal
 public final class Ledger {
     private static final Bucket[] BUCKETS = Bucket.values();
+    private static final PostingCause[] CAUSES = PostingCause.values();
+
+    /** Room for more postings is freed after each entry, because a block may post to every account. */
+    private static final int KEPT_POSTINGS = 16_384;
+
+    // The columns of a posting.
+    private static final int TARGET = 0;
+    private static final int DELTA = 1;
 
     private final AccountTable accounts;
     private final PostingListener listener;
-    private long[] balances = new long[64 * BUCKETS.length];
+    private final LongRows balances = new LongRows(BUCKETS.length);
 
     /** Maps each merged account to the account that it was merged into. */
     private final TreeMap<Integer, Integer> mergedInto = new TreeMap<>();
 
-    private int[] cells = new int[64];
-    private long[] deltas = new long[64];
-    private PostingCause[] causes = new PostingCause[64];
+    /** The open entry. A posting's target combines its account, bucket and cause. */
+    private final LongRows entry = new LongRows(2);
+
     private int postings;
     private long sum;
     private long sequence;
@@ -82,22 +92,27 @@ public final class Ledger {
         if (delta == 0) {
             return;
         }
-        int account = owner(requestedAccount);
-        accounts.name(account); // Throws if the account does not exist.
-        int cell = account * BUCKETS.length + bucket.index();
-        if (cell >= balances.length) {
-            balances = Arrays.copyOf(balances, Math.max(cell + 1, balances.length * 2));
-        }
-        if (postings == cells.length) {
-            cells = Arrays.copyOf(cells, postings * 2);
-            deltas = Arrays.copyOf(deltas, postings * 2);
-            causes = Arrays.copyOf(causes, postings * 2);
-        }
-        balances[cell] = Math.addExact(balances[cell], delta);
+        int account = accounts.require(owner(requestedAccount));
+        balances.set(account, bucket.index(), Math.addExact(balance(account, bucket), delta));
         sum = Math.addExact(sum, delta);
-        cells[postings] = cell;
-        causes[postings] = cause;
-        deltas[postings++] = delta;
+        entry.set(
+                postings,
+                TARGET,
+                ((long) account * BUCKETS.length + bucket.index()) * CAUSES.length
+                        + Arrays.binarySearch(CAUSES, cause));
+        entry.set(postings++, DELTA, delta);
+    }
+
+    private int accountOf(int posting) {
+        return (int) (entry.get(posting, TARGET) / CAUSES.length / BUCKETS.length);
+    }
+
+    private Bucket bucketOf(int posting) {
+        return BUCKETS[(int) (entry.get(posting, TARGET) / CAUSES.length % BUCKETS.length)];
+    }
+
+    private PostingCause causeOf(int posting) {
+        return CAUSES[(int) (entry.get(posting, TARGET) % CAUSES.length)];
     }
 
     /**
@@ -124,6 +139,12 @@ public final class Ledger {
     /** Returns the account that receives this account's postings: itself, unless it was merged into another. */
     public int owner(int account) {
         return mergedInto.isEmpty() ? account : mergedInto.getOrDefault(account, account);
+    }
+
+    /** Returns an immutable copy of {@link #owner}. */
+    public IntUnaryOperator ownersSoFar() {
+        Map<Integer, Integer> merged = Map.copyOf(mergedInto);
+        return account -> merged.getOrDefault(account, account);
     }
 
     /** Returns an account and those that were merged into it. */
@@ -156,24 +177,26 @@ public final class Ledger {
             throw new IllegalStateException("the ledger entry of record " + sequence + " is out of balance by " + sum);
         }
         for (int i = 0; i < postings; i++) {
-            int account = cells[i] / BUCKETS.length;
-            if (balances[cells[i]] < 0 && account >= AccountTable.FIRST_MINER) {
+            int account = accountOf(i);
+            long balance = balance(account, bucketOf(i));
+            if (balance < 0 && account >= AccountTable.FIRST_MINER) {
                 throw new IllegalStateException("record " + sequence + " leaves " + accounts.name(account) + " with "
-                        + balances[cells[i]] + " " + BUCKETS[cells[i] % BUCKETS.length]);
+                        + balance + " " + bucketOf(i));
             }
         }
         for (int i = 0; i < postings; i++) {
-            listener.onPosting(
-                    sequence, cells[i] / BUCKETS.length, BUCKETS[cells[i] % BUCKETS.length], deltas[i], causes[i]);
+            listener.onPosting(sequence, accountOf(i), bucketOf(i), entry.get(i, DELTA), causeOf(i));
         }
-        entries += postings == 0 ? 0 : 1;
-        postings = 0;
+        if (postings > 0) {
+            entries++;
+            postings = 0;
+            entry.trim(KEPT_POSTINGS);
+        }
     }
 
     /** Returns one balance of an account, in base units. */
     public long balance(int account, Bucket bucket) {
-        int cell = account * BUCKETS.length + bucket.index();
-        return cell < balances.length ? balances[cell] : 0;
+        return balances.get(account, bucket.index());
     }
 
     /** Returns a copy of one balance of every account, indexed by account number. */
@@ -197,8 +220,10 @@ public final class Ledger {
      */
     public void checkInvariant() {
         long total = 0;
-        for (long balance : balances) {
-            total = Math.addExact(total, balance);
+        for (int account = 0; account < accounts.size(); account++) {
+            for (Bucket bucket : BUCKETS) {
+                total = Math.addExact(total, balance(account, bucket));
+            }
         }
         if (total != 0) {
             throw new IllegalStateException(
@@ -228,9 +253,13 @@ public final class Ledger {
     /** Restores the balances. The account table must be restored first. */
     public void read(StateReader in) {
         entries = in.getLong();
-        balances = new long[Math.max(64, accounts.size()) * BUCKETS.length];
-        for (int cell = 0; cell < accounts.size() * BUCKETS.length; cell++) {
-            balances[cell] = in.getLong();
+        for (int account = 0; account < accounts.size(); account++) {
+            for (Bucket bucket : BUCKETS) {
+                long balance = in.getLong();
+                if (balance != balance(account, bucket)) { // Accounts that were never credited need no page.
+                    balances.set(account, bucket.index(), balance);
+                }
+            }
         }
         checkInvariant();
     }

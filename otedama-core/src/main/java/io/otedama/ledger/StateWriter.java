@@ -2,11 +2,14 @@ package io.otedama.ledger;
 
 import io.otedama.chain.Hash256;
 import io.otedama.chain.Work;
+import io.otedama.internal.ByteArrays;
 import io.otedama.internal.LittleEndian;
 import java.math.BigInteger;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.Collection;
+import java.util.List;
 import java.util.Map;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
@@ -15,10 +18,32 @@ import java.util.function.Consumer;
  * Serialises ledger state into a growing little-endian buffer. Equal state always gives equal bytes. Not thread-safe.
  */
 public final class StateWriter {
-    private ByteBuffer buffer = LittleEndian.bytes(4096);
+    private static final int FIRST_PART_BYTES = 4_096;
+
+    /** Bytes are collected in parts of at most this size, so that growing copies nothing. */
+    private static final int MAX_PART_BYTES = 65_536;
+
+    private final List<byte[]> parts = new ArrayList<>();
+    private final Consumer<ByteBuffer> sink;
+    private ByteBuffer buffer = LittleEndian.bytes(FIRST_PART_BYTES);
+    private int flushedBytes;
 
     /** Creates an empty writer, which grows as needed. */
-    public StateWriter() {}
+    public StateWriter() {
+        sink = part -> parts.add(ByteArrays.take(part, part.remaining()));
+    }
+
+    private StateWriter(Consumer<ByteBuffer> sink) {
+        this.sink = sink;
+    }
+
+    /** Passes the state to the sink in parts, which are valid only during each call, and returns its length. */
+    static int stream(Consumer<StateWriter> state, Consumer<ByteBuffer> sink) {
+        StateWriter out = new StateWriter(sink);
+        state.accept(out);
+        out.flush();
+        return out.flushedBytes;
+    }
 
     /** Appends the value as 4 bytes. */
     public StateWriter putInt(int value) {
@@ -46,7 +71,11 @@ public final class StateWriter {
     /** Writes a byte array, prefixed with its length. */
     public StateWriter putBytes(byte[] bytes) {
         putInt(bytes.length);
-        ensureCapacity(bytes.length).put(bytes);
+        for (int done = 0; done < bytes.length; ) {
+            int length = Math.min(bytes.length - done, ensureCapacity(1).remaining());
+            buffer.put(bytes, done, length);
+            done += length;
+        }
         return this;
     }
 
@@ -82,19 +111,24 @@ public final class StateWriter {
 
     /** Returns a copy of the bytes written so far. */
     public byte[] toBytes() {
-        byte[] all = new byte[buffer.position()];
-        buffer.get(0, all);
-        return all;
+        ByteBuffer all = ByteBuffer.allocate(Math.addExact(flushedBytes, buffer.position()));
+        parts.forEach(all::put);
+        return all.put(flushedBytes, buffer, 0, buffer.position()).array();
     }
 
     private ByteBuffer ensureCapacity(int bytes) {
         if (buffer.remaining() < bytes) {
-            int capacity = Math.max(Math.addExact(buffer.position(), bytes), Math.multiplyExact(buffer.capacity(), 2));
-            ByteBuffer larger = LittleEndian.bytes(capacity);
-            buffer.flip();
-            larger.put(buffer);
-            buffer = larger;
+            flush();
+            if (buffer.capacity() < MAX_PART_BYTES) {
+                buffer = LittleEndian.bytes(2 * buffer.capacity());
+            }
         }
         return buffer;
+    }
+
+    private void flush() {
+        flushedBytes = Math.addExact(flushedBytes, buffer.position());
+        sink.accept(buffer.flip());
+        buffer.clear();
     }
 }

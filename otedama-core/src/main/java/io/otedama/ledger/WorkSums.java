@@ -1,16 +1,18 @@
 package io.otedama.ledger;
 
 import io.otedama.chain.Work;
+import io.otedama.internal.LongRows;
 import java.math.BigInteger;
-import java.util.Arrays;
 
 /**
  * Unsigned 128-bit sums by account number, and their total. Adding and subtracting allocates nothing once the account is
  * known. Not thread-safe.
  */
 public final class WorkSums {
-    private long[] hi = new long[64];
-    private long[] lo = new long[64];
+    private static final int HI = 0;
+    private static final int LO = 1;
+
+    private final LongRows sums = new LongRows(2);
     private int limit;
     private long totalHi;
     private long totalLo;
@@ -24,14 +26,12 @@ public final class WorkSums {
      * @throws ArithmeticException if a sum overflows 128 bits
      */
     public void add(int account, long addHi, long addLo) {
-        if (account >= hi.length) {
-            hi = Arrays.copyOf(hi, Math.max(account + 1, hi.length * 2));
-            lo = Arrays.copyOf(lo, hi.length);
-        }
+        long[] page = sums.page(account);
+        int at = sums.offset(account);
         limit = Math.max(limit, account + 1);
-        long sum = lo[account] + addLo;
-        hi[account] = Work.addHigh(hi[account], addHi, Long.compareUnsigned(sum, addLo) < 0 ? 1 : 0);
-        lo[account] = sum;
+        long sum = page[at + LO] + addLo;
+        page[at + HI] = Work.addHigh(page[at + HI], addHi, Long.compareUnsigned(sum, addLo) < 0 ? 1 : 0);
+        page[at + LO] = sum;
         long total = totalLo + addLo;
         totalHi = Work.addHigh(totalHi, addHi, Long.compareUnsigned(total, addLo) < 0 ? 1 : 0);
         totalLo = total;
@@ -43,11 +43,13 @@ public final class WorkSums {
      * @throws ArithmeticException if the result would be negative
      */
     public void subtract(int account, long subHi, long subLo) {
-        if (account >= limit || less(hi[account], lo[account], subHi, subLo)) {
+        if (account >= limit || less(hi(account), lo(account), subHi, subLo)) {
             throw new ArithmeticException("account " + account + " has less work than is being subtracted");
         }
-        hi[account] -= subHi + (Long.compareUnsigned(lo[account], subLo) < 0 ? 1 : 0);
-        lo[account] -= subLo;
+        long[] page = sums.page(account);
+        int at = sums.offset(account);
+        page[at + HI] -= subHi + (Long.compareUnsigned(page[at + LO], subLo) < 0 ? 1 : 0);
+        page[at + LO] -= subLo;
         totalHi -= subHi + (Long.compareUnsigned(totalLo, subLo) < 0 ? 1 : 0);
         totalLo -= subLo;
     }
@@ -88,16 +90,16 @@ public final class WorkSums {
 
     /** The upper 64 bits of an account's sum. */
     public long hi(int account) {
-        return account < limit ? hi[account] : 0;
+        return sums.get(account, HI);
     }
 
     /** The lower 64 bits of an account's sum. */
     public long lo(int account) {
-        return account < limit ? lo[account] : 0;
+        return sums.get(account, LO);
     }
 
     Work work(int account) {
-        return account < limit ? new Work(hi[account], lo[account]) : Work.ZERO;
+        return account < limit ? new Work(hi(account), lo(account)) : Work.ZERO;
     }
 
     /** Returns the highest account number that has been added to, plus one. */
@@ -107,8 +109,7 @@ public final class WorkSums {
 
     /** Resets all sums to zero. */
     public void clear() {
-        Arrays.fill(hi, 0);
-        Arrays.fill(lo, 0);
+        sums.clear();
         totalHi = 0;
         totalLo = 0;
         limit = 0;
@@ -118,7 +119,7 @@ public final class WorkSums {
     public void write(StateWriter out) {
         out.putInt(limit);
         for (int i = 0; i < limit; i++) {
-            out.putLong(hi[i]).putLong(lo[i]);
+            out.putLong(hi(i)).putLong(lo(i));
         }
     }
 

@@ -3,13 +3,13 @@ package io.otedama.offline;
 import io.otedama.accounting.Accounting;
 import io.otedama.coin.OfflineReplay;
 import io.otedama.history.StoreComparison;
+import io.otedama.ledger.StateBytes;
 import io.otedama.snapshot.BooksDifference;
 import io.otedama.snapshot.StoredSnapshots;
 import io.otedama.spi.JournalSource;
 import io.otedama.spi.LedgerSnapshot;
 import io.otedama.spi.LedgerStore;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -101,7 +101,7 @@ public final class AuditReplay {
     }
 
     private void compare(LedgerSnapshot snapshot, Accounting accounting) {
-        if (!Arrays.equals(snapshot.state(), accounting.state())) {
+        if (StateBytes.mismatch(accounting::write, snapshot.state()) >= 0) {
             throw new IllegalStateException("the snapshot of record " + accounting.lastSequence()
                     + " differs from the recomputed ledger: " + BooksDifference.first(snapshot, accounting));
         }

@@ -219,7 +219,7 @@ public final class FeedReader implements AutoCloseable {
 
     /** Opening balances are identified by the ledger itself, because the record of a snapshot may have been pruned. */
     private Mark endOfOpening(long epochMillis) {
-        long digest = fingerprint(LedgerSnapshot.digest(accounting.state()));
+        long digest = fingerprint(accounting.digest());
         return new Mark(true, accounting.lastSequence(), 0, epochMillis, digest);
     }
 

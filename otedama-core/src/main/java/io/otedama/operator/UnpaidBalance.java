@@ -4,6 +4,7 @@ import io.otedama.AccountPayout;
 import io.otedama.accounting.Accounting;
 import io.otedama.ledger.Bucket;
 import io.otedama.pipeline.BooksGate;
+import java.util.List;
 import java.util.function.BiConsumer;
 
 /**
@@ -27,21 +28,21 @@ public record UnpaidBalance(long payable, long immature) {
 
     /** Shares wait while the ledger's thread runs a query, so it only copies arrays, and the caller does the rest. */
     private static final class Columns {
-        private final String[] names;
+        private final List<String> names;
         private final long[] payable;
         private final long[] immature;
 
         Columns(Accounting accounting) {
-            names = accounting.accounts().names().toArray(new String[0]);
+            names = accounting.accounts().namesSoFar();
             payable = accounting.ledger().balances(Bucket.PAYABLE);
             immature = accounting.ledger().balances(Bucket.IMMATURE);
             accounting.transfers().unpaid().addWaitingTo(payable);
         }
 
         void forEach(BiConsumer<String, UnpaidBalance> visitor) {
-            for (int account = 0; account < names.length; account++) {
+            for (int account = 0; account < names.size(); account++) {
                 if (payable[account] != 0 || immature[account] != 0) {
-                    visitor.accept(names[account], new UnpaidBalance(payable[account], immature[account]));
+                    visitor.accept(names.get(account), new UnpaidBalance(payable[account], immature[account]));
                 }
             }
         }

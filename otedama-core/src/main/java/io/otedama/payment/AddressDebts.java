@@ -18,6 +18,7 @@ import io.otedama.spi.BlockRecord;
 import io.otedama.spi.WalletSigner;
 import io.otedama.spi.WalletSigner.Reward;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -114,9 +115,11 @@ record AddressDebts(Map<String, AllowanceAmounts> byAccount, Set<String> inUse, 
 
     private static Snapshot snapshot(Accounting accounting, Set<String> names, String ticker, long nowMillis) {
         Ledger ledger = accounting.ledger();
-        Set<Integer> miners = accounting.workers().names().keySet().stream()
-                .map(worker -> ledger.owner(accounting.workers().account(worker)))
-                .collect(Collectors.toSet());
+        BitSet miners = new BitSet();
+        accounting
+                .workers()
+                .ids()
+                .forEach(worker -> miners.set(ledger.owner(accounting.workers().account(worker))));
         Map<String, List<WaitingTransfer>> bySource = WaitingTransfer.all(accounting).stream()
                 .collect(Collectors.groupingBy(transfer -> transfer.source().name()));
         Map<String, Balance> balances = new HashMap<>();
@@ -140,7 +143,7 @@ record AddressDebts(Map<String, AllowanceAmounts> byAccount, Set<String> inUse, 
                     waiting.add(transfer);
                 }
             }
-            balances.put(name, new Balance(account, amount, totals.split(), waiting, miners.contains(account)));
+            balances.put(name, new Balance(account, amount, totals.split(), waiting, miners.get(account)));
         }
         Map<Hash256, AccountAmounts> immature = new HashMap<>();
         for (BlockBook.Entry block : accounting.blocks().list()) {

@@ -55,8 +55,8 @@ public final class PaymentPlanner {
     private static final int WITNESS_SCALE = 4;
     private static final int AMOUNT_AND_LENGTH_BYTES = 9;
 
-    /** The size of the script cache, which saves parsing every address in every round. */
-    private static final int MAX_CACHED_SCRIPTS = 250_000;
+    /** The size of the script cache, which saves a pool of that many balances from parsing them in every round. */
+    private static final int MAX_CACHED_SCRIPTS = 10_000;
 
     private static final byte[] NO_SCRIPT = {};
 

@@ -1,9 +1,12 @@
 package io.otedama.registry;
 
 import io.otedama.internal.IdTable;
+import io.otedama.internal.IntColumn;
+import io.otedama.internal.LongRows;
 import io.otedama.ledger.StateReader;
 import io.otedama.ledger.StateWriter;
 import java.util.Arrays;
+import org.agrona.collections.Int2ObjectHashMap;
 
 /**
  * The evidence for block withholding: how many blocks were expected from a worker's or an account's shares between those that it
@@ -21,13 +24,16 @@ public final class BlockGaps {
     private static final int MANTISSA_BITS = 23;
     private static final int WORK_BITS = Long.SIZE - 1 - MANTISSA_BITS;
     private static final int HASH_BITS = 256;
-    private static final int INITIAL_ROWS = 16;
+
     private static final long[] NONE = {};
 
     private final IdTable rowById = new IdTable();
-    private int[] ids = new int[INITIAL_ROWS];
-    private long[] open = new long[INITIAL_ROWS];
-    private long[][] closed = new long[INITIAL_ROWS][];
+    private final IntColumn ids = new IntColumn();
+    private final LongRows open = new LongRows(1);
+
+    /** By row, for the few that have found a block. */
+    private final Int2ObjectHashMap<long[]> closed = new Int2ObjectHashMap<>();
+
     private int rows;
 
     /** Returns the probability that a share is a block, work * target / 2^256, in units of {@link #ONE_BLOCK}. */
@@ -48,11 +54,13 @@ public final class BlockGaps {
 
     void add(int id, long probability, boolean isBlock) {
         int row = row(id);
-        open[row] += Math.min(probability, Long.MAX_VALUE - open[row]);
+        long[] page = open.page(row);
+        int at = open.offset(row);
+        page[at] += Math.min(probability, Long.MAX_VALUE - page[at]);
         if (isBlock) {
             long[] gaps = of(id);
-            closed[row] = gaps.length > MAX_CLOSED ? Arrays.copyOfRange(gaps, 1, gaps.length) : gaps;
-            open[row] = 0;
+            closed.put(row, gaps.length > MAX_CLOSED ? Arrays.copyOfRange(gaps, 1, gaps.length) : gaps);
+            page[at] = 0;
         }
     }
 
@@ -62,9 +70,13 @@ public final class BlockGaps {
         if (row == IdTable.ABSENT) {
             return NONE;
         }
-        long[] gaps = Arrays.copyOf(closed[row], closed[row].length + 1);
-        gaps[gaps.length - 1] = open[row];
+        long[] gaps = Arrays.copyOf(closed(row), closed(row).length + 1);
+        gaps[gaps.length - 1] = open.get(row, 0);
         return gaps;
+    }
+
+    private long[] closed(int row) {
+        return closed.getOrDefault(row, NONE);
     }
 
     private int row(int id) {
@@ -72,13 +84,7 @@ public final class BlockGaps {
         if (row != IdTable.ABSENT) {
             return row;
         }
-        if (rows == ids.length) {
-            ids = Arrays.copyOf(ids, 2 * rows);
-            open = Arrays.copyOf(open, 2 * rows);
-            closed = Arrays.copyOf(closed, 2 * rows);
-        }
-        ids[rows] = id;
-        closed[rows] = NONE;
+        ids.set(rows, id);
         rowById.put(id, rows);
         return rows++;
     }
@@ -86,11 +92,11 @@ public final class BlockGaps {
     public void write(StateWriter out) {
         out.putInt(rows);
         for (int row = 0; row < rows; row++) {
-            out.putInt(ids[row]).putInt(closed[row].length);
-            for (long gap : closed[row]) {
+            out.putInt(ids.get(row)).putInt(closed(row).length);
+            for (long gap : closed(row)) {
                 out.putLong(gap);
             }
-            out.putLong(open[row]);
+            out.putLong(open.get(row, 0));
         }
     }
 

@@ -80,7 +80,11 @@ public final class FollowedSnapshots {
         store.save(complete);
         LOG.info("Took the snapshot of record {}, matching the leader's", mark.sequence);
         base.ifPresent(previous -> {
-            snapshots.dropOlder(complete, previous, SnapshotPolicy.DEFAULT.records(), journal.dropsOldRecords());
+            snapshots.dropOlder(
+                    complete.sequence(),
+                    previous.sequence(),
+                    SnapshotPolicy.DEFAULT.records(),
+                    journal.dropsOldRecords());
             journal.archiveBefore(Math.min(complete.replayFrom(), previous.replayFrom()));
         });
         return true;

@@ -4,6 +4,7 @@ import static io.otedama.operation.Operation.LEDGER_VERIFY;
 
 import io.otedama.accounting.MergedBooks;
 import io.otedama.annotation.Internal;
+import io.otedama.chain.Hash256;
 import io.otedama.error.ErrorHandler;
 import io.otedama.error.LedgerStoreException;
 import io.otedama.error.PoolException;
@@ -14,6 +15,7 @@ import io.otedama.internal.Log;
 import io.otedama.internal.Threads;
 import io.otedama.pipeline.SharePipeline;
 import io.otedama.snapshot.SnapshotProof.Claim;
+import io.otedama.spi.CoinState;
 import io.otedama.spi.ComponentHealth;
 import io.otedama.spi.LedgerSnapshot;
 import io.otedama.spi.LedgerStore;
@@ -26,7 +28,9 @@ import java.util.Set;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongConsumer;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Takes ledger snapshots on its own thread as the {@link SnapshotPolicy} requires, and tells the journal which records
@@ -198,23 +202,51 @@ public final class SnapshotKeeper implements AutoCloseable {
         }
     }
 
+    /** The state of a large ledger is large too, so each step passes on only what the next one needs. */
     private void takeSnapshot() {
+        Saved saved = verifyAndSave();
+        if (saved == null) {
+            return;
+        }
+        Outline snapshot = saved.snapshot;
+        readBack(snapshot);
+        BooksMarker.write(pipeline, clock.epochMillis(), snapshot.sequence, snapshot.digest);
+        lastSequence = snapshot.sequence;
+        sizeFactor = Math.max(1, snapshot.stateBytes / SMALL_STATE_BYTES);
+        lastMillis = clock.epochMillis();
+        health = ComponentHealth.up(NAME, "the latest snapshot is at record " + lastSequence + ", verified");
+        LOG.info("snapshot of record {} taken and verified, {} bytes", lastSequence, snapshot.stateBytes);
+        saved.base.ifPresent(previous -> dropOlder(snapshot, previous));
+    }
+
+    /** A snapshot without its state. */
+    private record Outline(
+            long sequence, Hash256 digest, long replayFrom, long retainFrom, int stateBytes, Set<String> chains) {
+        static Outline of(LedgerSnapshot snapshot) {
+            return new Outline(
+                    snapshot.sequence(),
+                    snapshot.digest(),
+                    snapshot.replayFrom(),
+                    snapshot.retainFrom(),
+                    snapshot.state().length,
+                    snapshot.coins().stream().map(CoinState::chain).collect(Collectors.toSet()));
+        }
+    }
+
+    private record Saved(Outline snapshot, Optional<Outline> base) {}
+
+    /** Returns null if the latest snapshot is up to date. */
+    private @Nullable Saved verifyAndSave() {
         List<Claim> claims = captureClaims();
         if (claims.get(0).sequence() <= lastSequence) {
-            return;
+            return null;
         }
         Optional<LedgerSnapshot> base = snapshots.newest();
         LedgerSnapshot snapshot = verify(claims, base);
+        Saved saved = new Saved(Outline.of(snapshot), base.map(Outline::of));
         journal.force(); // A snapshot that survives a crash without its records would prevent the pool from starting.
         store.save(snapshot);
-        LedgerSnapshot reloaded = readBack(snapshot);
-        BooksMarker.write(pipeline, clock.epochMillis(), snapshot.sequence(), snapshot.digest());
-        lastSequence = snapshot.sequence();
-        sizeFactor = Math.max(1, snapshot.state().length / SMALL_STATE_BYTES);
-        lastMillis = clock.epochMillis();
-        health = ComponentHealth.up(NAME, "the latest snapshot is at record " + lastSequence + ", verified");
-        LOG.info("snapshot of record {} taken and verified, {} bytes", lastSequence, snapshot.state().length);
-        base.ifPresent(previous -> dropOlder(reloaded, previous));
+        return saved;
     }
 
     /**
@@ -243,7 +275,7 @@ public final class SnapshotKeeper implements AutoCloseable {
         return combined;
     }
 
-    private LedgerSnapshot readBack(LedgerSnapshot snapshot) {
+    private void readBack(Outline snapshot) {
         try {
             LedgerSnapshot reloaded = store.load(snapshot.sequence());
             StoredSnapshots.checkRestores(reloaded, journal);
@@ -251,15 +283,14 @@ public final class SnapshotKeeper implements AutoCloseable {
                 throw new LedgerStoreException(
                         "the snapshot of record " + snapshot.sequence() + " has a different digest when read back");
             }
-            return reloaded;
         } catch (LedgerStoreException e) {
             store.delete(snapshot.sequence());
             throw e;
         }
     }
 
-    private void dropOlder(LedgerSnapshot newest, LedgerSnapshot previous) {
-        snapshots.dropOlder(newest, previous, policy.records(), journal.dropsOldRecords());
+    private void dropOlder(Outline newest, Outline previous) {
+        snapshots.dropOlder(newest.sequence, previous.sequence, policy.records(), journal.dropsOldRecords());
         if (includesAllCoins(newest) && includesAllCoins(previous)) {
             retain.accept(Math.min(newest.retainFrom(), previous.retainFrom()));
         }
@@ -270,8 +301,8 @@ public final class SnapshotKeeper implements AutoCloseable {
      * Returns whether the snapshot includes every merge-mined coin. The ledger of a missing coin must be recomputed
      * from the journal's first record.
      */
-    private boolean includesAllCoins(LedgerSnapshot snapshot) {
-        return coins.stream().allMatch(coin -> snapshot.of(coin.chain()).isPresent());
+    private boolean includesAllCoins(Outline snapshot) {
+        return coins.stream().allMatch(coin -> snapshot.chains.contains(coin.chain()));
     }
 
     /**

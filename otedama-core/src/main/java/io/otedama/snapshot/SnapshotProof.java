@@ -4,13 +4,14 @@ import io.otedama.accounting.Accounting;
 import io.otedama.accounting.LedgerReplay;
 import io.otedama.error.JournalException;
 import io.otedama.internal.BackgroundPause;
+import io.otedama.ledger.StateBytes;
 import io.otedama.spi.CoinState;
 import io.otedama.spi.JournalSource;
 import io.otedama.spi.LedgerSnapshot;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 
 /**
  * Verifies the live ledger by recomputing it from an older snapshot, or from the start, outside the share pipeline. It
@@ -62,19 +63,28 @@ final class SnapshotProof {
 
     /** Like {@link #verify}, but without a base it starts at the journal's first record even if that is not record 1. */
     LedgerSnapshot recompute(Claim claim, Optional<LedgerSnapshot> base) {
-        LedgerSnapshot computed = compute(claim.sequence, base);
-        if (!Arrays.equals(computed.state(), claim.state)) {
+        return compute(claim.sequence, base, replayed -> requireEqual(claim, replayed))
+                .with(List.of(), claim.retainFrom);
+    }
+
+    private static byte[] requireEqual(Claim claim, Accounting replayed) {
+        int mismatch = StateBytes.mismatch(replayed::write, claim.state);
+        if (mismatch >= 0) {
             throw new IllegalStateException("at record " + claim.sequence
                     + " the ledger in memory differs from the replayed one: digest "
                     + LedgerSnapshot.digest(claim.state)
-                    + ", recomputed " + computed.digest() + ", first difference at byte "
-                    + Arrays.mismatch(computed.state(), claim.state) + " of " + claim.state.length);
+                    + ", recomputed " + replayed.digest() + ", first difference at byte "
+                    + mismatch + " of " + claim.state.length);
         }
-        return computed.with(List.of(), claim.retainFrom);
+        return claim.state;
     }
 
     /** Returns the snapshot obtained by replaying the journal up to the given record. */
     LedgerSnapshot compute(long sequence, Optional<LedgerSnapshot> base) {
+        return compute(sequence, base, replayed -> StateBytes.of(replayed::write));
+    }
+
+    private LedgerSnapshot compute(long sequence, Optional<LedgerSnapshot> base, Function<Accounting, byte[]> state) {
         long from = base.map(LedgerSnapshot::replayFrom).orElse(journal.firstSequence());
         ReplayReach reach = new ReplayReach();
         BackgroundPause throttle = new BackgroundPause(pause);
@@ -88,7 +98,8 @@ final class SnapshotProof {
             if (!replay.advanceTo(sequence)) {
                 throw new JournalException("the journal ends before record " + sequence);
             }
-            return snapshot(sequence, replay.accounting(), reach.replayFrom(sequence));
+            return snapshot(
+                    sequence, replay.accounting(), state.apply(replay.accounting()), reach.replayFrom(sequence));
         }
     }
 
@@ -98,8 +109,7 @@ final class SnapshotProof {
         }
     }
 
-    private static LedgerSnapshot snapshot(long sequence, Accounting accounting, long replayFrom) {
-        byte[] state = accounting.state();
+    private static LedgerSnapshot snapshot(long sequence, Accounting accounting, byte[] state, long replayFrom) {
         return new LedgerSnapshot(
                 sequence,
                 accounting.stateFormat(),

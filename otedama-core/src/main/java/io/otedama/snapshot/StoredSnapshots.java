@@ -4,6 +4,7 @@ import io.otedama.accounting.Accounting;
 import io.otedama.accounting.MergedJournal;
 import io.otedama.annotation.Internal;
 import io.otedama.error.LedgerStoreException;
+import io.otedama.ledger.StateBytes;
 import io.otedama.spi.CoinState;
 import io.otedama.spi.JournalCursor;
 import io.otedama.spi.JournalSource;
@@ -12,7 +13,6 @@ import io.otedama.spi.LedgerStore;
 import io.otedama.spi.RecordType;
 import io.otedama.spi.RecordView;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
@@ -112,20 +112,20 @@ public final class StoredSnapshots {
     /**
      * Deletes the snapshots that are needed neither by a start-up nor as starting points in the journal's history.
      *
-     * @param newest the newest snapshot, which is kept along with the previous one
+     * @param newest the sequence of the newest snapshot, which is kept along with the previous one
      * @param records the number of records between two snapshots
      * @param dropsOldRecords whether the journal deletes old records; if so, a snapshot is also kept if a block that is
      *     recorded late may need it
      */
-    void dropOlder(LedgerSnapshot newest, LedgerSnapshot previous, long records, boolean dropsOldRecords) {
+    void dropOlder(long newest, long previous, long records, boolean dropsOldRecords) {
         List<Long> ascending = sequences().stream().sorted().toList();
         Set<Long> startingPoints = journal.firstSequence() == 1 && !dropsOldRecords
                 ? firstOfEachPeriod(ascending, records)
-                : spreadOverJournal(ascending, newest.sequence(), records);
+                : spreadOverJournal(ascending, newest, records);
         for (long sequence : ascending) {
             if (!startingPoints.contains(sequence)
-                    && sequence != newest.sequence()
-                    && sequence != previous.sequence()
+                    && sequence != newest
+                    && sequence != previous
                     && !(dropsOldRecords && precedesUncleanShutdown(sequence, ascending))) {
                 Objects.requireNonNull(store).delete(sequence);
             }
@@ -215,7 +215,7 @@ public final class StoredSnapshots {
             if (accounting.lastSequence() != snapshot.sequence()
                     || !accounting.genesis().equals(snapshot.genesis())
                     || !accounting.poolName().equals(snapshot.poolName())
-                    || !Arrays.equals(accounting.state(), snapshot.state())) {
+                    || StateBytes.mismatch(accounting::write, snapshot.state()) >= 0) {
                 throw new LedgerStoreException(name + " restores to a different ledger than was saved");
             }
         } catch (LedgerStoreException e) {

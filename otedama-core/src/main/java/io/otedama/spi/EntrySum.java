@@ -25,6 +25,11 @@ public final class EntrySum {
         return this;
     }
 
+    /** Returns the number of accounts that have a line. */
+    public int size() {
+        return amounts.size();
+    }
+
     public StoredEntry toEntry(EntryEvent event) {
         return new StoredEntry(event, amounts, fees);
     }

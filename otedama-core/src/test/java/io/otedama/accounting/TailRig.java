@@ -46,7 +46,7 @@ final class TailRig implements AutoCloseable {
                     }
 
                     @Override
-                    public String name(int worker) {
+                    public String keptName(int worker) {
                         return "rig" + worker;
                     }
                 },

@@ -46,7 +46,7 @@ class WindowAllocationTest implements SchemeContext {
         ByteBuffer bytes = LittleEndian.bytes(512);
         ShareTarget target = ShareTarget.of(Difficulty.ONE, 1);
         SlidingWindow window = SlidingWindow.byTime(this, Duration.ofMillis(3)).perWorker();
-        CreditedShare share = new CreditedShare(workers::name);
+        CreditedShare share = new CreditedShare(workers::keptName);
         for (int id = 0; id < SHARES; id++) {
             workers.add(new WorkerRecord().encode(bytes, 1, id, "rig" + id, "miner"));
             ShareRecord record = new ShareRecord().encode(bytes, id, 1, id, 0, new byte[Hash256.BYTES], target, 1);
@@ -75,7 +75,7 @@ class WindowAllocationTest implements SchemeContext {
         }
         SlidingWindow window =
                 SlidingWindow.byTime(this, Duration.ofMillis(2L * WORKERS)).perWorker();
-        CreditedShare share = new CreditedShare(workers::name);
+        CreditedShare share = new CreditedShare(workers::keptName);
         ShareRecord record = new ShareRecord();
         ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
         long before = 0;

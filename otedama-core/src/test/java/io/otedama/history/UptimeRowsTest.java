@@ -151,9 +151,9 @@ class UptimeRowsTest {
             all.addAll(rows.take(accounting));
             if (resumes) {
                 StateWriter out = new StateWriter();
-                rows.write(out);
+                rows.write(out, accounting);
                 rows = new UptimeRows();
-                rows.read(new StateReader(out.toBytes()));
+                rows.read(new StateReader(out.toBytes()), accounting);
             }
         }
         return all;

@@ -16,5 +16,6 @@ class IdTableTest {
         }
 
         assertThat(IntStream.of(ids).map(table::get)).containsExactly(0, 1, 2, 3, 4, 5, 6, 7);
+        assertThat(table.ids()).isEqualTo(IntStream.of(ids).sorted().toArray());
     }
 }

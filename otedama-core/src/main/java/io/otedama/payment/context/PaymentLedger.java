@@ -8,6 +8,7 @@ import io.otedama.chain.Hash256;
 import io.otedama.chain.Network;
 import io.otedama.error.JournalException;
 import io.otedama.error.PoolException;
+import io.otedama.internal.ComputedMap;
 import io.otedama.internal.FutureResults;
 import io.otedama.internal.LittleEndian;
 import io.otedama.internal.Log;
@@ -30,7 +31,6 @@ import io.otedama.spi.RecordView;
 import io.otedama.spi.WalletTransaction;
 import java.nio.ByteBuffer;
 import java.util.Comparator;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -376,16 +376,12 @@ public final class PaymentLedger {
     /** Returns the miners' account names by number, in order. Accounts that were merged into another are left out. */
     public Map<Integer, String> miners() {
         return query(accounting -> {
-            Map<Integer, String> names = new LinkedHashMap<>();
-            for (int account = AccountTable.FIRST_MINER;
-                    account < accounting.accounts().size();
-                    account++) {
-                if (accounting.ledger().owner(account) == account
-                        && accounting.accounts().isMiner(account)) {
-                    names.put(account, accounting.accounts().name(account));
-                }
-            }
-            return names;
+            AccountTable accounts = accounting.accounts();
+            int[] miners = IntStream.range(AccountTable.FIRST_MINER, accounts.size())
+                    .filter(account -> accounting.ledger().owner(account) == account && accounts.isMiner(account))
+                    .toArray();
+            List<String> names = accounts.namesSoFar();
+            return ComputedMap.ofIds(miners, index -> names.get(miners[index]));
         });
     }
 

@@ -91,8 +91,10 @@ final class RestoredLedger {
                 .filter(account ->
                         accounts.isMiner(account) && accounting.ledger().owner(account) == account)
                 .forEach(account -> miners.put(account, accounts.name(account)));
-        logins = accounting.workers().names().keySet().stream()
-                .map(worker -> accounts.name(
+        logins = accounting
+                .workers()
+                .ids()
+                .mapToObj(worker -> accounts.name(
                         accounting.ledger().owner(accounting.workers().account(worker))))
                 .collect(Collectors.toSet());
 

@@ -157,6 +157,24 @@ final class ShareGaps {
         return 1_000 * recent.hashesPerMilli();
     }
 
+    void save(long[] words, int at) {
+        words[at] = Double.doubleToRawLongBits(lastHashes);
+        words[at + 1] = Double.doubleToRawLongBits(evidence);
+        words[at + 2] = Double.doubleToRawLongBits(suspectedMs);
+        words[at + 3] = Double.doubleToRawLongBits(steadyMs);
+        words[at + 4] = bursts;
+        recent.save(words, at + 5);
+    }
+
+    void load(long[] words, int at) {
+        lastHashes = Double.longBitsToDouble(words[at]);
+        evidence = Double.longBitsToDouble(words[at + 1]);
+        suspectedMs = Double.longBitsToDouble(words[at + 2]);
+        steadyMs = Double.longBitsToDouble(words[at + 3]);
+        bursts = (int) words[at + 4];
+        recent.load(words, at + 5);
+    }
+
     void write(StateWriter out) {
         recent.write(out);
         ShareWindow.putDoubles(out, lastHashes, evidence, suspectedMs, steadyMs);

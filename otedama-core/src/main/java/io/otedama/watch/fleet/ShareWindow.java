@@ -45,6 +45,18 @@ final class ShareWindow {
         add(getDouble(in), getDouble(in), getDouble(in));
     }
 
+    void save(long[] words, int at) {
+        words[at] = Double.doubleToRawLongBits(millis);
+        words[at + 1] = Double.doubleToRawLongBits(hashes);
+        words[at + 2] = Double.doubleToRawLongBits(squaredHashes);
+    }
+
+    void load(long[] words, int at) {
+        millis = Double.longBitsToDouble(words[at]);
+        hashes = Double.longBitsToDouble(words[at + 1]);
+        squaredHashes = Double.longBitsToDouble(words[at + 2]);
+    }
+
     static void putDoubles(StateWriter out, double... values) {
         for (double value : values) {
             out.putLong(Double.doubleToLongBits(value));

@@ -11,6 +11,9 @@ import java.util.concurrent.TimeUnit;
  * usual hashrate. Deterministic, and not thread-safe.
  */
 public final class WorkerUptime {
+    /** The number of longs that {@link #save} writes. */
+    public static final int WORDS = 14;
+
     /** How far the good luck of an underperforming worker may offset its later bad luck, besides {@link #CREDIT_GAPS}. */
     private static final long CREDIT_MS = TimeUnit.MINUTES.toMillis(15);
 
@@ -104,6 +107,30 @@ public final class WorkerUptime {
     public void shift(long millis) {
         firstMillis += millis;
         lastMillis += millis;
+    }
+
+    /** Saves the state in an array, so that one instance can serve many workers without allocating. */
+    public void save(long[] words, int at) {
+        words[at] = firstMillis;
+        words[at + 1] = lastMillis;
+        words[at + 2] = (hasShare ? 1 : 0) | (isOffline ? 2 : 0) | (isDismissed ? 4 : 0);
+        words[at + 3] = Double.doubleToRawLongBits(usualHashrate);
+        words[at + 4] = Double.doubleToRawLongBits(lostMs);
+        words[at + 5] = Double.doubleToRawLongBits(chargedMs);
+        gaps.save(words, at + 6);
+    }
+
+    /** Replaces the state with one that {@link #save} wrote. */
+    public void load(long[] words, int at) {
+        firstMillis = words[at];
+        lastMillis = words[at + 1];
+        hasShare = (words[at + 2] & 1) != 0;
+        isOffline = (words[at + 2] & 2) != 0;
+        isDismissed = (words[at + 2] & 4) != 0;
+        usualHashrate = Double.longBitsToDouble(words[at + 3]);
+        lostMs = Double.longBitsToDouble(words[at + 4]);
+        chargedMs = Double.longBitsToDouble(words[at + 5]);
+        gaps.load(words, at + 6);
     }
 
     public void write(StateWriter out) {

@@ -13,7 +13,6 @@ import io.otedama.ledger.PaymentBook.Payment;
 import io.otedama.payment.Standing;
 import io.otedama.payout.PayoutBook.DirectPayment;
 import io.otedama.spi.BlockRecord;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -125,7 +124,7 @@ record LedgerReading(
                             paidDirectly.merge(accounting.ledger().owner(account), amount, Long::sum));
         }
         IntFunction<Standing> standings = Standing.reader(accounting);
-        List<Balance> balances = new ArrayList<>();
+        BalanceList balances = new BalanceList(accounting.accounts().namesSoFar());
         for (int account = AccountTable.FIRST_MINER;
                 account < accounting.accounts().size();
                 account++) {
@@ -135,7 +134,7 @@ record LedgerReading(
                 immature = Math.max(0, immature - paidDirectly.getOrDefault(account, 0L));
             }
             if (payable + immature > 0 && accounting.accounts().isMiner(account)) {
-                balances.add(new Balance(
+                balances.append(new Balance(
                         account,
                         accounting.accounts().name(account),
                         payable,

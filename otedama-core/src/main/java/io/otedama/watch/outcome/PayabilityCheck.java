@@ -142,7 +142,7 @@ final class PayabilityCheck {
         return terms == null ? value : terms.minersPart(value);
     }
 
-    /** Returns what the next block would credit to each account. */
+    /** Returns what the next block would credit to each account, if that is anything. */
     private Map<String, Long> ownWork(LedgerReading reading) {
         Map<String, Long> values = new HashMap<>();
         LedgerReading.UnpaidWork work = reading.unpaidWork();
@@ -151,10 +151,9 @@ final class PayabilityCheck {
             BigInteger reward = BigInteger.valueOf(minersPart(block.value()));
             PendingWeights weights = work.nextBlock();
             weights.miners().forEach((account, weight) -> {
-                if (weight.signum() > 0) {
-                    values.put(
-                            account,
-                            reward.multiply(weight).divide(weights.total()).longValueExact());
+                long value = reward.multiply(weight).divide(weights.total()).longValueExact();
+                if (value > 0) {
+                    values.put(account, value);
                 }
             });
         }

@@ -14,8 +14,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Determines which accounts of one coin a wallet can pay, and their payout thresholds. Not thread-safe. */
 final class Payees {
-    /** The size of the cache that avoids parsing every address in every evaluation. */
-    private static final int MAX_CACHED_ADDRESSES = 1_000_000;
+    /** Beyond this, every evaluation parses the addresses again, but they are also less frequent. */
+    private static final int MAX_CACHED_ADDRESSES = 10_000;
 
     private final Network chain;
     private final long minOutput;
