@@ -13,11 +13,9 @@ import io.otedama.spi.StoredRound;
 import io.otedama.spi.StoredWorker;
 import java.sql.SQLException;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 
 /** Writes the rows of one {@code StoreBatch} within the caller's transaction. */
 final class BatchWriter {
@@ -42,6 +40,8 @@ final class BatchWriter {
             "account",
             "position",
             "projection");
+
+    private static final long NO_ID = -1;
 
     private final Sql sql;
     private final Map<String, Long> accountIds = new HashMap<>();
@@ -206,24 +206,27 @@ final class BatchWriter {
     }
 
     private void loadAccountIds(StoreBatch batch) throws SQLException {
-        Set<String> names = new HashSet<>();
-        batch.workers().forEach(row -> names.add(row.account()));
-        batch.credits().forEach(row -> row.credits().forEach(credit -> names.add(credit.account())));
-        batch.payments().forEach(row -> row.outputs().forEach(output -> names.add(output.account())));
-        batch.work().forEach(row -> names.add(row.account()));
-        batch.uptime().forEach(row -> names.add(row.account()));
-        batch.entries().forEach(row -> names.addAll(row.amounts().keySet()));
-        batch.transfers().forEach(row -> names.addAll(List.of(row.account(), row.address())));
-        sql.listByKeys(
-                        "SELECT name, id FROM account WHERE name IN",
-                        names,
-                        row -> Map.entry(row.getString(1), row.getLong(2)))
-                .forEach(id -> accountIds.put(id.getKey(), id.getValue()));
+        batch.workers().forEach(row -> expect(row.account()));
+        batch.credits().forEach(row -> row.credits().forEach(credit -> expect(credit.account())));
+        batch.payments().forEach(row -> row.outputs().forEach(output -> expect(output.account())));
+        batch.work().forEach(row -> expect(row.account()));
+        batch.uptime().forEach(row -> expect(row.account()));
+        batch.entries().forEach(row -> row.amounts().keySet().forEach(this::expect));
+        batch.transfers().forEach(row -> List.of(row.account(), row.address()).forEach(this::expect));
+        sql.forEachByKeys(
+                "SELECT name, id FROM account WHERE name IN",
+                accountIds.keySet(),
+                row -> accountIds.put(row.getString(1), row.getLong(2)));
+    }
+
+    /** The map keeps the batch's own string as its key, so the names are not held twice. */
+    private void expect(String account) {
+        accountIds.put(account, NO_ID);
     }
 
     private long accountId(String name) {
-        Long id = accountIds.get(name);
-        if (id == null) {
+        long id = accountIds.getOrDefault(name, NO_ID);
+        if (id == NO_ID) {
             throw missingReference("account " + name);
         }
         return id;

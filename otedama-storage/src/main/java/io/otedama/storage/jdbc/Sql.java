@@ -25,6 +25,9 @@ final class Sql {
 
     private static final int FETCH_ROWS = 10_000;
 
+    /** Drivers keep the values of a batch in memory, and a block may have a row for every account. */
+    private static final int BATCH_ROWS = 5_000;
+
     private final Connection connection;
 
     Sql(Connection connection) {
@@ -70,8 +73,15 @@ final class Sql {
     /** Executes one statement for many rows as a JDBC batch. */
     <T> void batch(String sql, Collection<T> rows, RowWriter<T> writer) throws SQLException {
         try (PreparedStatement statement = connection.prepareStatement(sql)) {
+            int[] added = {0};
+            Batch batch = values -> {
+                bind(statement, values).addBatch();
+                if (++added[0] % BATCH_ROWS == 0) {
+                    statement.executeBatch();
+                }
+            };
             for (T row : rows) {
-                writer.write(row, values -> bind(statement, values).addBatch());
+                writer.write(row, batch);
             }
             statement.executeBatch();
         }
@@ -122,16 +132,22 @@ final class Sql {
      */
     <T> List<T> listByKeys(String query, Collection<?> keys, RowMapper<T> mapper, Object... leadingValues)
             throws SQLException {
-        List<?> all = List.copyOf(keys);
         List<T> found = new ArrayList<>();
+        forEachByKeys(query, keys, row -> found.add(mapper.map(row)), leadingValues);
+        return found;
+    }
+
+    /** Like {@link #listByKeys}, without collecting the rows. */
+    void forEachByKeys(String query, Collection<?> keys, RowReader reader, Object... leadingValues)
+            throws SQLException {
+        List<?> all = List.copyOf(keys);
         for (int from = 0; from < all.size(); from += MAX_KEYS) {
             List<?> chunk = all.subList(from, Math.min(all.size(), from + MAX_KEYS));
             String placeholders = String.join(", ", Collections.nCopies(chunk.size(), "?"));
             Object[] values =
                     Stream.concat(Stream.of(leadingValues), chunk.stream()).toArray();
-            found.addAll(list(query + " (" + placeholders + ")", mapper, values));
+            forEach(query + " (" + placeholders + ")", reader, values);
         }
-        return found;
     }
 
     /**

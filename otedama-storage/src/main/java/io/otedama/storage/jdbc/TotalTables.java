@@ -3,6 +3,7 @@ package io.otedama.storage.jdbc;
 import io.otedama.spi.AccountSums;
 import io.otedama.spi.StoreBatch;
 import io.otedama.spi.StoredEntry;
+import io.otedama.spi.StoredUptime;
 import java.sql.SQLException;
 import java.time.LocalDate;
 import java.util.List;
@@ -33,6 +34,9 @@ final class TotalTables {
                             .map(column -> column + " = account_total." + column + " + excluded." + column)
                             .collect(Collectors.joining(", "));
 
+    /** After an outage, one batch has the uptime of every account for each missed day. */
+    private static final int UPTIME_ROWS_PER_WRITE = 10_000;
+
     private final Sql sql;
 
     /** By day and account, which is the order of the table. */
@@ -57,19 +61,28 @@ final class TotalTables {
                     .forEach((name, amount) -> sums(day, accountIds.applyAsLong(name))
                             .add(entry.event().kind(), amount, entry.fees().get(name)));
         }
-        batch.uptime()
-                .forEach(row ->
-                        sums(row.day(), accountIds.applyAsLong(row.account())).add(row));
-        for (Map.Entry<Long, Map<Long, AccountSums>> day : added.entrySet()) {
-            write(DAILY, day.getKey(), day.getValue());
-            write(MONTHLY, firstOfMonth(day.getKey()), day.getValue());
+        int rows = 0;
+        for (StoredUptime row : batch.uptime()) {
+            sums(row.day(), accountIds.applyAsLong(row.account())).add(row);
+            if (++rows % UPTIME_ROWS_PER_WRITE == 0) {
+                writeAdded();
+            }
         }
+        writeAdded();
         if (!batch.transfers().isEmpty()) {
             sql.batch(
                     "INSERT INTO payout_address (account_id) VALUES (?) ON CONFLICT DO NOTHING",
                     batch.transfers(),
                     (row, insert) -> insert.add(accountIds.applyAsLong(row.address())));
         }
+    }
+
+    private void writeAdded() throws SQLException {
+        for (Map.Entry<Long, Map<Long, AccountSums>> day : added.entrySet()) {
+            write(DAILY, day.getKey(), day.getValue());
+            write(MONTHLY, firstOfMonth(day.getKey()), day.getValue());
+        }
+        added.clear();
     }
 
     private AccountSums sums(long day, long account) {

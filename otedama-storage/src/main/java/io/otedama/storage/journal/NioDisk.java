@@ -267,13 +267,25 @@ public class NioDisk implements JournalDisk {
     }
 
     private record NioFile(FileChannel channel) implements JournalFile {
+        /**
+         * Lowers the limit of a large heap buffer, such as a snapshot. The JDK copies what it transfers through a direct buffer
+         * of the same size, which the thread then keeps.
+         */
+        private static ByteBuffer nextPart(ByteBuffer bytes) {
+            return bytes.isDirect() || bytes.remaining() <= COPY_BUFFER_BYTES
+                    ? bytes
+                    : bytes.limit(bytes.position() + COPY_BUFFER_BYTES);
+        }
+
         @Override
         public void write(ByteBuffer bytes, long position) throws IOException {
             boolean interrupted = Thread.interrupted();
             try {
                 long offset = position;
+                int limit = bytes.limit();
                 while (bytes.hasRemaining()) {
-                    offset += channel.write(bytes, offset);
+                    offset += channel.write(nextPart(bytes), offset);
+                    bytes.limit(limit);
                 }
             } finally {
                 restoreInterrupt(interrupted);
@@ -285,8 +297,10 @@ public class NioDisk implements JournalDisk {
             boolean interrupted = Thread.interrupted();
             try {
                 int count = 0;
+                int limit = target.limit();
                 while (target.hasRemaining()) {
-                    int read = channel.read(target, position + count);
+                    int read = channel.read(nextPart(target), position + count);
+                    target.limit(limit);
                     if (read < 0) {
                         break;
                     }
