@@ -7,6 +7,7 @@ import io.otedama.bench.cases.BandwidthCase;
 import io.otedama.bench.cases.BlockCase;
 import io.otedama.bench.cases.ColdStartCase;
 import io.otedama.bench.cases.LoginsCase;
+import io.otedama.bench.cases.NamesCase;
 import io.otedama.bench.cases.RegionExportCase;
 import io.otedama.bench.cases.RegionIntakeCase;
 import io.otedama.bench.cases.RelayCase;
@@ -45,6 +46,7 @@ import picocli.CommandLine.Command;
             RelayCase.class,
             SplitCase.class,
             SessionsCase.class,
+            NamesCase.class,
             LoginsCase.class,
             RestartCase.class,
             ColdStartCase.class,
