@@ -4,6 +4,7 @@ import io.otedama.annotation.Internal;
 import io.otedama.error.AddressException;
 import io.otedama.error.ConfigurationException;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /** A validated address on one network, with the output script that pays it. Immutable. */
 public final class Address {
@@ -63,11 +64,21 @@ public final class Address {
 
     /** Like {@link #parse}, but returns empty instead of throwing. */
     public static Optional<Address> tryParse(String text, Network network) {
-        try {
-            return Optional.of(parse(text, network));
-        } catch (AddressException e) {
-            return Optional.empty();
+        return text.isEmpty() || firstUnprintable(text) >= 0
+                ? Optional.empty()
+                : Notation.of(network).addresses().tryDecode(text).map(script -> new Address(text, script, network));
+    }
+
+    /** Returns a test for the networks on which a client's word is an address. It decodes the word once, and is not thread-safe. */
+    @Internal
+    public static Predicate<Network> validityOf(String word) {
+        if (firstUnprintable(word) >= 0) {
+            return network -> false;
         }
+        AddressDecoder decoder = new AddressDecoder(word);
+        return network -> network.rules().family() == null
+                ? decoder.script(network).value().isPresent()
+                : isMeantFor(word, network) && isValid(word, network);
     }
 
     /**
@@ -78,19 +89,20 @@ public final class Address {
         if (text.isEmpty()) {
             return Optional.of("is empty");
         }
-        String fault = "";
-        for (Network network : Network.known()) {
-            Notation notation = Notation.of(network);
-            try {
-                decode(text, notation);
-                return Optional.empty();
-            } catch (IllegalArgumentException e) {
-                if (notation.canExplain(text)) {
-                    fault = String.valueOf(e.getMessage());
-                }
-            }
+        if (Network.known().stream().anyMatch(network -> isValid(text, network))) {
+            return Optional.empty();
         }
-        return Optional.of(fault);
+        Notation notation = Network.known().stream()
+                .map(Notation::of)
+                .filter(candidate -> candidate.canExplain(text))
+                .reduce((earlier, later) -> later)
+                .orElseThrow();
+        try {
+            decode(text, notation);
+            return Optional.empty();
+        } catch (IllegalArgumentException e) {
+            return Optional.of(String.valueOf(e.getMessage()));
+        }
     }
 
     /** Returns whether the text, valid or not, has the prefix and approximate length of an address on the network. */
@@ -120,13 +132,22 @@ public final class Address {
 
     /** @throws IllegalArgumentException with a predicate that says what is wrong with the text */
     private static byte[] decode(String text, Notation notation) {
-        for (int i = 0; i < text.length(); i++) {
-            if (text.charAt(i) <= ' ' || text.charAt(i) > '~') {
-                throw new IllegalArgumentException(
-                        "is not valid: character " + (i + 1) + " is a space or not printable ASCII");
-            }
+        int unprintable = firstUnprintable(text);
+        if (unprintable >= 0) {
+            throw new IllegalArgumentException(
+                    "is not valid: character " + (unprintable + 1) + " is a space or not printable ASCII");
         }
         return notation.addresses().decode(text);
+    }
+
+    /** Returns -1 if every character could be part of an address. */
+    private static int firstUnprintable(String text) {
+        for (int i = 0; i < text.length(); i++) {
+            if (text.charAt(i) <= ' ' || text.charAt(i) > '~') {
+                return i;
+            }
+        }
+        return -1;
     }
 
     /** Shortens and sanitises untrusted input for logs. */

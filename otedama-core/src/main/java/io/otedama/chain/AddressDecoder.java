@@ -1,13 +1,15 @@
 package io.otedama.chain;
 
-import static io.otedama.internal.ConfigChecks.require;
-
 import io.otedama.internal.ByteArrays;
+import io.otedama.internal.ClientText;
+import io.otedama.internal.Decoding;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Locale;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Decodes a Bitcoin-like address into its output script. Base58Check and CashAddr yield P2PKH or P2SH scripts; Bech32 and
@@ -17,6 +19,8 @@ import java.util.stream.Collectors;
  * <p>Only witness programs that can be owned today are accepted: version 0 with 20 or 32 bytes, and version 1 with
  * 32. Other versions are reserved for future soft forks. On Litecoin some already have a meaning that is forbidden
  * in a coinbase, so paying one would invalidate the block for everybody.
+ *
+ * <p>One instance serves one text on any number of networks, and throws no exception. Not thread-safe.
  */
 final class AddressDecoder {
     /** Prefixes of Litecoin's confidential (MWEB) addresses, which no coinbase can pay. */
@@ -33,146 +37,156 @@ final class AddressDecoder {
     /** The highest witness version with spending rules: taproot. */
     private static final int MAX_SPENDABLE_WITNESS_VERSION = 1;
 
+    /** By version byte. */
+    private static final Map<Integer, Base58Range> BASE58_RANGES = new ConcurrentHashMap<>();
+
     private final String text;
     private final String lower;
-    private final Network network;
+    private final boolean isMweb;
+    private @Nullable Decoding<byte[]> base58Payload;
 
-    /** A rejection whose message can follow the address in a sentence, such as "belongs to litecoin". */
-    private static final class Rejection extends IllegalArgumentException {
-        private static final long serialVersionUID = 1L;
+    /** The lowest and highest Base58 address of a version byte, whose first two characters fall within a narrow range. */
+    private record Base58Range(String min, String max) {
+        static Base58Range of(int version) {
+            return new Base58Range(base58(version, 0), base58(version, 0xff));
+        }
 
-        Rejection(String predicate) {
-            super(predicate);
+        boolean resembles(String text) {
+            return text.length() >= Math.max(MIN_CHARS, min.length() - 1)
+                    && text.length() <= max.length() + 1
+                    && start(text) >= start(min)
+                    && start(text) <= start(max);
+        }
+
+        private static long start(String text) {
+            return (long) text.charAt(0) << Character.SIZE | text.charAt(1);
         }
     }
 
-    AddressDecoder(String text, Network network) {
+    AddressDecoder(String text) {
         this.text = text;
-        this.lower = text.toLowerCase(Locale.ROOT);
-        this.network = network;
+        this.lower = ClientText.lowerCase(text);
+        this.isMweb = MWEB_PREFIXES.stream().anyMatch(lower::startsWith);
     }
 
-    /**
-     * Returns whether the text looks like a Base58 address with this version byte, whose first two characters fall
-     * within a narrow range.
-     */
     private boolean resemblesBase58(int version) {
-        String min = base58(version, 0);
-        String max = base58(version, 0xff);
-        return text.length() >= MIN_CHARS
-                && text.length() >= min.length() - 1
-                && text.length() <= max.length() + 1
-                && text.substring(0, 2).compareTo(min.substring(0, 2)) >= 0
-                && text.substring(0, 2).compareTo(max.substring(0, 2)) <= 0;
+        return BASE58_RANGES.computeIfAbsent(version, Base58Range::of).resembles(text);
     }
 
     /** Returns whether the text has the prefix and approximate length of an address on the network. */
-    boolean resemblesAddress() {
+    boolean resemblesAddress(Network network) {
         return (hasPrefixOf(network) && text.length() >= MIN_CHARS)
                 || resemblesBase58(network.p2pkhVersion())
                 || network.p2shVersions().stream().anyMatch(this::resemblesBase58);
     }
 
-    /** Returns the output script, or throws as {@link AddressFormat#decode} does. */
-    byte[] script() {
-        if (MWEB_PREFIXES.stream().anyMatch(lower::startsWith)) {
-            throw new Rejection("is a Litecoin MWEB address, which a coinbase cannot pay");
+    /** Decodes a printable ASCII text to its output script. A fault can follow it in a sentence, as "belongs to litecoin" does. */
+    Decoding<byte[]> script(Network network) {
+        if (isMweb) {
+            return Decoding.failed("is a Litecoin MWEB address, which a coinbase cannot pay");
         }
-        try {
-            // Check Base58 first, because such an address can start with what looks like a prefix.
-            byte[] payload = text.length() > MAX_BASE58_CHARS ? new byte[0] : base58PayloadOrEmpty();
-            if (payload.length > 0) {
-                return base58Script(payload);
-            }
-            if (hasPrefixOf(network)) {
-                return witnessScript(network);
-            }
-            if (CashAddress.resembles(lower, network)) {
-                return cashScript(network);
-            }
-            List<Network> others = knownNetworksWhere(this::hasPrefixOf);
-            if (!others.isEmpty()) {
-                witnessScript(others.get(0));
-                throw wrongNetwork(others);
-            }
-            others = knownNetworksWhere(other -> CashAddress.isValid(text, other));
-            if (!others.isEmpty()) {
-                throw wrongNetwork(others);
-            }
-            return base58Script(base58Payload());
-        } catch (Rejection e) {
-            throw e;
-        } catch (IllegalArgumentException e) {
-            throw new Rejection("is not valid: " + e.getMessage());
+        // Check Base58 first, because such an address can start with what looks like a prefix.
+        if (text.length() <= MAX_BASE58_CHARS && base58Payload().value().isPresent()) {
+            return base58Script(network);
         }
-    }
-
-    private byte[] base58PayloadOrEmpty() {
-        try {
-            return base58Payload();
-        } catch (IllegalArgumentException e) {
-            return new byte[0];
+        if (hasPrefixOf(network)) {
+            return witnessScript(network);
         }
+        if (CashAddress.resembles(lower, network)) {
+            return cashScript(network);
+        }
+        return Decoding.failed(() -> faultOfAnotherFormat(network));
     }
 
-    private byte[] base58Payload() {
-        require(text.length() <= Bech32.MAX_CHARS, "it has more than " + Bech32.MAX_CHARS + " characters");
-        return Base58.decodeChecked(text);
+    private String faultOfAnotherFormat(Network network) {
+        List<Network> others = knownNetworksWhere(this::hasPrefixOf);
+        if (!others.isEmpty()) {
+            Decoding<byte[]> script = witnessScript(others.get(0));
+            return script.value().isPresent() ? wrongNetwork(network, others) : script.fault();
+        }
+        others = knownNetworksWhere(other -> CashAddress.isValid(text, other));
+        return others.isEmpty() ? base58Script(network).fault() : wrongNetwork(network, others);
     }
 
-    private byte[] cashScript(Network network) {
-        byte[] payload = CashAddress.decode(text, network.rules().cashaddrPrefix());
-        return hashScript(payload[0] != 0, hashOf(payload));
+    private static String invalid(String reason) {
+        return "is not valid: " + reason;
     }
 
-    private byte[] witnessScript(Network network) {
-        Bech32.Decoded decoded = Bech32.decode(text);
+    private Decoding<byte[]> base58Payload() {
+        if (base58Payload == null) {
+            base58Payload =
+                    text.length() > Bech32.MAX_CHARS ? Decoding.failed(Bech32.TOO_LONG) : Base58.payloadOf(text);
+        }
+        return base58Payload;
+    }
+
+    private Decoding<byte[]> cashScript(Network network) {
+        return CashAddress.decode(text, network.rules().cashaddrPrefix())
+                .then(payload -> Decoding.of(hashScript(payload[0] != 0, hashOf(payload))))
+                .mapFault(AddressDecoder::invalid);
+    }
+
+    private Decoding<byte[]> witnessScript(Network network) {
+        return Bech32.decode(text)
+                .then(decoded -> witnessScript(decoded, network))
+                .mapFault(AddressDecoder::invalid);
+    }
+
+    private static Decoding<byte[]> witnessScript(Bech32.Decoded decoded, Network network) {
         if (!decoded.prefix().equals(network.bech32Prefix())) {
-            throw new IllegalArgumentException("its prefix is '" + decoded.prefix() + "'");
+            return Decoding.failed("its prefix is '" + decoded.prefix() + "'");
         }
-        require(decoded.digits().length != 0, "it has no witness program");
-        int version = decoded.digits()[0];
-        byte[] program = Bech32.toBytes(decoded.digits(), 1);
-        checkWitness(version, program.length, decoded.variant());
-        return ByteArrays.concat(
-                new byte[] {(byte) (version == 0 ? 0 : 0x50 + version), (byte) program.length}, program);
+        if (decoded.digits().length == 0) {
+            return Decoding.failed("it has no witness program");
+        }
+        return Bech32.toBytes(decoded.digits(), 1)
+                .then(program -> witnessScript(decoded.digits()[0], program, decoded.variant()));
     }
 
-    private static void checkWitness(int version, int programBytes, Bech32.Variant variant) {
+    private static Decoding<byte[]> witnessScript(int version, byte[] program, Bech32.Variant variant) {
         if (version > MAX_WITNESS_VERSION) {
-            throw new IllegalArgumentException("its witness version " + version + " does not exist");
+            return Decoding.failed("its witness version " + version + " does not exist");
         }
         Bech32.Variant needed = version == 0 ? Bech32.Variant.BECH32 : Bech32.Variant.BECH32M;
         if (variant != needed) {
-            throw new IllegalArgumentException(
+            return Decoding.failed(
                     "witness version " + version + " needs a " + needed + " checksum, this one is " + variant);
         }
         if (version > MAX_SPENDABLE_WITNESS_VERSION) {
-            throw new IllegalArgumentException(
+            return Decoding.failed(
                     "witness version " + version + " is not defined yet, so coins sent there would not be secure");
         }
-        boolean fits = programBytes == 32 || (version == 0 && programBytes == Address.HASH_BYTES);
+        boolean fits = program.length == 32 || (version == 0 && program.length == Address.HASH_BYTES);
         if (!fits) {
-            throw new IllegalArgumentException(
-                    "its program of " + programBytes + " bytes does not fit witness version " + version);
+            return Decoding.failed(
+                    "its program of " + program.length + " bytes does not fit witness version " + version);
         }
+        return Decoding.of(ByteArrays.concat(
+                new byte[] {(byte) (version == 0 ? 0 : 0x50 + version), (byte) program.length}, program));
     }
 
-    private byte[] base58Script(byte[] payload) {
+    private Decoding<byte[]> base58Script(Network network) {
+        return base58Payload().mapFault(AddressDecoder::invalid).then(payload -> base58Script(payload, network));
+    }
+
+    private static Decoding<byte[]> base58Script(byte[] payload, Network network) {
         if (payload.length != 1 + Address.HASH_BYTES) {
-            throw new IllegalArgumentException("it holds " + payload.length + " bytes instead of 21");
+            return Decoding.failed(() -> invalid("it holds " + payload.length + " bytes instead of 21"));
         }
         int version = payload[0] & 0xff;
-        Predicate<Network> hasVersion =
-                n -> version == n.p2pkhVersion() || n.p2shVersions().contains(version);
-        if (hasVersion.test(network)) {
-            return hashScript(version != network.p2pkhVersion(), hashOf(payload));
+        if (hasVersion(network, version)) {
+            return Decoding.of(hashScript(version != network.p2pkhVersion(), hashOf(payload)));
         }
-        List<Network> others = knownNetworksWhere(hasVersion);
-        if (!others.isEmpty()) {
-            throw wrongNetwork(others);
-        }
-        throw new Rejection("belongs to an unknown network (version byte 0x" + Integer.toHexString(version) + ")");
+        return Decoding.failed(() -> {
+            List<Network> others = knownNetworksWhere(other -> hasVersion(other, version));
+            return others.isEmpty()
+                    ? "belongs to an unknown network (version byte 0x" + Integer.toHexString(version) + ")"
+                    : wrongNetwork(network, others);
+        });
+    }
+
+    private static boolean hasVersion(Network network, int version) {
+        return version == network.p2pkhVersion() || network.p2shVersions().contains(version);
     }
 
     private static byte[] hashOf(byte[] payload) {
@@ -186,7 +200,8 @@ final class AddressDecoder {
     }
 
     private boolean hasPrefixOf(Network n) {
-        return !n.bech32Prefix().isEmpty() && lower.startsWith(n.bech32Prefix() + "1");
+        String prefix = n.bech32Prefix();
+        return !prefix.isEmpty() && lower.startsWith(prefix) && lower.startsWith("1", prefix.length());
     }
 
     private static List<Network> knownNetworksWhere(Predicate<Network> condition) {
@@ -194,15 +209,15 @@ final class AddressDecoder {
     }
 
     /**
-     * Creates the error for an address of another network. Many chains share Bitcoin's version bytes, so this names the
+     * Returns the fault of an address of another network. Many chains share Bitcoin's version bytes, so this names the
      * networks of the pool's own coin if any matches.
      */
-    private Rejection wrongNetwork(List<Network> others) {
+    private static String wrongNetwork(Network network, List<Network> others) {
         List<Network> sameCoin = others.stream()
                 .filter(other -> coin(other).equals(coin(network)))
                 .toList();
         List<Network> likely = sameCoin.isEmpty() ? others.stream().limit(2).toList() : sameCoin;
-        return new Rejection("belongs to " + likely.stream().map(Network::name).collect(Collectors.joining(" or ")));
+        return "belongs to " + likely.stream().map(Network::name).collect(Collectors.joining(" or "));
     }
 
     private static String coin(Network network) {

@@ -1,5 +1,7 @@
 package io.otedama.chain;
 
+import io.otedama.annotation.Internal;
+import io.otedama.internal.Calls;
 import java.util.Arrays;
 import java.util.Optional;
 
@@ -15,6 +17,12 @@ public interface AddressFormat {
      *     follow the address in a sentence, as in "has a wrong checksum"
      */
     byte[] decode(String text);
+
+    /** Like {@link #decode}, but returns empty for an invalid text. The built-in formats do so without an exception. */
+    @Internal
+    default Optional<byte[]> tryDecode(String text) {
+        return Calls.parsed(() -> decode(text));
+    }
 
     /** Returns the canonical address of a payee, or empty if no address decodes to these bytes. */
     Optional<String> encode(byte[] payee);

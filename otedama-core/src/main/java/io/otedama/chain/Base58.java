@@ -2,6 +2,7 @@ package io.otedama.chain;
 
 import io.otedama.annotation.Internal;
 import io.otedama.internal.ByteArrays;
+import io.otedama.internal.Decoding;
 import java.math.BigInteger;
 import java.util.Arrays;
 
@@ -28,17 +29,26 @@ public final class Base58 {
      * @throws IllegalArgumentException if the text is invalid
      */
     public static byte[] decodeChecked(String text) {
+        return payloadOf(text).orElseThrow();
+    }
+
+    /** Like {@link #decodeChecked}, without an exception. */
+    static Decoding<byte[]> payloadOf(String text) {
+        for (int i = 0; i < text.length(); i++) {
+            if (ALPHABET.indexOf(text.charAt(i)) < 0) {
+                return Decoding.failed("character " + (i + 1) + ", '" + text.charAt(i) + "', does not occur in base58");
+            }
+        }
         byte[] all = decode(text);
         if (all.length < CHECKSUM_BYTES) {
-            throw new IllegalArgumentException("it is too short");
+            return Decoding.failed("it is too short");
         }
         int size = all.length - CHECKSUM_BYTES;
         byte[] payload = Arrays.copyOf(all, size);
         byte[] hash = Sha256d.of(payload).toBytes();
-        if (!Arrays.equals(all, size, all.length, hash, 0, CHECKSUM_BYTES)) {
-            throw new IllegalArgumentException("its base58 checksum is wrong, so a character was mistyped or lost");
-        }
-        return payload;
+        return Arrays.equals(all, size, all.length, hash, 0, CHECKSUM_BYTES)
+                ? Decoding.of(payload)
+                : Decoding.failed("its base58 checksum is wrong, so a character was mistyped or lost");
     }
 
     /** Encodes the payload with its checksum; the inverse of {@link #decodeChecked}. */
@@ -62,7 +72,7 @@ public final class Base58 {
             long group = 0;
             long scale = 1;
             for (int i = start; i < Math.min(start + DIGITS_PER_LONG, text.length()); i++) {
-                group = group * ALPHABET.length() + digitAt(text, i);
+                group = group * ALPHABET.length() + ALPHABET.indexOf(text.charAt(i));
                 scale *= ALPHABET.length();
             }
             number = number.multiply(BigInteger.valueOf(scale)).add(BigInteger.valueOf(group));
@@ -73,14 +83,5 @@ public final class Base58 {
         }
         byte[] signed = number.toByteArray();
         return ByteArrays.concat(new byte[zeros], Arrays.copyOfRange(signed, signed[0] == 0 ? 1 : 0, signed.length));
-    }
-
-    private static int digitAt(String text, int index) {
-        int digit = ALPHABET.indexOf(text.charAt(index));
-        if (digit < 0) {
-            throw new IllegalArgumentException(
-                    "character " + (index + 1) + ", '" + text.charAt(index) + "', does not occur in base58");
-        }
-        return digit;
     }
 }

@@ -1,8 +1,7 @@
 package io.otedama.chain;
 
-import static io.otedama.internal.ConfigChecks.require;
-
 import io.otedama.internal.ByteArrays;
+import io.otedama.internal.Decoding;
 import java.util.Arrays;
 import java.util.Locale;
 
@@ -14,6 +13,8 @@ import java.util.Locale;
 final class Bech32 {
     /** The maximum length that the checksum protects. */
     static final int MAX_CHARS = 90;
+
+    static final String TOO_LONG = "it has more than " + MAX_CHARS + " characters";
 
     static final String CHARSET = "qpzry9x8gf2tvdw0s3jn54khce6mua7l";
     static final int CHECKSUM_DIGITS = 6;
@@ -42,38 +43,39 @@ final class Bech32 {
     @SuppressWarnings("ArrayRecordComponent") // Instances are short-lived and never compared.
     record Decoded(String prefix, byte[] digits, Variant variant) {}
 
-    /**
-     * Decodes and verifies a printable ASCII text.
-     *
-     * @throws IllegalArgumentException with the reason, phrased to complete a sentence about the text
-     */
-    static Decoded decode(String text) {
-        require(text.length() <= MAX_CHARS, "it has more than " + MAX_CHARS + " characters");
+    /** Decodes and verifies a printable ASCII text. A fault is phrased to complete a sentence about the text. */
+    static Decoding<Decoded> decode(String text) {
+        return text.length() > MAX_CHARS
+                ? Decoding.failed(TOO_LONG)
+                : lowerCase(text).then(Bech32::decodeLowerCase);
+    }
 
-        String lower = lowerCase(text);
+    private static Decoding<Decoded> decodeLowerCase(String lower) {
         int separator = lower.lastIndexOf('1');
-        require(separator >= 1, "it has no prefix that ends with '1'");
-        byte[] all = digits(lower, separator + 1);
-        require(all.length >= CHECKSUM_DIGITS, "it is too short");
-        String prefix = lower.substring(0, separator);
+        return separator < 1
+                ? Decoding.failed("it has no prefix that ends with '1'")
+                : digits(lower, separator + 1).then(all -> verify(lower.substring(0, separator), all));
+    }
+
+    private static Decoding<Decoded> verify(String prefix, byte[] all) {
+        if (all.length < CHECKSUM_DIGITS) {
+            return Decoding.failed("it is too short");
+        }
         int checksum = polymod(prefix, all);
         for (Variant variant : Variant.values()) {
             if (checksum == variant.constant) {
-                return new Decoded(prefix, Arrays.copyOf(all, all.length - CHECKSUM_DIGITS), variant);
+                return Decoding.of(new Decoded(prefix, Arrays.copyOf(all, all.length - CHECKSUM_DIGITS), variant));
             }
         }
-        throw new IllegalArgumentException("its bech32 checksum is wrong, so a character was mistyped or lost");
+        return Decoding.failed("its bech32 checksum is wrong, so a character was mistyped or lost");
     }
 
-    /**
-     * Converts the text to lower case.
-     *
-     * @throws IllegalArgumentException if it mixes upper and lower case
-     */
-    static String lowerCase(String text) {
+    /** Converts a printable ASCII text to lower case, and fails if it mixes upper and lower case. */
+    static Decoding<String> lowerCase(String text) {
         String lower = text.toLowerCase(Locale.ROOT);
-        require(text.equals(lower) || text.equals(text.toUpperCase(Locale.ROOT)), "it mixes upper and lower case");
-        return lower;
+        return text.equals(lower) || text.equals(text.toUpperCase(Locale.ROOT))
+                ? Decoding.of(lower)
+                : Decoding.failed("it mixes upper and lower case");
     }
 
     /** Encodes the digits with the prefix and a checksum. */
@@ -95,12 +97,8 @@ final class Bech32 {
         return text.toString();
     }
 
-    /**
-     * Converts 5-bit digits to bytes. Up to four leftover bits are padding and must be zero.
-     *
-     * @throws IllegalArgumentException if the padding is invalid
-     */
-    static byte[] toBytes(byte[] digits, int from) {
+    /** Converts 5-bit digits to bytes. Up to four leftover bits are padding and must be zero. */
+    static Decoding<byte[]> toBytes(byte[] digits, int from) {
         byte[] out = new byte[(digits.length - from) * 5 / 8];
         int accumulator = 0;
         int bits = 0;
@@ -113,10 +111,9 @@ final class Bech32 {
                 out[size++] = (byte) (accumulator >>> bits);
             }
         }
-        require(
-                bits <= 4 && (accumulator & ((1 << bits) - 1)) == 0,
-                "its padding bits are not zero, or there are too many of them");
-        return out;
+        return bits <= 4 && (accumulator & ((1 << bits) - 1)) == 0
+                ? Decoding.of(out)
+                : Decoding.failed("its padding bits are not zero, or there are too many of them");
     }
 
     /** Converts bytes to 5-bit digits, padding the last with zeros; the inverse of {@link #toBytes}. */
@@ -163,22 +160,17 @@ final class Bech32 {
         return remainder;
     }
 
-    /**
-     * Decodes the characters from index {@code from} into 5-bit digits.
-     *
-     * @throws IllegalArgumentException naming the first invalid character
-     */
-    static byte[] digits(String lower, int from) {
+    /** Decodes the characters from index {@code from} into 5-bit digits. A fault names the first invalid character. */
+    static Decoding<byte[]> digits(String lower, int from) {
         byte[] out = new byte[lower.length() - from];
         for (int i = 0; i < out.length; i++) {
             char c = lower.charAt(from + i);
             int digit = CHARSET.indexOf(c);
             if (digit < 0) {
-                throw new IllegalArgumentException(
-                        "character " + (from + i + 1) + ", '" + c + "', does not occur in bech32");
+                return Decoding.failed("character " + (from + i + 1) + ", '" + c + "', does not occur in bech32");
             }
             out[i] = (byte) digit;
         }
-        return out;
+        return Decoding.of(out);
     }
 }

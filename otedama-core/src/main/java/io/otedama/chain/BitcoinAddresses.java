@@ -12,12 +12,17 @@ record BitcoinAddresses(Network network) implements AddressFormat {
 
     @Override
     public byte[] decode(String text) {
-        return new AddressDecoder(text, network).script();
+        return new AddressDecoder(text).script(network).orElseThrow();
+    }
+
+    @Override
+    public Optional<byte[]> tryDecode(String text) {
+        return new AddressDecoder(text).script(network).value();
     }
 
     @Override
     public boolean resembles(String text) {
-        return new AddressDecoder(text, network).resemblesAddress();
+        return new AddressDecoder(text).resemblesAddress(network);
     }
 
     @Override

@@ -1,9 +1,9 @@
 package io.otedama.chain;
 
-import static io.otedama.internal.ConfigChecks.require;
-
 import io.otedama.internal.ByteArrays;
+import io.otedama.internal.Decoding;
 import java.util.Arrays;
+import java.util.regex.Pattern;
 
 /**
  * Encodes and decodes CashAddr, the address format of Bitcoin Cash: a prefix, a colon and base-32 digits that hold a
@@ -25,47 +25,56 @@ final class CashAddress {
 
     private static final long[] GENERATOR = {0x98f2bc8e61L, 0x79b76d99e2L, 0xf33e5fb3c4L, 0xae2eabe2a8L, 0x1e4f43e470L};
 
+    private static final Pattern WITHOUT_PREFIX = Pattern.compile("[qpzr][" + Bech32.CHARSET + "]{41}");
+
     private CashAddress() {}
 
     /** Returns whether a text looks like a CashAddr address of that network, valid or not. */
     static boolean resembles(String lower, Network network) {
         String prefix = network.rules().cashaddrPrefix();
-        return !prefix.isEmpty() && (lower.indexOf(':') >= 0 || lower.matches("[qpzr][" + Bech32.CHARSET + "]{41}"));
+        return !prefix.isEmpty()
+                && (lower.indexOf(':') >= 0 || WITHOUT_PREFIX.matcher(lower).matches());
     }
 
     static boolean isValid(String text, Network network) {
         String prefix = network.rules().cashaddrPrefix();
-        try {
-            return !prefix.isEmpty() && decode(text, prefix).length > 0;
-        } catch (IllegalArgumentException e) {
-            return false;
-        }
+        return !prefix.isEmpty() && decode(text, prefix).value().isPresent();
     }
 
     /**
-     * Decodes an address to a type byte (0 for a key hash, 1 for a script hash) followed by the hash.
-     *
-     * @throws IllegalArgumentException with the reason, phrased to complete a sentence about the text
+     * Decodes an address to a type byte (0 for a key hash, 1 for a script hash) followed by the hash. A fault is phrased to
+     * complete a sentence about the text.
      */
-    static byte[] decode(String text, String prefix) {
-        String lower = Bech32.lowerCase(text);
+    static Decoding<byte[]> decode(String text, String prefix) {
+        return Bech32.lowerCase(text)
+                .then(lower -> digitsAfter(prefix, lower))
+                .then(digits -> payloadOf(prefix, digits))
+                .then(CashAddress::withPlainType);
+    }
+
+    private static Decoding<byte[]> digitsAfter(String prefix, String lower) {
         int colon = lower.indexOf(':');
-        if (colon >= 0 && !lower.substring(0, colon).equals(prefix)) {
-            throw new IllegalArgumentException("its prefix is '" + lower.substring(0, colon) + "'");
+        return colon < 0 || lower.substring(0, colon).equals(prefix)
+                ? Bech32.digits(lower, colon + 1)
+                : Decoding.failed("its prefix is '" + lower.substring(0, colon) + "'");
+    }
+
+    private static Decoding<byte[]> payloadOf(String prefix, byte[] digits) {
+        if (digits.length <= CHECKSUM_DIGITS || digits.length > MAX_DIGITS) {
+            return Decoding.failed("it has the wrong length");
         }
-        byte[] digits = Bech32.digits(lower, colon + 1);
-        require(digits.length > CHECKSUM_DIGITS && digits.length <= MAX_DIGITS, "it has the wrong length");
-        require(checksum(prefix, digits) == 0, "its checksum is wrong, so a character was mistyped or lost");
-        byte[] payload = Bech32.toBytes(Arrays.copyOf(digits, digits.length - CHECKSUM_DIGITS), 0);
-        int type = payload[0] >> TYPE_SHIFT;
-        require(
-                payload.length == 1 + HASH_BYTES
-                        && (payload[0] & SIZE_BITS) == 0
-                        && type >= 0
-                        && type <= TOKEN_AWARE + 1,
-                "its address type is not supported: use a P2PKH or 20-byte P2SH address");
+        return checksum(prefix, digits) == 0
+                ? Bech32.toBytes(Arrays.copyOf(digits, digits.length - CHECKSUM_DIGITS), 0)
+                : Decoding.failed("its checksum is wrong, so a character was mistyped or lost");
+    }
+
+    private static Decoding<byte[]> withPlainType(byte[] payload) {
+        int type = payload.length == 1 + HASH_BYTES && (payload[0] & SIZE_BITS) == 0 ? payload[0] >> TYPE_SHIFT : -1;
+        if (type < 0 || type > TOKEN_AWARE + 1) {
+            return Decoding.failed("its address type is not supported: use a P2PKH or 20-byte P2SH address");
+        }
         payload[0] = (byte) (type % TOKEN_AWARE);
-        return payload;
+        return Decoding.of(payload);
     }
 
     /** Encodes an address without its prefix, as miners use it in a worker name. */

@@ -106,6 +106,10 @@ public final class Chains {
     static final class Registry {
         private List<Network> added = List.of();
 
+        // The latest argument and result of with(), which a login calls for every long word of its password.
+        private List<Network> mergedWith = List.of();
+        private List<Network> merged = List.of();
+
         synchronized List<Network> add(List<Network> builtIn, String name, String text) {
             List<Network> taken = merge(
                     builtIn.stream().filter(network -> !isReplaceable(network)).toList(), added);
@@ -116,16 +120,17 @@ public final class Chains {
 
         synchronized void add(List<Network> networks) {
             added = merge(added, networks);
+            mergedWith = List.of();
+            merged = added;
         }
 
         synchronized List<Network> with(List<Network> builtIn) {
-            return added.isEmpty()
-                    ? builtIn
-                    : merge(
-                            builtIn.stream()
-                                    .filter(network -> !isReplaced(network))
-                                    .toList(),
-                            added);
+            if (!builtIn.equals(mergedWith)) {
+                merged = merge(
+                        builtIn.stream().filter(network -> !isReplaced(network)).toList(), added);
+                mergedWith = builtIn;
+            }
+            return merged;
         }
 
         private boolean isReplaced(Network builtIn) {

@@ -8,6 +8,7 @@ import io.otedama.chain.Hex;
 import io.otedama.chain.SeededRandom;
 import io.otedama.chain.Target;
 import io.otedama.chain.Vectors;
+import io.otedama.testkit.Allocation;
 import java.util.Arrays;
 import org.bouncycastle.crypto.generators.SCrypt;
 import org.junit.jupiter.api.Test;

@@ -8,6 +8,7 @@ import io.otedama.chain.Hex;
 import io.otedama.chain.SeededRandom;
 import io.otedama.chain.Sha256d;
 import io.otedama.chain.Vectors;
+import io.otedama.testkit.Allocation;
 import io.otedama.testkit.Tags;
 import java.util.Arrays;
 import org.junit.jupiter.api.Tag;

@@ -1,5 +1,6 @@
 package io.otedama.monero.chain;
 
+import io.otedama.internal.Decoding;
 import java.io.ByteArrayOutputStream;
 import java.math.BigInteger;
 import java.util.Arrays;
@@ -32,31 +33,30 @@ final class BlockBase58 {
         return text.toString();
     }
 
-    /**
-     * Decodes base58 text.
-     *
-     * @throws IllegalArgumentException if it is invalid; the message completes a sentence that starts with the text
-     */
-    static byte[] decode(String text) {
+    /** Decodes base58 text. A fault completes a sentence that starts with the text. */
+    static Decoding<byte[]> decode(String text) {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         for (int from = 0; from < text.length(); from += BLOCK_CHARS) {
             int to = Math.min(text.length(), from + BLOCK_CHARS);
-            BigInteger value = BigInteger.ZERO;
+            long value = 0; // Unsigned.
+            boolean overflows = false;
             for (int i = from; i < to; i++) {
                 int digit = ALPHABET.indexOf(text.charAt(i));
                 if (digit < 0) {
-                    throw new IllegalArgumentException("has an invalid character at position " + (i + 1));
+                    return Decoding.failed("has an invalid character at position " + (i + 1));
                 }
-                value = value.multiply(BASE).add(BigInteger.valueOf(digit));
+                // Ten digits are below 2^59, so only the eleventh can overflow.
+                overflows = i - from == BLOCK_CHARS - 1 && value > Long.divideUnsigned(-1L - digit, ALPHABET.length());
+                value = value * ALPHABET.length() + digit;
             }
             int size = CHARS.indexOf(to - from);
-            if (size < 0 || value.bitLength() > size * Byte.SIZE) {
-                throw new IllegalArgumentException("is not valid base58");
+            if (size < 0 || overflows || Long.SIZE - Long.numberOfLeadingZeros(value) > size * Byte.SIZE) {
+                return Decoding.failed("is not valid base58");
             }
             for (int i = size - 1; i >= 0; i--) {
-                bytes.write(value.shiftRight(i * Byte.SIZE).intValue());
+                bytes.write((int) (value >>> (i * Byte.SIZE)));
             }
         }
-        return bytes.toByteArray();
+        return Decoding.of(bytes.toByteArray());
     }
 }

@@ -1,6 +1,7 @@
 package io.otedama.monero.chain;
 
 import io.otedama.chain.AddressFormat;
+import io.otedama.internal.Decoding;
 import java.util.Arrays;
 import java.util.Locale;
 import java.util.Optional;
@@ -45,27 +46,38 @@ public enum MoneroAddresses implements AddressFormat {
 
     @Override
     public byte[] decode(String text) {
+        return payeeOf(text).orElseThrow();
+    }
+
+    @Override
+    public Optional<byte[]> tryDecode(String text) {
+        return payeeOf(text).value();
+    }
+
+    private Decoding<byte[]> payeeOf(String text) {
         if (text.length() != PLAIN_CHARS && text.length() != INTEGRATED_CHARS) {
-            throw new IllegalArgumentException("has " + text.length() + " characters; a Monero address has "
-                    + PLAIN_CHARS + ", an integrated address " + INTEGRATED_CHARS);
+            return Decoding.failed("has " + text.length() + " characters; a Monero address has " + PLAIN_CHARS
+                    + ", an integrated address " + INTEGRATED_CHARS);
         }
-        byte[] bytes = BlockBase58.decode(text);
+        return BlockBase58.decode(text).then(this::verify);
+    }
+
+    private Decoding<byte[]> verify(byte[] bytes) {
         byte[] payee = Arrays.copyOf(bytes, bytes.length - CHECKSUM_BYTES);
         if (!Arrays.equals(bytes, withChecksum(payee))) {
-            throw new IllegalArgumentException("has a wrong checksum, probably from a typing error");
+            return Decoding.failed("has a wrong checksum, probably from a typing error");
         }
         if (!isOfThisNetwork(payee)) {
-            throw new IllegalArgumentException(Arrays.stream(values())
+            return Decoding.failed(() -> Arrays.stream(values())
                     .filter(other -> other.isOfThisNetwork(payee))
                     .map(other -> "belongs to Monero's " + other.name().toLowerCase(Locale.ROOT))
                     .findFirst()
                     .orElse("belongs to another coin"));
         }
         // The wallet rejects a whole payment if one payee's key is not a point of the curve.
-        if (!Ed25519.validatePublicKeyPartial(payee, 1) || !Ed25519.validatePublicKeyPartial(payee, 1 + KEY_BYTES)) {
-            throw new IllegalArgumentException("contains an invalid public key");
-        }
-        return payee;
+        return Ed25519.validatePublicKeyPartial(payee, 1) && Ed25519.validatePublicKeyPartial(payee, 1 + KEY_BYTES)
+                ? Decoding.of(payee)
+                : Decoding.failed("contains an invalid public key");
     }
 
     private boolean isOfThisNetwork(byte[] payee) {

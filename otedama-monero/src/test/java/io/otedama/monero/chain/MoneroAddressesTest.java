@@ -12,6 +12,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.otedama.chain.Address;
 import io.otedama.error.AddressException;
 import io.otedama.monero.MoneroFamily;
+import io.otedama.testkit.Allocation;
 import java.util.Arrays;
 import org.junit.jupiter.api.Test;
 
@@ -32,6 +33,25 @@ class MoneroAddressesTest {
                 .hasSize(3);
         assertThat(MAINNET.paysAlone(MAINNET.decode(INTEGRATED))).isTrue();
         assertThat(MAINNET.paysAlone(MAINNET.decode(SUBADDRESS))).isFalse();
+    }
+
+    @Test
+    void mistypedAddressIsTestedCheaply() {
+        String mistyped = ALICE.substring(0, 50) + (ALICE.charAt(50) == '2' ? '3' : '2') + ALICE.substring(51);
+
+        assertThat(Allocation.bytesPerCall(
+                        1,
+                        1,
+                        () -> assertThat(Address.isValid(mistyped, MoneroFamily.MAINNET))
+                                .isFalse()))
+                .isLessThan(4_000);
+    }
+
+    @Test
+    void blockAboveSixtyFourBitsIsNotBase58() {
+        assertThat(BlockBase58.decode("jpXCZedGfVQ").orElseThrow()).containsOnly(-1);
+        assertThat(BlockBase58.decode("jpXCZedGfVR").fault()).isEqualTo("is not valid base58");
+        assertThat(BlockBase58.decode("zzzzzzzzzzz").fault()).isEqualTo("is not valid base58");
     }
 
     @Test

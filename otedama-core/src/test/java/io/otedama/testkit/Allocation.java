@@ -1,10 +1,10 @@
-package io.otedama.pow;
+package io.otedama.testkit;
 
 import com.sun.management.ThreadMXBean;
 import java.lang.management.ManagementFactory;
 
 /** Measures what the calling thread allocates on the heap. */
-final class Allocation {
+public final class Allocation {
     private static final ThreadMXBean THREADS = (ThreadMXBean) ManagementFactory.getThreadMXBean();
 
     private Allocation() {}
@@ -13,7 +13,7 @@ final class Allocation {
      * Returns the bytes allocated per call of {@code action}, averaged over {@code count} calls after {@code warmUp}
      * warm-up calls.
      */
-    static double bytesPerCall(int warmUp, int count, Runnable action) {
+    public static double bytesPerCall(int warmUp, int count, Runnable action) {
         for (int i = 0; i < warmUp; i++) {
             action.run();
         }
