@@ -14,6 +14,8 @@ public final class AddressRange {
     /** Matches abbreviated IPv4 addresses, which are rejected because the JDK would parse 10/8 as 0.0.0.10/8. */
     private static final Pattern INCOMPLETE = Pattern.compile("[0-9]+|(?:[0-9]+\\.){0,2}[0-9]+/.*");
 
+    private static final Pattern NUMERIC = Pattern.compile("[0-9.]++|[0-9a-fA-F.]*+:[0-9a-fA-F:.]*+");
+
     private final byte[] network;
     private final int prefixBits;
 
@@ -34,7 +36,7 @@ public final class AddressRange {
     public static AddressRange parse(String cidr) {
         int slash = cidr.indexOf('/');
         String address = slash < 0 ? cidr : cidr.substring(0, slash);
-        if (!address.matches("[0-9.]+|[0-9a-fA-F:.]*:[0-9a-fA-F:.]*")) {
+        if (!NUMERIC.matcher(address).matches()) {
             throw new IllegalArgumentException("'" + cidr + "' is not a network such as 10.0.0.0/8");
         }
         if (INCOMPLETE.matcher(cidr).matches()) {

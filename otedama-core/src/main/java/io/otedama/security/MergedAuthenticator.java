@@ -16,7 +16,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.function.BiPredicate;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -225,9 +225,10 @@ public final class MergedAuthenticator implements MinerAuthenticator {
 
         /** Extracts the addresses from a password. They override those in the user name. */
         void readPassword(String password) {
+            String searched = PasswordList.searched(password).text();
             // Do not guess at addresses if the password may be a secret.
-            PasswordList.words(password).forEach(word -> consume(word, optionsOnly));
-            PasswordList.read(password).forEach(option -> consume(option.getKey(), option.getValue(), 1));
+            PasswordList.words(searched).forEach(word -> consume(word, optionsOnly));
+            PasswordList.read(searched).forEach(option -> consume(option.getKey(), option.getValue(), 1));
         }
 
         /**
@@ -253,16 +254,17 @@ public final class MergedAuthenticator implements MinerAuthenticator {
             if (word.length() < MIN_CHARS) {
                 return false;
             }
-            List<String> candidates = matchingTickers(word, Address::isValid);
+            Predicate<Network> isValid = Address.validityOf(word);
+            List<String> candidates = matchingTickers(isValid);
             if (candidates.isEmpty() && guess) {
-                candidates = matchingTickers(word, Address::isMeantFor);
+                candidates = matchingTickers(chain -> Address.isMeantFor(word, chain));
             }
             if (candidates.size() > 1) {
                 ambiguityError = word + " can be an address on several chains: write "
                         + candidates.stream().map(ticker -> ticker + "=" + word).collect(Collectors.joining(" or "));
             } else if (candidates.size() == 1) {
                 putAddress(candidates.get(0), word);
-            } else if (Address.fault(word).isEmpty()) {
+            } else if (optionsOnly && Network.known().stream().anyMatch(isValid)) {
                 unknown.add(word);
             }
             return !candidates.isEmpty();
@@ -275,9 +277,9 @@ public final class MergedAuthenticator implements MinerAuthenticator {
             }
         }
 
-        private List<String> matchingTickers(String word, BiPredicate<String, Network> test) {
+        private List<String> matchingTickers(Predicate<Network> test) {
             return chains.entrySet().stream()
-                    .filter(chain -> test.test(word, chain.getValue()))
+                    .filter(chain -> test.test(chain.getValue()))
                     .map(Map.Entry::getKey)
                     .toList();
         }

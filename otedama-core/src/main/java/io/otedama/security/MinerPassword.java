@@ -2,13 +2,13 @@ package io.otedama.security;
 
 import io.otedama.annotation.Internal;
 import io.otedama.error.ConfigurationException;
+import io.otedama.internal.ClientText;
 import io.otedama.spi.Admission;
 import io.otedama.spi.MergedName;
 import io.otedama.spi.MinerAuthenticator;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.util.Optional;
-import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -33,11 +33,11 @@ public final class MinerPassword {
     private static final Pattern KEY_IN_NAME = Pattern.compile("(?i)[^a-z0-9]password= *");
     private static final String SEPARATORS = ".,; ";
 
-    /**
-     * Matches one word of the password field, skipping the {@code password=} prefix that some miners copy from the user
-     * name syntax.
-     */
-    private static final Pattern WORD = Pattern.compile("(?i)(?:password=)?([^,;\\s]+)");
+    /** May precede the password in its field too, because some miners copy it from the user name syntax. */
+    private static final String KEY = "password=";
+
+    /** Twice the longest user name, so that only rejected ones are shortened. */
+    private static final int MAX_SHOWN_CHARS = 2 * MergedName.MAX_CHARS;
 
     /**
      * The maximum number of words checked, which is more than any miner has options. Without a limit, one failed login
@@ -96,11 +96,12 @@ public final class MinerPassword {
 
     /**
      * Returns a user name that is safe to log or publish: everything after {@code password=} is masked, whether or not
-     * it is correct.
+     * it is correct. A very long one is shortened.
      */
     public static String hideIn(String user) {
-        Matcher key = KEY_IN_NAME.matcher(user);
-        return key.find() ? user.substring(0, key.end()) + "***" : user;
+        String shown = ClientText.head(user, MAX_SHOWN_CHARS);
+        Matcher key = KEY_IN_NAME.matcher(shown);
+        return key.find() ? shown.substring(0, key.end()) + "***" : shown;
     }
 
     private Admission check(String user, String password, MinerAuthenticator next) {
@@ -113,17 +114,14 @@ public final class MinerPassword {
             // There is no way to find the end of a wrong password, so everything after it is dropped.
             name = user.substring(0, key.start()) + KEY_IN_NAME.split(rest.orElse(""), 2)[0].stripTrailing();
         }
-        boolean inField = WORD.matcher(password).results().limit(MAX_WORDS).anyMatch(this::isSecret);
-        if (!inName && !inField) {
+        if (!inName && !isAmongFirstWords(password)) {
             return Admission.refused("wrong password: this pool is private. Enter its password, or append "
                     + NAME_PREFIX + "PASSWORD to the user name");
         }
         if (name.isEmpty() || name.length() > next.maxNameChars()) {
             return Admission.refused("user name must be 1 to " + next.maxNameChars() + " characters");
         }
-        String options =
-                WORD.matcher(password).replaceAll(word -> isSecret(word) ? "" : Matcher.quoteReplacement(word.group()));
-        Admission admission = next.admit(name, options);
+        Admission admission = next.admit(name, withoutSecret(password));
         return admission instanceof Admission.Admitted admitted && admitted.worker() == null
                 ? Admission.admitted(admitted.owner(), name, admitted.remark())
                 : admission;
@@ -139,8 +137,41 @@ public final class MinerPassword {
         return matches(text.substring(0, end)) && atBoundary ? Optional.of(text.substring(end)) : Optional.empty();
     }
 
-    private boolean isSecret(MatchResult word) {
-        return matches(word.group(1));
+    private boolean isAmongFirstWords(String password) {
+        int words = 0;
+        int start = 0;
+        while (start < password.length() && words < MAX_WORDS) {
+            int end = PasswordList.wordEnd(password, start);
+            if (end > start) {
+                words++;
+                if (matches(password.substring(afterKey(password, start), end))) {
+                    return true;
+                }
+            }
+            start = end + 1;
+        }
+        return false;
+    }
+
+    /** Call only once the client has shown that it knows the secret, because this comparison does not take constant time. */
+    private String withoutSecret(String password) {
+        StringBuilder rest = new StringBuilder(password.length());
+        int copied = 0;
+        int start = 0;
+        while (start < password.length()) {
+            int end = PasswordList.wordEnd(password, start);
+            int value = end - secret.length();
+            if (value >= start && password.startsWith(secret, value) && value == afterKey(password, start)) {
+                rest.append(password, copied, start);
+                copied = end;
+            }
+            start = end + 1;
+        }
+        return rest.append(password.substring(copied)).toString();
+    }
+
+    private static int afterKey(String password, int start) {
+        return password.regionMatches(true, start, KEY, 0, KEY.length()) ? start + KEY.length() : start;
     }
 
     /** Compares in constant time. */

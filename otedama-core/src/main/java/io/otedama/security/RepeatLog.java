@@ -83,7 +83,8 @@ public final class RepeatLog {
 
     /** Logs a rejected login. */
     public void refusedWorker(String user, String address, String reason) {
-        info(address + ' ' + user, "refused worker '" + clean(user) + "' from " + address + ": " + reason);
+        String name = clean(user);
+        info(address + ' ' + name, "refused worker '" + name + "' from " + address + ": " + reason);
     }
 
     /**

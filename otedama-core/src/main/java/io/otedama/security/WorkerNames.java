@@ -3,7 +3,6 @@ package io.otedama.security;
 import io.otedama.annotation.Internal;
 import io.otedama.chain.Address;
 import io.otedama.chain.Network;
-import io.otedama.error.AddressException;
 import io.otedama.spi.MergedName;
 import io.otedama.spi.MinerAuthenticator;
 import io.otedama.spi.SessionStore;
@@ -25,6 +24,10 @@ public final class WorkerNames {
      */
     private static final Pattern ACCOUNT = Pattern.compile("(?i)\\s*(?:[a-z]+:(?=[qp][a-z0-9]{41}))?[a-z0-9]*");
 
+    private static final int MAX_ENCODED_CHARS = 4 * MergedName.MAX_CHARS;
+
+    private static final HexFormat HEX = HexFormat.of().withUpperCase();
+
     private WorkerNames() {}
 
     /** Returns the index at which the account of a user name ends. Only what follows can hold options. */
@@ -41,26 +44,25 @@ public final class WorkerNames {
         String dotted = withDotSeparator(name.strip());
         int dot = dotted.indexOf('.');
         String address = dot < 0 ? dotted : dotted.substring(0, dot);
-        try {
-            return Address.parse(address, network).canonical() + dotted.substring(address.length());
-        } catch (AddressException e) {
-            return name;
-        }
+        return Address.tryParse(address, network)
+                .map(parsed -> parsed.canonical() + dotted.substring(address.length()))
+                .orElse(name);
     }
 
     /**
      * Percent-encodes, as UTF-8, the non-ASCII characters that follow the first dot or underscore of a user name. The
      * journal stores names as ASCII, and unlike a placeholder this keeps different workers apart. The account is left
-     * as it is, because it decides who is paid.
+     * as it is, because it decides who is paid. A name that is far too long for a login is returned unchanged.
      */
     public static String withAsciiWorker(String user) {
-        int account = withDotSeparator(user).indexOf('.');
+        int account =
+                user.length() > MAX_ENCODED_CHARS ? -1 : withDotSeparator(user).indexOf('.');
         if (account < 0 || user.chars().allMatch(c -> c < 0x80)) {
             return user;
         }
         StringBuilder encoded = new StringBuilder(user.substring(0, account));
         for (byte b : user.substring(account).getBytes(StandardCharsets.UTF_8)) {
-            encoded.append(b < 0 ? percentEncoded(b) : Character.toString(b));
+            append(encoded, b, b < 0);
         }
         return encoded.toString();
     }
@@ -78,14 +80,18 @@ public final class WorkerNames {
         StringBuilder name = new StringBuilder(MinerAuthenticator.accountOf(displayName));
         String part = MinerPassword.hideIn("." + new String(worker, StandardCharsets.ISO_8859_1));
         for (byte b : part.getBytes(StandardCharsets.ISO_8859_1)) {
-            name.append(b < ' ' || b > '~' || b == '=' ? percentEncoded(b) : Character.toString(b));
+            append(name, b, b < ' ' || b > '~' || b == '=');
         }
         int maxChars = Math.min(SessionStore.MAX_NAME_CHARS, MergedName.MAX_CHARS - addresses.length());
         return name.length() <= maxChars ? name + addresses : null;
     }
 
-    private static String percentEncoded(byte b) {
-        return "%" + HexFormat.of().withUpperCase().toHexDigits(b);
+    private static void append(StringBuilder name, byte b, boolean percentEncodes) {
+        if (percentEncodes) {
+            name.append('%').append(HEX.toHighHexDigit(b)).append(HEX.toLowHexDigit(b));
+        } else {
+            name.append((char) b);
+        }
     }
 
     /**

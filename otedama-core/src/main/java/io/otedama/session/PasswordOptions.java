@@ -2,17 +2,20 @@ package io.otedama.session;
 
 import io.otedama.annotation.Internal;
 import io.otedama.chain.Difficulty;
-import io.otedama.internal.Calls;
+import io.otedama.internal.ClientText;
 import io.otedama.security.PasswordList;
 import io.otedama.security.RepeatLog;
+import java.math.BigDecimal;
 import java.util.Map;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The difficulty options in a miner's password ({@link PasswordList}) or user name. Keys are case-insensitive, and the
- * last valid value of a key applies. An invalid value is ignored and reported in the remark. Only the first
- * {@value #MAX_CHARS} characters of a password are read.
+ * last valid value of a key applies. An invalid value is ignored and reported in the remark. So is the part of a very long
+ * password that is not searched.
  *
  * @param fixed {@code d=} or {@code diff=}: a fixed difficulty that vardiff does not adjust
  * @param start {@code sd=}: the starting difficulty
@@ -25,14 +28,10 @@ public record PasswordOptions(
         @Nullable Difficulty start,
         @Nullable Difficulty minimum,
         String remark) {
-    /**
-     * The maximum number of password characters parsed, so that a very long password cannot force thousands of numbers
-     * to be parsed.
-     */
-    static final int MAX_CHARS = 256;
+    private static final PasswordOptions NONE = new PasswordOptions(null, null, null, "");
 
     /** Matches a thousands separator, so that {@code d=500,000} means half a million rather than 500. */
-    private static final Pattern THOUSANDS_SEPARATOR = Pattern.compile("(?<=[0-9]),(?=[0-9]{3}(?![^,; ]))");
+    private static final Pattern THOUSANDS_SEPARATOR = Pattern.compile(",(?<=[0-9],)(?=[0-9]{3}(?![^,; ]))");
 
     /**
      * Matches an option in the user name, such as {@code .d=4096}. A dot ends the option, unless it is a decimal point.
@@ -47,44 +46,46 @@ public record PasswordOptions(
      * @param password the password as sent; its options override those in the user name
      */
     public static PasswordOptions parse(String user, String password) {
-        StringBuilder options = new StringBuilder();
-        if (user.indexOf('=') >= 0) {
-            OPTION_IN_NAME
-                    .matcher(user)
-                    .results()
-                    .forEach(part -> options.append(part.group()).append(';'));
-        }
-        return parseOptions(options.append(password, 0, Math.min(password.length(), MAX_CHARS))
-                .toString());
+        PasswordOptions inName = user.indexOf('=') < 0
+                ? NONE
+                : NONE.overriddenBy(OPTION_IN_NAME
+                        .matcher(user)
+                        .results()
+                        .map(MatchResult::group)
+                        .collect(Collectors.joining(";")));
+        PasswordList.Searched searched = PasswordList.searched(password);
+        PasswordOptions all = inName.overriddenBy(searched.text());
+        return new PasswordOptions(all.fixed, all.start, all.minimum, PasswordList.join(searched.remark(), all.remark));
     }
 
-    private static PasswordOptions parseOptions(String options) {
-        Difficulty fixed = null;
-        Difficulty start = null;
-        Difficulty minimum = null;
-        String remark = "";
+    private PasswordOptions overriddenBy(String options) {
+        Difficulty newFixed = fixed;
+        Difficulty newStart = start;
+        Difficulty newMinimum = minimum;
+        String invalid = "";
         String normalised = options.indexOf(',') < 0
                 ? options
                 : THOUSANDS_SEPARATOR.matcher(options).replaceAll("");
+
         for (Map.Entry<String, String> option : PasswordList.read(normalised)) {
             if (!PasswordList.DIFFICULTY_KEYS.contains(option.getKey())) {
                 continue;
             }
             Difficulty value = parseDifficulty(option.getValue());
             if (value == null) {
-                remark = remark(option.getKey() + "=" + option.getValue());
+                invalid = option.getKey() + "=" + option.getValue();
                 continue;
             }
             switch (option.getKey()) {
-                case "sd" -> start = value;
-                case "md" -> minimum = value;
-                default -> fixed = value;
+                case "sd" -> newStart = value;
+                case "md" -> newMinimum = value;
+                default -> newFixed = value;
             }
         }
         for (String word : PasswordList.words(normalised)) {
-            remark = PasswordList.resemblesDifficulty(word) ? remark(word) : remark;
+            invalid = PasswordList.resemblesDifficulty(word) ? word : invalid;
         }
-        return new PasswordOptions(fixed, start, minimum, remark);
+        return new PasswordOptions(newFixed, newStart, newMinimum, invalid.isEmpty() ? remark : remark(invalid));
     }
 
     private static String remark(String option) {
@@ -93,10 +94,7 @@ public record PasswordOptions(
     }
 
     private static @Nullable Difficulty parseDifficulty(String text) {
-        // Limit the digits before parsing, because 1e999999999 would be a very large BigDecimal.
-        if (text.length() > 24 || !text.matches("[0-9]*\\.?[0-9]*([eE][+-]?[0-9]{1,2})?")) {
-            return null;
-        }
-        return Calls.parsed(() -> Difficulty.of(text)).orElse(null);
+        BigDecimal number = ClientText.number(text);
+        return number == null || number.signum() == 0 ? null : Difficulty.of(number);
     }
 }

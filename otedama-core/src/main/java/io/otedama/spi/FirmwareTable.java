@@ -6,6 +6,7 @@ import io.otedama.chain.SavedText;
 import io.otedama.error.ConfigProblem;
 import io.otedama.error.ConfigurationException;
 import io.otedama.internal.BoundedFile;
+import io.otedama.internal.ClientText;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -14,7 +15,6 @@ import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Locale;
 import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -32,6 +32,9 @@ public final class FirmwareTable {
 
     /** The maximum number of rows in a file. */
     public static final int MAX_ROWS = 1_000;
+
+    /** How much of a user agent is matched. Stratum V2 allows no more. */
+    private static final int MAX_USER_AGENT_CHARS = 512;
 
     private static final FirmwareTable SIZES_ONLY = builtIn("", null);
 
@@ -128,7 +131,7 @@ public final class FirmwareTable {
 
     /** Like {@link #of(String)}, and on a Stratum V2 extended channel also considers the rows for those. */
     public Firmware of(String userAgent, boolean isExtendedChannel) {
-        String name = userAgent.toLowerCase(Locale.ROOT);
+        String name = ClientText.lowerCase(ClientText.head(userAgent, MAX_USER_AGENT_CHARS));
         Firmware found = null;
         int bestRank = 0;
         for (Firmware row : rows) {

@@ -12,10 +12,9 @@ import org.junit.jupiter.api.Test;
 class SessionMemoryTest {
     @Test
     void onlyPrefixOfLongPasswordIsParsed() {
-        String padding = "x".repeat(PasswordOptions.MAX_CHARS - 4);
-        assertThat(PasswordOptions.parse("", padding + ",d=7").fixed()).isEqualTo(Difficulty.of(7));
-        assertThat(PasswordOptions.parse("", padding + ",d=75").fixed()).isEqualTo(Difficulty.of(7));
-        assertThat(PasswordOptions.parse("", padding + "x;d=7").fixed()).isNull();
+        String padding = "x,".repeat(510);
+        assertThat(PasswordOptions.parse("", padding + "d=75").fixed()).isEqualTo(Difficulty.of(75));
+        assertThat(PasswordOptions.parse("", padding + "d=750").fixed()).isNull();
     }
 
     @Test

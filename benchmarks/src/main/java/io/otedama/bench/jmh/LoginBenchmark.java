@@ -34,11 +34,14 @@ import org.openjdk.jmh.annotations.TearDown;
 /**
  * Measures a login by account name beside one by SegWit address, in a pool that accepts both. An operation opens a
  * session, authorizes a new worker and closes the session, without a socket. Each operation takes another customer, in
- * random order, so that a large directory does not stay in the CPU's caches.
+ * random order, so that a large directory does not stay in the CPU's caches. Two more logins have a password as long as a line
+ * allows.
  */
 public class LoginBenchmark extends ShortRuns {
     private static final Network CHAIN = Network.BITCOIN_REGTEST;
     private static final MinerConnection CONNECTION = new NoConnection();
+    private static final String MANY_WORDS = "abcdefghijkmnopqrstuvwxyz,".repeat(620);
+    private static final String LONG_WORD = "a".repeat(16_000);
 
     @Param({"1000", "100000"})
     private int customers;
@@ -99,18 +102,28 @@ public class LoginBenchmark extends ShortRuns {
 
     @Benchmark
     public Worker byName() {
-        return logInNextOf(names);
+        return logInNextOf(names, "x");
     }
 
     @Benchmark
     public Worker baselineAddress() {
-        return logInNextOf(addresses);
+        return logInNextOf(addresses, "x");
     }
 
-    private Worker logInNextOf(List<String> users) {
+    @Benchmark
+    public Worker passwordOfManyWords() {
+        return logInNextOf(addresses, MANY_WORDS);
+    }
+
+    @Benchmark
+    public Worker passwordOfOneLongWord() {
+        return logInNextOf(addresses, LONG_WORD);
+    }
+
+    private Worker logInNextOf(List<String> users, String password) {
         next = (next + 1) % users.size();
         MinerSession session = new MinerSession(CONNECTION, next, terms);
-        Worker worker = session.authorize(users.get(next), "x");
+        Worker worker = session.authorize(users.get(next), password);
         if (worker == null) {
             throw new IllegalStateException("the login was rejected: " + session.refusal());
         }

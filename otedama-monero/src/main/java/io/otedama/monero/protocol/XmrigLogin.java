@@ -1,5 +1,6 @@
 package io.otedama.monero.protocol;
 
+import io.otedama.internal.ClientText;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -10,6 +11,9 @@ import java.util.regex.Pattern;
 record XmrigLogin(String user, String password) {
     /** The engine's limit for a user name. After an integrated address it leaves 20 characters for the worker. */
     private static final int MAX_USER_CHARS = 127;
+
+    /** How much of a login or rig id is read. It leaves room for an e-mail address and a difficulty after a long worker name. */
+    private static final int MAX_READ_CHARS = 1_024;
 
     /** A private pool's password may follow the name. It is passed on unchanged. */
     private static final String PASSWORD_IN_NAME = ".password=";
@@ -34,7 +38,7 @@ record XmrigLogin(String user, String password) {
     static XmrigLogin of(String login, String password, String rigId) {
         int passwordIndex = login.indexOf(PASSWORD_IN_NAME);
         String user = (passwordIndex < 0 ? login : login.substring(0, passwordIndex)).strip();
-        user = EMAIL.matcher(user).replaceAll("");
+        user = EMAIL.matcher(ClientText.head(user, MAX_READ_CHARS)).replaceAll("");
         String secret = passwordIndex < 0 ? "" : login.substring(passwordIndex).strip();
         String options = password;
         Matcher difficulty = DIFFICULTY.matcher(user);
@@ -44,7 +48,7 @@ record XmrigLogin(String user, String password) {
         }
         requireSupportedForm(user);
         if (!user.contains(".") && !rigId.isBlank()) {
-            user += "." + rigId.strip().replaceAll("[^!-~]", "_");
+            user += "." + ClientText.head(rigId.strip(), MAX_READ_CHARS).replaceAll("[^!-~]", "_");
         }
         int dot = user.indexOf('.');
         boolean workerIsTooLong = user.length() > MAX_USER_CHARS && dot >= 0 && dot < MAX_USER_CHARS - 1;

@@ -39,14 +39,20 @@ record MinerProfile(String userAgent, @Nullable Difficulty requested, boolean fi
      */
     static final int MIN_ADDRESS_CHARS = 25;
 
+    /** Parsing a number takes quadratic time. */
+    private static final int MAX_DIFFICULTY_CHARS = 100;
+
     private static final Pattern ADDRESS = Pattern.compile("[A-Za-z0-9:]{" + MIN_ADDRESS_CHARS + ",}");
 
     private static final BigInteger HASH_SPACE = BigInteger.ONE.shiftLeft(256);
 
     MinerProfile withUserAgent(String reported) {
-        String printable = reported.replaceAll("[^ -~]", "");
-        return new MinerProfile(
-                printable.substring(0, Math.min(printable.length(), Device.MAX_BYTES)), requested, fixed, minimum);
+        StringBuilder printable = new StringBuilder();
+        reported.chars()
+                .filter(c -> c >= ' ' && c <= '~')
+                .limit(Device.MAX_BYTES)
+                .forEach(printable::appendCodePoint);
+        return new MinerProfile(printable.toString(), requested, fixed, minimum);
     }
 
     /**
@@ -54,7 +60,7 @@ record MinerProfile(String userAgent, @Nullable Difficulty requested, boolean fi
      * has fixed one.
      */
     MinerProfile withSuggestedDifficulty(String difficulty) {
-        return fixed
+        return fixed || difficulty.length() > MAX_DIFFICULTY_CHARS
                 ? this
                 : Calls.parsed(() -> new MinerProfile(userAgent, Difficulty.of(difficulty), false, minimum))
                         .orElse(this);
@@ -72,7 +78,8 @@ record MinerProfile(String userAgent, @Nullable Difficulty requested, boolean fi
             }
         }
         for (String word : PasswordList.words(password)) {
-            if (ADDRESS.matcher(word).matches() && Address.fault(word).isEmpty()) { // Anything else may be a secret.
+            // Anything else may be a secret.
+            if (ADDRESS.matcher(word).matches() && Network.known().stream().anyMatch(Address.validityOf(word))) {
                 name.append('.').append(word);
             }
         }

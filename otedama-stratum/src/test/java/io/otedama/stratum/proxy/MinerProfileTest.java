@@ -8,6 +8,7 @@ import io.otedama.chain.Target;
 import io.otedama.session.PasswordOptions;
 import io.otedama.session.PoissonVardiff;
 import io.otedama.session.VardiffConfig;
+import io.otedama.testkit.Allocation;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.util.ArrayList;
@@ -26,6 +27,18 @@ class MinerProfileTest {
     void addressInPasswordIsAppendedToUserNameButSecretIsNot() {
         assertThat(MinerProfile.userIdentity("farm.one", ADDRESS + ",d=5,secretsecretsecretsecretsecret"))
                 .isEqualTo("farm.one." + ADDRESS);
+    }
+
+    @Test
+    void longPasswordAndDifficultyCostLittle() {
+        String password = ADDRESS + ",abcdefghijkmnopqrstuvwxyz".repeat(600);
+        String difficulty = "1." + "1".repeat(16_000);
+
+        assertThat(MinerProfile.userIdentity("farm.one", password)).isEqualTo("farm.one." + ADDRESS);
+        assertThat(Allocation.bytesPerCall(0, 1, () -> MinerProfile.userIdentity("farm.one", password)))
+                .isLessThan(600_000);
+        assertThat(Allocation.bytesPerCall(1, 1, () -> MinerProfile.UNKNOWN.withSuggestedDifficulty(difficulty)))
+                .isLessThan(difficulty.length());
     }
 
     @Test
