@@ -3,11 +3,11 @@ package io.otedama.job;
 import io.otedama.annotation.Internal;
 import io.otedama.chain.BlockTemplate;
 import io.otedama.chain.CoinbaseHeight;
+import io.otedama.chain.CompactSize;
 import io.otedama.chain.Hash256;
 import io.otedama.internal.Coinbases;
 import io.otedama.spi.ClientClass;
 import io.otedama.spi.CoinbaseSplitSource;
-import io.otedama.spi.CoinbaseSplitSource.Output;
 import io.otedama.spi.JobVariant;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
@@ -264,16 +264,20 @@ public final class CustomJobs {
         return new JobVariant(ClientClass.NICEHASH, "", CoinbaseSplitSource.POOL_SPLIT, prefix, suffix);
     }
 
-    /** Sums the serialised outputs, which must have no trailing bytes. */
+    /** Sums the serialised outputs in place, because one message can hold thousands. No bytes may follow them. */
     private OutputTotals readTotals(byte[] bytes) throws CustomWorkException {
         ByteBuffer in = ByteBuffer.wrap(bytes).order(ByteOrder.LITTLE_ENDIAN);
         long toPool = 0;
         long total = 0;
         try {
-            for (Output output : CoinbaseBytes.readOutputs(in)) {
-                require(output.value() >= 0, "invalid-coinbase-tx-outputs");
-                total = Math.addExact(total, output.value());
-                toPool += Arrays.equals(output.script(), poolScript) ? output.value() : 0;
+            for (long remaining = CompactSize.read(in); remaining != 0; remaining--) {
+                long value = in.getLong();
+                long scriptBytes = CompactSize.read(in);
+                require(value >= 0 && scriptBytes >= 0 && scriptBytes <= in.remaining(), "invalid-coinbase-tx-outputs");
+                int start = in.position();
+                in.position(start + (int) scriptBytes);
+                total = Math.addExact(total, value);
+                toPool += Arrays.equals(bytes, start, in.position(), poolScript, 0, poolScript.length) ? value : 0;
             }
             require(!in.hasRemaining(), "invalid-coinbase-tx-outputs");
             return new OutputTotals(toPool, total);

@@ -8,7 +8,7 @@ public final class CustomWorkException extends Exception {
     private static final long serialVersionUID = 1L;
 
     CustomWorkException(String errorCode) {
-        super(errorCode);
+        super(errorCode, null, false, false); // A stack trace would cost more than the check that failed.
     }
 
     /** Returns the Stratum V2 error code, spelled as in the reference implementation. */

@@ -9,6 +9,7 @@ import io.otedama.chain.Hash256;
 import io.otedama.chain.Hex;
 import io.otedama.spi.ClientClass;
 import io.otedama.spi.JobVariant;
+import io.otedama.testkit.Allocation;
 import java.math.BigDecimal;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
@@ -76,6 +77,16 @@ class CustomJobsTest {
                 Hex.decode(outputs),
                 lockTime,
                 java.util.Collections.nCopies(branch, Hash256.ZERO));
+    }
+
+    @Test
+    void thousandsOfOutputsAreSummedWithoutCopies() {
+        CustomWork unpaid = work("fd581b" + "00".repeat(9 * 7_000));
+
+        double bytes = Allocation.bytesPerCall(
+                1, 1, () -> assertThatThrownBy(() -> jobs.make(unpaid)).hasMessage("invalid-coinbase-tx-outputs"));
+
+        assertThat(bytes).isLessThan(20_000);
     }
 
     @Test

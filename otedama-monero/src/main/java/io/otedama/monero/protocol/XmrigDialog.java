@@ -1,6 +1,8 @@
 package io.otedama.monero.protocol;
 
+import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.core.StreamReadFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.NullNode;
@@ -30,7 +32,12 @@ import org.jspecify.annotations.Nullable;
  * <p>The {@code nicehash} extension is not announced, which leaves the nonce's last byte to xmrig-proxy.
  */
 public final class XmrigDialog implements LineDialog {
-    private static final ObjectMapper JSON = new ObjectMapper();
+    /** With canonical field names, the factory would keep thousands of the clients' names, each as long as a line. */
+    private static final ObjectMapper JSON = new ObjectMapper(JsonFactory.builder()
+            .disable(JsonFactory.Feature.CANONICALIZE_FIELD_NAMES)
+            .enable(StreamReadFeature.USE_FAST_DOUBLE_PARSER)
+            .build());
+
     private static final HexFormat HEX = HexFormat.of();
     private static final String ALGORITHM = "rx/0";
     private static final int ERROR_CODE = -1;

@@ -1,28 +1,27 @@
 package io.otedama.stratum.proxy;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.otedama.chain.Hex;
 import io.otedama.internal.ByteArrays;
 import io.otedama.stratum.v1.Ascii;
+import io.otedama.stratum.v1.RequestJson;
 import io.otedama.stratum.v1.V1Replies;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.util.HexFormat;
 import org.jspecify.annotations.Nullable;
 
 /** A parsed Stratum V1 request from a miner, which can encode its own response. Immutable. */
 record DownstreamRequest(JsonNode id, String method, JsonNode params) {
-    private static final ObjectMapper JSON = Ascii.requestMapper();
-
     /** Parses a line. Returns null if it is not a request. */
     static @Nullable DownstreamRequest parse(byte[] line, int length) {
-        try {
-            JsonNode root = JSON.readTree(line, 0, length);
-            JsonNode method = root == null ? null : root.get("method");
+        try (RequestJson json = new RequestJson(line, length)) {
+            JsonNode root = json.readNext();
+            JsonNode method = root.get("method");
             return method == null || !method.isTextual()
                     ? null
                     : new DownstreamRequest(root.path("id"), method.textValue(), root.path("params"));
-        } catch (IOException e) {
+        } catch (IOException | NumberFormatException e) {
             return null;
         }
     }
@@ -39,7 +38,9 @@ record DownstreamRequest(JsonNode id, String method, JsonNode params) {
     byte @Nullable [] paddedBytes(int index, int count) {
         String text = text(index);
         String digits = text.stripLeading();
-        boolean valid = text.length() == 2 * count && digits.matches("[0-9a-fA-F]+");
+        boolean valid = text.length() == 2 * count
+                && !digits.isEmpty()
+                && digits.chars().allMatch(HexFormat::isHexDigit);
         return valid ? Hex.decode("0".repeat(text.length() - digits.length()) + digits) : null;
     }
 

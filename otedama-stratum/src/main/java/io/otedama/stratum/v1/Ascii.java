@@ -1,8 +1,6 @@
 package io.otedama.stratum.v1;
 
-import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.core.json.JsonWriteFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
@@ -13,7 +11,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Encodes and decodes Stratum V1 text and numbers as pure ASCII, which is what firmware expects. */
 public final class Ascii {
-    private static final int MAX_NESTING = 16;
     private static final JsonMapper MAPPER =
             JsonMapper.builder().enable(JsonWriteFeature.ESCAPE_NON_ASCII).build();
 
@@ -33,19 +30,6 @@ public final class Ascii {
 
     public static byte[] bytes(String text) {
         return text.getBytes(StandardCharsets.US_ASCII);
-    }
-
-    /**
-     * Creates a mapper for miners' requests, at the pool or the edge proxy. It limits the nesting depth and does not
-     * intern field names.
-     */
-    public static JsonMapper requestMapper() {
-        StreamReadConstraints limits =
-                StreamReadConstraints.builder().maxNestingDepth(MAX_NESTING).build();
-        return new JsonMapper(JsonFactory.builder()
-                .streamReadConstraints(limits)
-                .disable(JsonFactory.Feature.INTERN_FIELD_NAMES)
-                .build());
     }
 
     /** Serializes JSON on one line. */

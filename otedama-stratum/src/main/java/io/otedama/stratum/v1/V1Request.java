@@ -3,7 +3,7 @@ package io.otedama.stratum.v1;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import io.otedama.chain.Difficulty;
-import io.otedama.internal.Calls;
+import io.otedama.internal.ClientText;
 import java.math.BigDecimal;
 import org.jspecify.annotations.Nullable;
 
@@ -16,8 +16,6 @@ import org.jspecify.annotations.Nullable;
  * @param problem why the line is not a valid request, or null; never contains what the client sent
  */
 record V1Request(String method, JsonNode params, @Nullable String problem) {
-    private static final int MAX_NUMBER_CHARS = 24;
-
     static V1Request malformed(String problem) {
         return new V1Request("", MissingNode.getInstance(), problem);
     }
@@ -34,13 +32,11 @@ record V1Request(String method, JsonNode params, @Nullable String problem) {
 
     /** Parses a JSON number or numeric string. Returns null if the value is neither, or is too long. */
     static @Nullable BigDecimal number(JsonNode value) {
-        String text = value.asText("");
-        if (text.isEmpty()
-                || text.length() > MAX_NUMBER_CHARS
-                || !text.matches("[0-9]*\\.?[0-9]*([eE][+-]?[0-9]{1,2})?")) {
-            return null;
-        }
-        return Calls.parsed(() -> new BigDecimal(text)).orElse(null);
+        // Trailing zeros do not count towards the length. Removing them could overflow an extreme exponent.
+        boolean isOrdinaryDecimal =
+                value.isBigDecimal() && Math.abs((long) value.decimalValue().scale()) <= Short.MAX_VALUE;
+        return ClientText.number(
+                isOrdinaryDecimal ? value.decimalValue().stripTrailingZeros().toString() : value.asText(""));
     }
 
     /** Parses a difficulty from a client. Returns null unless it is a positive number. */

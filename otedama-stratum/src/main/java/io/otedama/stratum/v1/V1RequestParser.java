@@ -2,9 +2,7 @@ package io.otedama.stratum.v1;
 
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
-import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import io.otedama.internal.ByteArrays;
 import java.io.IOException;
@@ -18,9 +16,6 @@ import org.jspecify.annotations.Nullable;
 final class V1RequestParser {
     /** The problem reported for a line that does not even start like a JSON object. */
     static final String NOT_AN_OBJECT = "not a JSON object";
-
-    private static final ObjectMapper JSON =
-            Ascii.requestMapper().enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS);
 
     private final int maxIdBytes;
 
@@ -38,8 +33,8 @@ final class V1RequestParser {
         if (!looksLikeObject(line, length)) {
             return V1Request.malformed(NOT_AN_OBJECT);
         }
-        try (JsonParser parser = JSON.getFactory().createParser(line, 0, length)) {
-            return parseRequest(parser, line, id);
+        try (RequestJson json = new RequestJson(line, length)) {
+            return parseRequest(json, line, id);
         } catch (IOException | RuntimeException e) {
             // Jackson's message quotes the line, so it is not sent to the client.
             return V1Request.malformed("not valid JSON");
@@ -63,7 +58,8 @@ final class V1RequestParser {
         return first < length && line[first] == '{';
     }
 
-    private V1Request parseRequest(JsonParser parser, byte[] line, RequestId id) throws IOException {
+    private V1Request parseRequest(RequestJson json, byte[] line, RequestId id) throws IOException {
+        JsonParser parser = json.parser();
         parser.nextToken();
         String method = null;
         JsonNode params = MissingNode.getInstance();
@@ -75,7 +71,7 @@ final class V1RequestParser {
             switch (key) {
                 case "id" -> problem = parseId(parser, value, line, id);
                 case "method" -> method = value == JsonToken.VALUE_STRING ? parser.getText() : null;
-                case "params" -> params = JSON.readTree(parser);
+                case "params" -> params = json.readCurrent();
                 case "result", "error" -> isResponse = true;
                 default -> {}
             }
