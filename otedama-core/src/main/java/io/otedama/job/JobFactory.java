@@ -39,7 +39,8 @@ public final class JobFactory {
     private final ExtranonceLayout layout;
     private final byte[] poolScript;
     private final boolean perOwner;
-    private final OwnerCache owners = new OwnerCache(OwnerCache.MAX_CACHED);
+    private final OwnerCache owners =
+            new OwnerCache(OwnerCache.defaultBytes(Runtime.getRuntime().maxMemory()));
     private Supplier<@Nullable MergedCommitment> merged = () -> null;
     private int clearedVersionBits = ROLLABLE;
     private long nextNumber;

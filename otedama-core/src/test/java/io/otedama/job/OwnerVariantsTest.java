@@ -144,16 +144,49 @@ class OwnerVariantsTest {
         assertThat(found).isPositive();
     }
 
+    private static long entryBytes() {
+        OwnerCache cache = new OwnerCache(Long.MAX_VALUE);
+        CoinbaseBuilder builder = new CoinbaseBuilder(ExtranonceLayout.DEFAULT, Hex.decode(POOL), "", new Solo(1));
+        cache.add(builder.plan(TEMPLATE, null, new byte[0], 1, 1)).of(0, owner(0));
+        return cache.bytes();
+    }
+
+    @Test
+    void largeCoinbasesOfManyOwnersAndJobsStayWithinTheirPartOfTheHeap() {
+        long maxBytes = OwnerCache.defaultBytes(16L << 20);
+        OwnerCache cache = new OwnerCache(maxBytes);
+        CoinbaseBuilder builder = new CoinbaseBuilder(ExtranonceLayout.DEFAULT, Hex.decode(POOL), "", new Solo(100));
+        List<OwnerVariants> jobs = new ArrayList<>();
+        int largest = 0;
+        for (int job = 0; job < 4; job++) {
+            List<CoinbasePlan> plans = builder.plan(TEMPLATE, null, new byte[0], 1, job);
+            largest = plans.size() - 1;
+            jobs.add(cache.add(plans));
+            for (int i = 0; i < 200; i++) {
+                jobs.get(job).of(largest, owner(i));
+            }
+        }
+
+        long cachedBytes = 0;
+        for (OwnerVariants job : jobs) {
+            for (int i = 0; i < 200; i++) {
+                byte[] first = job.of(largest, owner(i)).coinbaseSuffix();
+                cachedBytes += first == job.of(largest, owner(i)).coinbaseSuffix() ? first.length : 0;
+            }
+        }
+        assertThat(cachedBytes).isBetween(maxBytes / 2, maxBytes);
+    }
+
     @Test
     void variantsBeyondCacheLimitAreRebuiltIdentically() {
-        OwnerCache cache = new OwnerCache(4);
+        OwnerCache cache = new OwnerCache(4 * entryBytes());
         CoinbaseBuilder builder = new CoinbaseBuilder(ExtranonceLayout.DEFAULT, Hex.decode(POOL), "", new Solo(1));
         OwnerVariants variants = cache.add(builder.plan(TEMPLATE, null, new byte[0], 1, 1));
         List<JobVariant> built = new ArrayList<>();
         for (int i = 0; i < 5; i++) {
             built.add(variants.of(0, owner(i)));
         }
-        assertThat(cache.size()).isEqualTo(4);
+        assertThat(cache.bytes() / entryBytes()).isEqualTo(4);
         assertThat(variants.of(0, owner(3))).isSameAs(built.get(3));
         assertThat(variants.of(0, owner(4))).isNotSameAs(built.get(4));
         assertThat(variants.of(0, owner(4)).coinbaseSuffix())
@@ -162,7 +195,7 @@ class OwnerVariantsTest {
 
     @Test
     void oldestJobsAreEvictedFirstAndRebuildIdentically() {
-        OwnerCache cache = new OwnerCache(4);
+        OwnerCache cache = new OwnerCache(4 * entryBytes());
         CoinbaseBuilder builder = new CoinbaseBuilder(ExtranonceLayout.DEFAULT, Hex.decode(POOL), "", new Solo(1));
         OwnerVariants old = cache.add(builder.plan(TEMPLATE, null, new byte[0], 1, 1));
         JobVariant kept = old.of(0, owner(1));
@@ -171,11 +204,13 @@ class OwnerVariantsTest {
         newer.of(0, owner(1));
         JobVariant second = newer.of(0, owner(2));
         cache.add(builder.plan(TEMPLATE, null, new byte[0], 1, 3));
-        assertThat(cache.size()).isEqualTo(2);
+        assertThat(cache.bytes() / entryBytes()).isEqualTo(2);
         assertThat(newer.of(0, owner(2))).isSameAs(second);
         assertThat(old.of(0, owner(1))).isNotSameAs(kept);
         assertThat(old.of(0, owner(1)).coinbaseSuffix()).isEqualTo(kept.coinbaseSuffix());
         assertThat(old.of(0, owner(1)).coinbasePrefix()).isEqualTo(kept.coinbasePrefix());
-        assertThat(cache.size()).as("a job that forgot keeps nothing again").isEqualTo(2);
+        assertThat(cache.bytes() / entryBytes())
+                .as("a job that forgot keeps nothing again")
+                .isEqualTo(2);
     }
 }

@@ -19,7 +19,7 @@ public final class V1Service extends LineService<EncodedJob, V1Loop> {
 
     @Override
     protected EncodedJob encode(MiningJob job) {
-        return new EncodedJob(job, PooledByteBufAllocator.DEFAULT, EncodedJob.MAX_LINES);
+        return new EncodedJob(job, PooledByteBufAllocator.DEFAULT, EncodedJob.MAX_OWNER_BYTES);
     }
 
     @Override

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 /** Lines are encoded once per variant, bounded, and freed with the job. */
 class EncodedJobTest {
     private final FakeJob job = FakeJob.newBlock(1);
-    private final EncodedJob encoded = new EncodedJob(job, UnpooledByteBufAllocator.DEFAULT, 2);
+    private final EncodedJob encoded = new EncodedJob(job, UnpooledByteBufAllocator.DEFAULT, 1);
 
     private static JobVariant variant(int salt) {
         return new JobVariant(ClientClass.STANDARD, "o" + salt, 1, new byte[] {(byte) salt}, new byte[] {2});
@@ -46,8 +46,8 @@ class EncodedJobTest {
     }
 
     @Test
-    void linesBeyondTheVariantLimitAreNotCached() {
-        ByteBuf second = encoded.line(variant(1), true); // The job's default variant occupies the first cache slot.
+    void ownersLinesBeyondTheLimitAreNotCached() {
+        ByteBuf second = encoded.line(variant(1), true); // It exhausts the limit.
         ByteBuf third = encoded.line(variant(2), true);
         ByteBuf thirdAgain = encoded.line(variant(2), true);
         assertThat(thirdAgain.memoryAddress()).isNotEqualTo(third.memoryAddress());
