@@ -241,7 +241,7 @@ address: bcrt1qw508d6qejxtdg4y5r3zarvary0c5xw7kygt080
 #   maxBan: 86400
 #   banMemory: 86400                    # seconds without a ban after which one earlier ban is forgotten
 #   workQuiet: 600                      # an address with an accepted share in this many seconds is not banned as a whole
-#   maxAddresses: 65536                 # tracked at a time
+#   maxAddresses: 65536                 # idle ones that are remembered
 #   maxSubnets: 32768
 #   maxWorkers: 131072
 #   maxBans: 16384

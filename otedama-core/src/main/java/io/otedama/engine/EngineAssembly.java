@@ -1,6 +1,5 @@
 package io.otedama.engine;
 
-import io.otedama.memory.BudgetStatus;
 import io.otedama.EarningsReport;
 import io.otedama.PoolHealth;
 import io.otedama.PoolState;
@@ -21,12 +20,16 @@ import io.otedama.host.HungListeners;
 import io.otedama.host.PoolMeters;
 import io.otedama.internal.Log;
 import io.otedama.internal.NamedCallback;
+import io.otedama.internal.Quota;
 import io.otedama.job.CustomJobs;
 import io.otedama.job.ExtranonceAllocator;
 import io.otedama.job.JobFactory;
 import io.otedama.job.JobPublisher;
 import io.otedama.job.JobTable;
 import io.otedama.job.TemplateFollower;
+import io.otedama.memory.BudgetStatus;
+import io.otedama.memory.Lease;
+import io.otedama.memory.Table;
 import io.otedama.merged.MergedMining;
 import io.otedama.metrics.Fleet;
 import io.otedama.metrics.RejectedLogin;
@@ -123,7 +126,7 @@ final class EngineAssembly {
         this.meters = new PoolMeters(settings.metrics, errors);
         this.work = new WorkWatch(jobs, settings.clock);
         this.health = new PoolHealthCheck(settings, work, externalChecks);
-        this.guard = new Guard(settings.config.guard(), settings.clock, meters.sink(), events::publish);
+        this.guard = createGuard();
         this.attacks = new AttackWatch(settings.detection, settings.clock, meters.sink(), workers, events, errors);
         this.nodeWait = new NodeWait(node, settings.config.startTimeout());
         this.role = roleOf(new RegionRole.Engine(settings, jobs, workers, health, meters, shutdown));
@@ -145,6 +148,14 @@ final class EngineAssembly {
         settings.frontEnds.forEach(frontEnd -> shutdown.add(Phase.DISCONNECT_MINERS, frontEnd));
         shutdown.add(Phase.STOP_BACKGROUND_IO, node);
         shutdown.add(Phase.CLOSE_ADAPTERS, settings::closeAdapters);
+    }
+
+    private Guard createGuard() {
+        Lease lease = settings.memory().lease(Table.GUARD);
+        shutdown.add(Phase.CLOSE_ADAPTERS, lease::release);
+        Quota memory = new Quota(settings.memory().limitBytes(Table.GUARD), lease::resize, lease::force);
+        workers.rejectedLogins().chargeTo(memory.part(1, 4));
+        return new Guard(settings.config.guard(), settings.clock, meters.sink(), events::publish, memory.part(3, 4));
     }
 
     private static RegionRole roleOf(RegionRole.Engine engine) {

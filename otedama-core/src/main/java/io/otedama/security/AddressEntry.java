@@ -16,7 +16,11 @@ import org.jspecify.annotations.Nullable;
  * GuardConfig#workQuiet}, to let its miners reconnect.
  */
 final class AddressEntry implements BoundedTable.Ranked {
-    private static final long OPEN_CONNECTION_PRIORITY = 1L << 32;
+    /** Above any offender's, because the entry protects miners from a ban, and only work can earn it. */
+    private static final long ACTIVE_MINER_PRIORITY = 1L << 32;
+
+    /** The heap of an entry and its two counters of workers. */
+    private static final int OWN_BYTES = 128;
 
     final Source source;
     final Rates rates;
@@ -25,8 +29,6 @@ final class AddressEntry implements BoundedTable.Ranked {
     private final RecentWorkers badWorkers;
     private @Nullable BehaviourScore anonymousScore;
     private @Nullable BehaviourScore combinedWorkerScore;
-    private int openConnections;
-    private int trackedWorkers;
     private long graceUntilMillis;
 
     AddressEntry(Source source, GuardConfig config, long nowNs) {
@@ -35,15 +37,6 @@ final class AddressEntry implements BoundedTable.Ranked {
         this.rates = new Rates(config.address(), nowNs);
         this.submittingWorkers = new RecentWorkers(config.workQuiet().toMillis());
         this.badWorkers = new RecentWorkers(config.workQuiet().toMillis());
-    }
-
-    /** Adds {@code delta}, which may be negative, to the number of open connections. */
-    synchronized void addConnections(int delta) {
-        openConnections += delta;
-    }
-
-    synchronized void onWorkerAdded() {
-        trackedWorkers++;
     }
 
     /**
@@ -66,7 +59,6 @@ final class AddressEntry implements BoundedTable.Ranked {
     }
 
     synchronized void onWorkerEvicted(long lastSubmitted, long lastBad) {
-        trackedWorkers--;
         submittingWorkers.remove(lastSubmitted);
         badWorkers.remove(lastBad);
     }
@@ -236,9 +228,16 @@ final class AddressEntry implements BoundedTable.Ranked {
             points += combinedWorkerScore.excess(nowMillis);
         }
         long basePriority =
-                trackedWorkers > 0 ? OPEN_CONNECTION_PRIORITY >> 1 : hasAcceptedSince(Long.MIN_VALUE) ? 1 : 0;
-        return rates.priority(nowNs, nowMillis)
-                + 2 * points
-                + (openConnections > 0 ? OPEN_CONNECTION_PRIORITY : basePriority);
+                hasActiveMiner(nowMillis) ? ACTIVE_MINER_PRIORITY : hasAcceptedSince(Long.MIN_VALUE) ? 1 : 0;
+        return rates.priority(nowNs, nowMillis) + 2 * points + basePriority;
+    }
+
+    @Override
+    public synchronized int bytes() {
+        return OWN_BYTES
+                + Rates.BYTES
+                + 2 * BehaviourScore.BYTES
+                + BehaviourScore.tallyBytes(anonymousScore)
+                + BehaviourScore.tallyBytes(combinedWorkerScore);
     }
 }

@@ -9,6 +9,12 @@ import io.otedama.spi.PoolControl.Ban;
  * @param times how often the subject has been banned, including this ban
  */
 record BanRecord(Subject subject, long sinceMillis, long untilMillis, int times, String reason) {
+    /** Begins the reason of every automatic ban. The stored formats have no other mark of one. */
+    static final String AUTOMATIC = "repeated misbehaviour, most recently ";
+
+    /** The heap of a ban and its place in the table, without the characters of its texts. */
+    private static final int OWN_BYTES = 288;
+
     static BanRecord of(Subject subject, Ban ban) {
         return new BanRecord(subject, ban.sinceMillis(), ban.untilMillis(), ban.times(), ban.reason());
     }
@@ -25,6 +31,15 @@ record BanRecord(Subject subject, long sinceMillis, long untilMillis, int times,
     int banCountAt(long nowMillis, long memoryMillis) {
         long elapsedPeriods = Math.max(nowMillis - untilMillis, 0) / memoryMillis;
         return (int) Math.max(times - elapsedPeriods, 0);
+    }
+
+    boolean isAutomatic() {
+        return reason.startsWith(AUTOMATIC);
+    }
+
+    int bytes() {
+        String worker = subject.worker();
+        return OWN_BYTES + reason.length() + (worker == null ? 0 : worker.length());
     }
 
     Ban toBan() {

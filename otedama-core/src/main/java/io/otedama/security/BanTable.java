@@ -1,28 +1,44 @@
 package io.otedama.security;
 
+import io.otedama.internal.Quota;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableSet;
+import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The bounded table of active and recently expired bans. Reads take no lock. When it is full, expired bans are evicted
- * first, then those that expire soonest.
+ * The bounded table of active and recently expired bans. Reads take no lock. When it is full, automatic bans are evicted in the
+ * order of their expiry. The operator's bans take no room from them, and stay at least until they expire.
  *
- * <p>A ban of one address, an IPv6 /64 or one worker at an address is found with a single hash lookup. Bans of networks
- * of other sizes are scanned linearly, so there may be at most {@link GuardConfig#MAX_NETWORKS} of them.
+ * <p>A ban of one address, an IPv6 /64 or one worker at an address is found with a single hash lookup. Bans of other networks, of
+ * which there may be {@link GuardConfig#MAX_NETWORKS}, take one more lookup for each prefix length in use.
  */
 final class BanTable {
+    private static final Comparator<BanRecord> BY_EXPIRY =
+            Comparator.comparingLong(BanRecord::untilMillis).thenComparing(BanRecord::subject);
+
     private final GuardConfig config;
+    private final Quota quota;
     private final Map<Subject, BanRecord> sourceBans = new ConcurrentHashMap<>();
     private final Map<Subject, BanRecord> networkBans = new ConcurrentHashMap<>();
+
+    // The two kinds of source bans. Guarded by this.
+    private final NavigableSet<BanRecord> automatic = new TreeSet<>(BY_EXPIRY);
+    private final NavigableSet<BanRecord> manual = new TreeSet<>(BY_EXPIRY);
+
+    private volatile List<Integer> prefixLengths = List.of();
     private volatile int version;
 
-    BanTable(GuardConfig config) {
+    /** @param quota pays for the automatic bans */
+    BanTable(GuardConfig config, Quota quota) {
         this.config = config;
+        this.quota = quota;
     }
 
     /**
@@ -40,8 +56,9 @@ final class BanTable {
         if (sourceBan != null) {
             return sourceBan;
         }
-        for (BanRecord ban : networkBans.values()) {
-            if (ban.isActive(nowMillis) && ban.subject().network().contains(address)) {
+        for (int prefixBits : prefixLengths) {
+            BanRecord ban = networkBans.get(new Subject(new AddressRange(address.clone(), prefixBits), null));
+            if (ban != null && ban.isActive(nowMillis)) {
                 return ban;
             }
         }
@@ -59,7 +76,7 @@ final class BanTable {
     }
 
     /** Adds an automatic ban, twice as long as the subject's previous one if that is still on record. */
-    synchronized BanRecord banAutomatically(Source source, @Nullable String worker, String reason, long nowMillis) {
+    synchronized BanRecord banAutomatically(Source source, @Nullable String worker, String offence, long nowMillis) {
         Subject subject = source.subject(worker);
         BanRecord previous = find(subject);
         if (previous != null && previous.isActive(nowMillis)) {
@@ -70,7 +87,7 @@ final class BanTable {
         long maxBanMillis = config.maxBan().toMillis();
         int doublings = Math.min(times - 1, Long.numberOfLeadingZeros(firstBanMillis) - 1);
         long millis = Math.min(firstBanMillis << doublings, maxBanMillis);
-        BanRecord ban = new BanRecord(subject, nowMillis, nowMillis + millis, times, reason);
+        BanRecord ban = new BanRecord(subject, nowMillis, nowMillis + millis, times, BanRecord.AUTOMATIC + offence);
         put(ban, nowMillis);
         return ban;
     }
@@ -101,37 +118,52 @@ final class BanTable {
 
     /** Stores a ban. Returns false if it is a network ban and the maximum number of networks is already banned. */
     synchronized boolean put(BanRecord ban, long nowMillis) {
-        if (find(ban.subject()) == null && !makeRoomFor(ban.subject(), nowMillis)) {
+        if (ban.subject().source() != null) {
+            putSourceBan(ban, nowMillis);
+        } else if (networkBans.containsKey(ban.subject())
+                || networkBans.size() < GuardConfig.MAX_NETWORKS
+                || networkBans.values().removeIf(old -> !old.isActive(nowMillis))) {
+            networkBans.put(ban.subject(), ban);
+            prefixLengths = Stream.concat(
+                            prefixLengths.stream(),
+                            Stream.of(ban.subject().network().prefixBits()))
+                    .distinct()
+                    .toList();
+        } else {
             return false;
         }
-        mapFor(ban.subject()).put(ban.subject(), ban);
         version++;
         return true;
     }
 
-    private boolean makeRoomFor(Subject subject, long nowMillis) {
-        if (subject.source() == null) {
-            return networkBans.size() < GuardConfig.MAX_NETWORKS
-                    || networkBans.values().removeIf(old -> !old.isActive(nowMillis));
+    private void putSourceBan(BanRecord ban, long nowMillis) {
+        unlist(sourceBans.put(ban.subject(), ban));
+        if (ban.isAutomatic()) {
+            if (automatic.size() >= config.maxBans()) {
+                evictFirst(automatic);
+            }
+            quota.add(ban.bytes(), () -> evictFirst(automatic));
+            automatic.add(ban);
+        } else {
+            while (manual.size() >= config.maxBans() && !manual.first().isActive(nowMillis)) {
+                evictFirst(manual);
+            }
+            manual.add(ban);
         }
-        if (sourceBans.size() >= config.maxBans()) {
-            evictBatch(nowMillis);
+    }
+
+    private boolean evictFirst(NavigableSet<BanRecord> bans) {
+        if (bans.isEmpty()) {
+            return false;
         }
+        unlist(sourceBans.remove(bans.first().subject()));
         return true;
     }
 
-    /**
-     * Evicts bans to make room. Bans that still count are evicted a sixteenth of the table at a time, so that a flood
-     * of bans does not sort the table for each one.
-     */
-    private void evictBatch(long nowMillis) {
-        sourceBans.values().removeIf(ban -> ban.banCountAt(nowMillis, memoryMillis()) == 0);
-        int surplus = sourceBans.size() - config.maxBans() + 1;
-        if (surplus > 0) {
-            sourceBans.values().stream()
-                    .sorted(Comparator.comparingLong(BanRecord::untilMillis))
-                    .limit(Math.max(surplus, config.maxBans() / 16))
-                    .forEach(ban -> sourceBans.remove(ban.subject()));
+    /** Forgets a ban that has left its map. */
+    private void unlist(@Nullable BanRecord ban) {
+        if (ban != null && !manual.remove(ban) && automatic.remove(ban)) {
+            quota.remove(ban.bytes());
         }
     }
 
@@ -147,9 +179,10 @@ final class BanTable {
 
     /** Removes a ban together with its repeat count. Returns false if the subject is not in the table. */
     synchronized boolean lift(Subject subject) {
-        boolean removed = mapFor(subject).remove(subject) != null;
+        BanRecord removed = mapFor(subject).remove(subject);
+        unlist(removed);
         version++; // Incremented last, so that a thread that sees the new version cannot find the old ban.
-        return removed;
+        return removed != null;
     }
 
     /** Returns all bans, active and expired. */

@@ -20,6 +20,11 @@ final class BehaviourScore {
     /** The event kind for accepted shares, the only one that is not a misbehaviour. */
     static final String ACCEPTED = "ACCEPTED_SHARE";
 
+    // The heap of a score, of its map of tallies, and of each tally.
+    static final int BYTES = 64;
+    private static final int MAP_BYTES = 112;
+    private static final int TALLY_BYTES = 40;
+
     private static final long MILLI_PER_POINT = 1_000;
     private static final Misbehaviour[] KINDS = Misbehaviour.values();
 
@@ -94,6 +99,11 @@ final class BehaviourScore {
         tally.times = Math.min(tally.times + count, MAX_TIMES);
         tally.points = Math.min(tally.points + points, MAX_POINTS);
         tally.lastMillis = Math.max(tally.lastMillis, nowMillis);
+    }
+
+    /** Returns the heap that a score takes beyond {@link #BYTES}. */
+    static int tallyBytes(@Nullable BehaviourScore score) {
+        return score == null || score.tallies == null ? 0 : MAP_BYTES + TALLY_BYTES * score.tallies.size();
     }
 
     private long excess() {

@@ -4,6 +4,7 @@ import static io.otedama.internal.ConfigChecks.require;
 
 import io.otedama.annotation.Internal;
 import io.otedama.event.PoolEvent;
+import io.otedama.internal.Quota;
 import io.otedama.spi.GuardRecord;
 import io.otedama.spi.MetricsSink;
 import io.otedama.spi.MetricsSink.Counter;
@@ -27,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  *   <li>Floods from one address, one subnet or everywhere are limited by {@link RateLimit}s. Excess connections and
  *       handshakes are rejected. Excess shares and bytes are read later, never dropped.
  *   <li>Malformed messages and invalid shares cost points, which decay over time and are offset by accepted shares.
- *   <li>All tables are bounded, and idle addresses are evicted before offenders.
+ *   <li>All tables are bounded. Idle addresses are evicted before offenders; open connections and the operator's bans never.
  *   <li>A shared address is not banned while a miner behind it submits valid shares. A worker is banned only from the
  *       address where it misbehaves, so nobody can get someone else's name banned.
  * </ul>
@@ -50,7 +51,14 @@ public final class Guard {
      * @param events receives ban events on the thread that caused them; must not block
      */
     public Guard(GuardConfig config, PoolClock clock, MetricsSink metrics, Consumer<PoolEvent> events) {
-        this.judge = new GuardJudge(config, clock, metrics, events);
+        this(config, clock, metrics, events, Quota.unlimited());
+    }
+
+    /** Creates a guard that pays for automatic bans, and for what it remembers of closed connections, from a quota. */
+    @Internal
+    @SuppressWarnings("exports") // for Otedama's own modules, to which that package is exported
+    public Guard(GuardConfig config, PoolClock clock, MetricsSink metrics, Consumer<PoolEvent> events, Quota memory) {
+        this.judge = new GuardJudge(config, clock, metrics, events, memory);
         this.archive = new GuardArchive(judge);
     }
 
@@ -91,10 +99,10 @@ public final class Guard {
      */
     private GuardVerdict applyRateLimits(Source source, GuardedAction action) {
         long nowNs = judge.clock.nanoTime();
-        if (!judge.address(source).rates.tryTake(action, nowNs)) {
+        if (!judge.addresses.getOrCreate(source, judge::newAddress).rates.tryTake(action, nowNs)) {
             return GuardVerdict.TOO_FAST_ADDRESS;
         }
-        if (!judge.subnet(source).tryTake(action, nowNs)) {
+        if (!judge.subnets.getOrCreate(source.subnet(), judge::newSubnet).tryTake(action, nowNs)) {
             return GuardVerdict.TOO_FAST_SUBNET;
         }
         return judge.globalRates.tryTake(action, nowNs) ? GuardVerdict.ADMITTED : GuardVerdict.TOO_FAST_GLOBAL;
@@ -164,15 +172,18 @@ public final class Guard {
         if (judge.isExempt(bytes)) {
             return GuardStep.NONE;
         }
-        AddressEntry address = judge.address(Source.of(bytes));
-        if (worker == null && kind == Misbehaviour.ABANDONED_HANDSHAKE) {
+        boolean allowListed = judge.isAllowListed(bytes);
+        if (worker != null) {
+            return judge.withWorker(
+                    Source.of(bytes), worker, entry -> judge.penalizeWorker(entry, kind, true, allowListed));
+        }
+        return judge.withAddress(Source.of(bytes), address -> {
+            if (kind != Misbehaviour.ABANDONED_HANDSHAKE) {
+                return judge.penalizeAnonymous(address, kind, allowListed);
+            }
             address.onHandshakeAbandoned(judge.clock.nanoTime(), judge.clock.epochMillis());
             return GuardStep.NONE;
-        }
-        boolean allowListed = judge.isAllowListed(bytes);
-        return worker == null
-                ? judge.penalizeAnonymous(address, kind, allowListed)
-                : judge.penalizeWorker(judge.worker(address, worker), kind, true, allowListed);
+        });
     }
 
     // ---- operator actions

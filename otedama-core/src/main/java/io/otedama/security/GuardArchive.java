@@ -213,17 +213,23 @@ final class GuardArchive {
         long now = judge.clock.epochMillis();
         Source source = subject.source();
         if (source != null && (record.badMilli() > 0 || !record.events().isEmpty())) {
-            AddressEntry address = judge.address(source);
-            if (subject.worker() == null) {
-                address.restore(clampTimes(record, now), now);
-            } else {
-                judge.worker(address, subject.worker()).restore(clampTimes(record, now));
-            }
+            restoreScore(source, subject.worker(), clampTimes(record, now), now);
         }
         Ban ban = record.ban();
         if (ban != null) {
             judge.bans.restore(BanRecord.of(subject, ban), now);
             judge.recordLockout(subject, ban.untilMillis());
+        }
+    }
+
+    private void restoreScore(Source source, @Nullable String worker, GuardRecord record, long now) {
+        if (worker == null) {
+            judge.addresses.acquire(source, judge::newAddress).restore(record, now);
+            judge.addresses.release(source);
+        } else {
+            WorkerEntry entry = judge.acquireWorker(source, worker);
+            entry.restore(record);
+            judge.workers.release(entry.key);
         }
     }
 

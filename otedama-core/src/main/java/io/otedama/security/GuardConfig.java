@@ -22,10 +22,10 @@ import java.util.Map;
  * @param maxBan the maximum duration of an automatic ban
  * @param banMemory each such period without a ban removes one earlier ban from the history
  * @param workQuiet an address from which a share was accepted within this time is not banned as a whole
- * @param maxAddresses the maximum number of addresses tracked
- * @param maxSubnets the maximum number of subnets tracked
- * @param maxWorkers the maximum number of address and worker pairs tracked
- * @param maxBans the maximum number of bans tracked, including expired ones
+ * @param maxAddresses the maximum number of addresses remembered without a connection or a worker
+ * @param maxSubnets the maximum number of subnets remembered without a connection
+ * @param maxWorkers the maximum number of address and worker pairs remembered without a connection
+ * @param maxBans the maximum number of automatic bans kept, including expired ones
  * @param exempt networks without any limit or ban
  * @param allow networks that are never banned or denied, but still rate-limited
  * @param deny networks whose connections are always rejected

@@ -1,6 +1,7 @@
 package io.otedama.security;
 
 import io.otedama.event.PoolEvent;
+import io.otedama.internal.Quota;
 import io.otedama.spi.MetricsSink;
 import io.otedama.spi.MetricsSink.Counter;
 import io.otedama.spi.PoolClock;
@@ -11,6 +12,7 @@ import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -44,15 +46,15 @@ final class GuardJudge {
     /** Counts all other changes that must be persisted. */
     final AtomicLong changes = new AtomicLong();
 
-    GuardJudge(GuardConfig config, PoolClock clock, MetricsSink sink, Consumer<PoolEvent> events) {
+    GuardJudge(GuardConfig config, PoolClock clock, MetricsSink sink, Consumer<PoolEvent> events, Quota memory) {
         this.config = config;
         this.clock = clock;
         this.metrics = new GuardMetrics(sink);
         this.events = events;
-        this.bans = new BanTable(config);
-        this.addresses = new BoundedTable<>(config.maxAddresses(), entry -> {});
-        this.subnets = new BoundedTable<>(config.maxSubnets(), rates -> {});
-        this.workers = new BoundedTable<>(config.maxWorkers(), WorkerEntry::onEvicted);
+        this.bans = new BanTable(config, memory.part(3, 12));
+        this.addresses = new BoundedTable<>(config.maxAddresses(), memory.part(4, 12), clock, entry -> {});
+        this.subnets = new BoundedTable<>(config.maxSubnets(), memory.part(1, 12), clock, rates -> {});
+        this.workers = new BoundedTable<>(config.maxWorkers(), memory.part(4, 12), clock, this::onWorkerEvicted);
         this.globalRates = new Rates(config.global(), clock.nanoTime());
     }
 
@@ -79,25 +81,49 @@ final class GuardJudge {
 
     // ---- table lookups
 
-    AddressEntry address(Source source) {
-        long nowNs = clock.nanoTime();
-        return addresses.getOrCreate(source, key -> new AddressEntry(key, config, nowNs), nowNs, clock.epochMillis());
+    AddressEntry newAddress(Source source) {
+        return new AddressEntry(source, config, clock.nanoTime());
     }
 
-    Rates subnet(Source source) {
-        long nowNs = clock.nanoTime();
-        return subnets.getOrCreate(
-                source.subnet(), key -> new Rates(config.subnet(), nowNs), nowNs, clock.epochMillis());
+    Rates newSubnet(Source unusedSubnet) {
+        return new Rates(config.subnet(), clock.nanoTime());
     }
 
-    WorkerEntry worker(AddressEntry address, String name) {
-        long nowNs = clock.nanoTime();
-        long nowMillis = clock.epochMillis();
-        return workers.getOrCreate(
-                new WorkerEntry.Key(address.source, name),
-                key -> new WorkerEntry(key, address, config, nowNs, nowMillis),
-                nowNs,
-                nowMillis);
+    /** Applies a function to the entry of an address, which is in use meanwhile. */
+    <T> T withAddress(Source source, Function<AddressEntry, T> action) {
+        AddressEntry address = addresses.acquire(source, this::newAddress);
+        try {
+            return action.apply(address);
+        } finally {
+            addresses.release(source);
+        }
+    }
+
+    /** Applies a function to the entry of a worker, which is in use meanwhile. */
+    <T> T withWorker(Source source, String name, Function<WorkerEntry, T> action) {
+        WorkerEntry worker = acquireWorker(source, name);
+        try {
+            return action.apply(worker);
+        } finally {
+            workers.release(worker.key);
+        }
+    }
+
+    /** A worker's entry keeps its address in use, or its accepted shares would be credited to an evicted entry. */
+    WorkerEntry acquireWorker(Source source, String name) {
+        return workers.acquire(
+                new WorkerEntry.Key(source, name),
+                key -> new WorkerEntry(
+                        key,
+                        addresses.acquire(source, this::newAddress),
+                        config,
+                        clock.nanoTime(),
+                        clock.epochMillis()));
+    }
+
+    private void onWorkerEvicted(WorkerEntry worker) {
+        worker.onEvicted();
+        addresses.release(worker.key.source());
     }
 
     /**
@@ -145,8 +171,7 @@ final class GuardJudge {
     }
 
     private void ban(Source source, @Nullable String worker, Misbehaviour lastMisbehaviour, long now) {
-        publishBan(
-                bans.banAutomatically(source, worker, "repeated misbehaviour, most recently " + lastMisbehaviour, now));
+        publishBan(bans.banAutomatically(source, worker, lastMisbehaviour.toString(), now));
     }
 
     void publishBan(BanRecord ban) {

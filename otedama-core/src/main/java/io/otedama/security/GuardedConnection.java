@@ -3,8 +3,9 @@ package io.otedama.security;
 import io.otedama.internal.Plurals;
 import java.net.InetAddress;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.stream.Stream;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,7 +31,7 @@ public final class GuardedConnection {
     private final @Nullable AddressEntry address;
     private final @Nullable Rates subnet;
     private final @Nullable BehaviourScore connectionScore;
-    private final List<GuardedWorker> workers = new ArrayList<>(1);
+    private final Map<String, GuardedWorker> workers = new LinkedHashMap<>(2);
     // Workers no longer in use that are still banned on this connection.
     private final List<GuardedWorker> locallyBanned = new ArrayList<>(0);
     private int pendingBytes;
@@ -48,12 +49,9 @@ public final class GuardedConnection {
         // Starts out of date, so that the first tick sees bans issued since the connection was admitted.
         this.banVersion = judge.bans.version() - 1;
         Source source = Source.of(addressBytes);
-        this.address = exempt ? null : judge.address(source);
-        this.subnet = exempt ? null : judge.subnet(source);
+        this.address = exempt ? null : judge.addresses.acquire(source, judge::newAddress);
+        this.subnet = exempt ? null : judge.subnets.acquire(source.subnet(), judge::newSubnet);
         this.connectionScore = exempt ? null : new BehaviourScore(judge.config, judge.clock.epochMillis());
-        if (address != null) {
-            address.addConnections(1);
-        }
     }
 
     // ---- rate limits
@@ -124,20 +122,19 @@ public final class GuardedConnection {
      * @return null if the worker is banned from this address; {@link #refusal} gives the message
      */
     public @Nullable GuardedWorker worker(String name) {
-        for (GuardedWorker existing : workers) {
-            if (existing.name().equals(name)) {
-                existing.refreshBanState(judge.clock.epochMillis());
-                return existing.isBanned() ? null : existing.retain();
-            }
+        GuardedWorker existing = workers.get(name);
+        if (existing != null) {
+            existing.refreshBanState(judge.clock.epochMillis());
+            return existing.isBanned() ? null : existing.retain();
         }
-        if (address == null) {
+        if (address == null || closed) {
             return GuardedWorker.EXEMPT;
         }
         if (refusal(name) != null) {
             return null;
         }
-        GuardedWorker worker = new GuardedWorker(this, judge.worker(address, name));
-        workers.add(worker);
+        GuardedWorker worker = new GuardedWorker(this, judge.acquireWorker(address.source, name));
+        workers.put(name, worker);
         return worker;
     }
 
@@ -156,14 +153,14 @@ public final class GuardedConnection {
     }
 
     private long localBanExpiry(String name) {
-        if (workers.isEmpty() && locallyBanned.isEmpty()) {
-            return 0; // Fast path for the first login on a connection.
+        GuardedWorker inUse = workers.get(name);
+        long until = inUse == null ? 0 : inUse.localBanUntilMillis();
+        for (GuardedWorker released : locallyBanned) {
+            if (released.name().equals(name)) {
+                until = Math.max(until, released.localBanUntilMillis());
+            }
         }
-        return Stream.concat(workers.stream(), locallyBanned.stream())
-                .filter(worker -> worker.name().equals(name))
-                .mapToLong(GuardedWorker::localBanUntilMillis)
-                .max()
-                .orElse(0);
+        return until;
     }
 
     private String formatMinutesUntil(long untilMillis) {
@@ -172,7 +169,7 @@ public final class GuardedConnection {
 
     /** Ends one use of a worker. A ban on this connection stays in force until it expires. */
     public void forget(GuardedWorker worker, long nowNs) {
-        if (worker.release() && workers.remove(worker)) {
+        if (worker.release() && workers.remove(worker.name(), worker)) {
             worker.detach(nowNs);
             long now = judge.clock.epochMillis();
             locallyBanned.removeIf(released -> released.localBanUntilMillis() <= now);
@@ -191,7 +188,7 @@ public final class GuardedConnection {
             return GuardStep.NONE;
         }
         if (workers.size() == 1) {
-            return workers.get(0).onMisbehaviour(kind);
+            return workers.values().iterator().next().onMisbehaviour(kind);
         }
         // The client submits shares without having logged in.
         if (workers.isEmpty() && kind == Misbehaviour.FAILED_LOGIN) {
@@ -248,7 +245,7 @@ public final class GuardedConnection {
 
     /** Returns whether at least one worker on this connection is not banned, or none has logged in yet. */
     public boolean hasWelcomeWorkers() {
-        return workers.isEmpty() || workers.stream().anyMatch(worker -> !worker.isBanned());
+        return workers.isEmpty() || workers.values().stream().anyMatch(worker -> !worker.isBanned());
     }
 
     /** Returns the number of workers in use on this connection. */
@@ -264,7 +261,7 @@ public final class GuardedConnection {
      */
     public boolean tick(long nowNs) {
         flushBytes(nowNs);
-        for (GuardedWorker worker : workers) {
+        for (GuardedWorker worker : workers.values()) {
             worker.flush(nowNs);
             if (worker.isBanned()) {
                 // An expiring ban does not change the ban table's version, so it must be polled.
@@ -276,7 +273,7 @@ public final class GuardedConnection {
             return false;
         }
         banVersion = version;
-        for (GuardedWorker worker : workers) {
+        for (GuardedWorker worker : workers.values()) {
             worker.refreshBanState(judge.clock.epochMillis());
         }
         return judge.findActiveBan(addressBytes, null) != null || !hasWelcomeWorkers();
@@ -287,8 +284,10 @@ public final class GuardedConnection {
         if (!closed && address != null) {
             closed = true;
             flushBytes(nowNs);
-            workers.forEach(worker -> worker.detach(nowNs));
-            address.addConnections(-1);
+            workers.values().forEach(worker -> worker.detach(nowNs));
+            workers.clear();
+            judge.addresses.release(address.source);
+            judge.subnets.release(address.source.subnet());
         }
     }
 }

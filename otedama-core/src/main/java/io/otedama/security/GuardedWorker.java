@@ -118,8 +118,9 @@ public final class GuardedWorker {
 
     void detach(long nowNs) {
         flush(nowNs);
-        if (entry != null) {
+        if (connection != null && entry != null) {
             entry.addUses(-1);
+            connection.judge.workers.release(entry.key);
         }
     }
 }

@@ -4,6 +4,9 @@ import java.util.Arrays;
 
 /** The rate limit buckets of one address, one subnet or the whole pool. Thread-safe. */
 final class Rates implements BoundedTable.Ranked {
+    /** The heap of an instance and its key. */
+    static final int BYTES = 64 + Long.BYTES * GuardedAction.COUNT;
+
     private final GuardRates limits;
     private final long[] fullAtNs = new long[GuardedAction.COUNT];
 
@@ -46,5 +49,10 @@ final class Rates implements BoundedTable.Ranked {
             }
         }
         return 0;
+    }
+
+    @Override
+    public int bytes() {
+        return BYTES;
     }
 }

@@ -2,14 +2,22 @@ package io.otedama.security;
 
 import io.otedama.internal.Calls;
 import io.otedama.spi.SessionStore;
+import java.util.Arrays;
+import java.util.Comparator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The target of a ban or reputation lookup, written as {@code NETWORK} or {@code NETWORK WORKER}.
+ * The target of a ban or reputation lookup, written as {@code NETWORK} or {@code NETWORK WORKER}. Subjects are ordered
+ * so that names with one hash code are still found quickly.
  *
  * @param worker one worker at that network, or null for all its traffic
  */
-record Subject(AddressRange network, @Nullable String worker) {
+record Subject(AddressRange network, @Nullable String worker) implements Comparable<Subject> {
+    private static final Comparator<Subject> ORDER = Comparator.comparing(
+                    (Subject subject) -> subject.network.firstAddress(), Arrays::compare)
+            .thenComparingInt(subject -> subject.network.prefixBits())
+            .thenComparing(subject -> subject.worker == null ? "" : " " + subject.worker);
+
     /** Parses a subject. Returns null if the text does not start with a network. */
     static @Nullable Subject parse(String text) {
         return Calls.parsed(() -> read(text)).orElse(null);
@@ -50,6 +58,11 @@ record Subject(AddressRange network, @Nullable String worker) {
         return network.prefixBits() == (network.isIpv6() ? Long.SIZE : Integer.SIZE)
                 ? Source.of(network.firstAddress())
                 : null;
+    }
+
+    @Override
+    public int compareTo(Subject other) {
+        return ORDER.compare(this, other);
     }
 
     @Override

@@ -1,13 +1,24 @@
 package io.otedama.security;
 
 import io.otedama.spi.GuardRecord;
+import java.util.Comparator;
 
 /** The guard's state for one worker at one IP address: its behaviour score and share rate limit. Thread-safe. */
 final class WorkerEntry implements BoundedTable.Ranked {
-    private static final long IN_USE_PRIORITY = 1L << 32;
+    /** The heap of an entry and its key, without the characters of the name. */
+    private static final int OWN_BYTES = 136;
 
-    /** Identifies a worker by its source address and name. */
-    record Key(Source source, String worker) {}
+    /** Identifies a worker by its source address and name. It is ordered so that names with one hash code are still found quickly. */
+    record Key(Source source, String worker) implements Comparable<Key> {
+        private static final Comparator<Key> ORDER = Comparator.comparing(Key::worker)
+                .thenComparingLong(key -> key.source.bits())
+                .thenComparing(key -> key.source.v6());
+
+        @Override
+        public int compareTo(Key other) {
+            return ORDER.compare(this, other);
+        }
+    }
 
     final Key key;
     final AddressEntry address;
@@ -17,7 +28,6 @@ final class WorkerEntry implements BoundedTable.Ranked {
     private int uses;
     private long lastSubmitPeriod = RecentWorkers.NEVER;
     private long lastBadPeriod = RecentWorkers.NEVER;
-    private boolean forgotten;
 
     WorkerEntry(Key key, AddressEntry address, GuardConfig config, long nowNs, long nowMillis) {
         this.key = key;
@@ -25,7 +35,6 @@ final class WorkerEntry implements BoundedTable.Ranked {
         this.config = config;
         this.score = new BehaviourScore(config, nowMillis);
         this.sharesFullAtNs = nowNs;
-        address.onWorkerAdded();
     }
 
     synchronized void addUses(int delta) {
@@ -81,15 +90,10 @@ final class WorkerEntry implements BoundedTable.Ranked {
     }
 
     private void markSubmitting(long nowMillis) {
-        if (!forgotten) {
-            lastSubmitPeriod = address.onWorkerSubmitted(lastSubmitPeriod, nowMillis);
-        }
+        lastSubmitPeriod = address.onWorkerSubmitted(lastSubmitPeriod, nowMillis);
     }
 
     private void updateBadStatus(long nowMillis) {
-        if (forgotten) {
-            return;
-        }
         if (score.step(nowMillis) != GuardStep.NONE) {
             lastBadPeriod = address.markWorkerBad(lastBadPeriod, nowMillis);
         } else if (lastBadPeriod != RecentWorkers.NEVER) {
@@ -109,12 +113,8 @@ final class WorkerEntry implements BoundedTable.Ranked {
         }
     }
 
-    /**
-     * Called when the entry is evicted from the table. Connections that still hold it no longer affect the address's
-     * worker counts.
-     */
+    /** Removes this worker from its address's counts. */
     synchronized void onEvicted() {
-        forgotten = true;
         address.onWorkerEvicted(lastSubmitPeriod, lastBadPeriod);
     }
 
@@ -129,6 +129,17 @@ final class WorkerEntry implements BoundedTable.Ranked {
     @Override
     public synchronized long priority(long nowNs, long nowMillis) {
         long busy = sharesFullAtNs - nowNs > 0 ? 1 : 0;
-        return busy + 2 * score.excess(nowMillis) + (uses > 0 ? IN_USE_PRIORITY : 0);
+        return busy + 2 * score.excess(nowMillis);
+    }
+
+    /** Includes the address's entry, which stays in use for as long as this one exists. */
+    @Override
+    public synchronized int bytes() {
+        return OWN_BYTES
+                + key.worker.length()
+                + BehaviourScore.BYTES
+                + BehaviourScore.tallyBytes(score)
+                + BoundedTable.SLOT_BYTES
+                + address.bytes();
     }
 }

@@ -2,7 +2,7 @@ package io.otedama.session;
 
 import io.otedama.annotation.Internal;
 import io.otedama.internal.Calls;
-import io.otedama.internal.RecentMap;
+import io.otedama.internal.Quota;
 import io.otedama.metrics.RejectedLogin;
 import io.otedama.security.AddressRange;
 import io.otedama.security.MinerPassword;
@@ -13,9 +13,10 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
@@ -45,18 +46,57 @@ public final class RejectedLogins {
 
     private static final long BURST_MS = TimeUnit.SECONDS.toMillis(2);
 
+    // The heap of an entry with the longest reason, and of a mark, each without the characters of its name and address.
+    private static final int ENTRY_BYTES = 640;
+    private static final int MARK_BYTES = 112;
+
     private static final Pattern OPTIONS = Pattern.compile("\\.[^.=]*=.*");
 
     // The keys are strings, whose colliding hash codes a HashMap copes with.
     private final Map<String, Entry> byKey = new HashMap<>();
     private final List<Entry> entries = new ArrayList<>();
     private final Map<Source, Integer> entriesBySource = new HashMap<>();
-    private final Set<Source> miningNetworks = Collections.newSetFromMap(RecentMap.byUse(MAX_ENTRIES));
+    private Quota quota = Quota.unlimited();
+    private Marks<Source> miningNetworks = new Marks<>(quota);
 
     /** The {@link #sequence} of the latest accepted login of each {@linkplain #deviceOf device}. */
-    private final Map<String, Long> admissions = RecentMap.byUse(MAX_ENTRIES);
+    private Marks<String> admissions = new Marks<>(quota);
 
     private long sequence;
+
+    /** A number for each of the most recently used keys. */
+    private static final class Marks<K> {
+        private final Map<K, Long> byUse = new LinkedHashMap<>(16, 0.75f, true);
+        private final Quota quota;
+
+        Marks(Quota quota) {
+            this.quota = quota;
+        }
+
+        void put(K key, long value) {
+            if (!byUse.containsKey(key)) {
+                if (byUse.size() >= MAX_ENTRIES) {
+                    evictOne();
+                }
+                quota.add(bytesOf(key), this::evictOne);
+            }
+            byUse.put(key, value);
+        }
+
+        private boolean evictOne() {
+            Iterator<K> keys = byUse.keySet().iterator();
+            if (!keys.hasNext()) {
+                return false;
+            }
+            quota.remove(bytesOf(keys.next()));
+            keys.remove();
+            return true;
+        }
+
+        private int bytesOf(K key) {
+            return MARK_BYTES + (key instanceof String text ? text.length() : 0);
+        }
+    }
 
     private static final class Entry {
         final String name;
@@ -78,12 +118,24 @@ public final class RejectedLogins {
             return attempts >= MIN_ATTEMPTS && lastMillis - firstMillis >= MIN_SPAN_MS;
         }
 
+        int bytes() {
+            return ENTRY_BYTES + 2 * (name.length() + address.length()); // The key repeats both.
+        }
+
         long ageMs(long nowMillis) {
             return Math.abs(nowMillis - lastMillis);
         }
     }
 
     RejectedLogins() {}
+
+    /** Bounds the memory of this table. Call before the first login. */
+    @SuppressWarnings("exports") // for Otedama's own modules, to which that package is exported
+    public synchronized void chargeTo(Quota memory) {
+        quota = memory.part(12, 16);
+        admissions = new Marks<>(memory.part(2, 16));
+        miningNetworks = new Marks<>(memory.part(2, 16));
+    }
 
     void onRejected(String user, String address, String reason, long nowMillis) {
         count(nameOf(user), address, RepeatLog.clean(reason), nowMillis);
@@ -106,20 +158,30 @@ public final class RejectedLogins {
     }
 
     private void add(Entry entry, long nowMillis) {
-        if (entries.size() < MAX_ENTRIES) {
-            entries.add(entry);
-        } else {
-            Entry evicted = entries.set(indexToEvict(nowMillis), entry);
-            byKey.remove(keyOf(evicted.name, evicted.address));
-            entriesBySource.computeIfPresent(evicted.source, (source, count) -> count == 1 ? null : count - 1);
+        if (entries.size() >= MAX_ENTRIES) {
+            evictOne(nowMillis);
         }
+        quota.add(entry.bytes(), () -> evictOne(nowMillis));
+        entries.add(entry);
         byKey.put(keyOf(entry.name, entry.address), entry);
         entriesBySource.merge(entry.source, 1, Integer::sum);
     }
 
+    private boolean evictOne(long nowMillis) {
+        if (entries.isEmpty()) {
+            return false;
+        }
+        Collections.swap(entries, indexToEvict(nowMillis), entries.size() - 1);
+        Entry evicted = entries.remove(entries.size() - 1);
+        byKey.remove(keyOf(evicted.name, evicted.address));
+        entriesBySource.computeIfPresent(evicted.source, (source, count) -> count == 1 ? null : count - 1);
+        quota.remove(evicted.bytes());
+        return true;
+    }
+
     private int indexToEvict(long nowMillis) {
         return ThreadLocalRandom.current()
-                .ints(EVICTION_SAMPLE, 0, MAX_ENTRIES)
+                .ints(EVICTION_SAMPLE, 0, entries.size())
                 .boxed()
                 .max(Comparator.comparingDouble(index -> crowding(entries.get(index), nowMillis)))
                 .orElseThrow();
@@ -135,7 +197,7 @@ public final class RejectedLogins {
     }
 
     private boolean isKnown(Entry entry) {
-        return miningNetworks.contains(entry.source.subnet());
+        return miningNetworks.byUse.containsKey(entry.source.subnet());
     }
 
     /** Takes the device's names off the list, until they are rejected again. */
@@ -146,14 +208,15 @@ public final class RejectedLogins {
     }
 
     synchronized void onMined(String address) {
-        miningNetworks.add(sourceOf(address).subnet());
+        miningNetworks.put(sourceOf(address).subnet(), sequence);
     }
 
     /** Returns the names that are still being rejected, in no particular order. */
     public synchronized List<RejectedLogin> list(long nowMillis) {
         return entries.stream()
                 .filter(entry -> entry.isPersistent() && entry.ageMs(nowMillis) <= LISTED_MS)
-                .filter(entry -> admissions.getOrDefault(deviceOf(entry.name, entry.address), 0L) < entry.sequence)
+                .filter(entry ->
+                        admissions.byUse.getOrDefault(deviceOf(entry.name, entry.address), 0L) < entry.sequence)
                 .map(entry -> new RejectedLogin(
                         entry.name,
                         entry.reason,

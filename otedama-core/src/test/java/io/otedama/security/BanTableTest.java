@@ -3,6 +3,7 @@ package io.otedama.security;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.otedama.internal.Quota;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
@@ -12,7 +13,7 @@ class BanTableTest {
     private static final Source SOURCE = new Source(false, 0xcb007107L);
 
     private static BanTable banTable(int max) {
-        return new BanTable(GuardConfig.builder().maxBans(max).build());
+        return new BanTable(GuardConfig.builder().maxBans(max).build(), Quota.unlimited());
     }
 
     @Test
@@ -65,9 +66,9 @@ class BanTableTest {
         }
         assertThat(table.all()).hasSize(32);
         table.banAutomatically(new Source(false, 99), null, "test", 40);
-        assertThat(table.all()).hasSize(31);
+        assertThat(table.all()).hasSize(32);
         assertThat(table.find(Subject.parse("0.0.0.0"))).isNull();
-        assertThat(table.find(Subject.parse("0.0.0.2"))).isNotNull();
+        assertThat(table.find(Subject.parse("0.0.0.1"))).isNotNull();
         assertThat(table.find(Subject.parse("0.0.0.99"))).isNotNull();
     }
 

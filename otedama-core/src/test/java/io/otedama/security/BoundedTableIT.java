@@ -4,7 +4,10 @@ import static io.otedama.security.GuardedNetwork.numberedAddress;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.otedama.chain.SeededRandom;
+import io.otedama.internal.Quota;
+import io.otedama.spi.PoolClock;
 import io.otedama.testkit.Tags;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
@@ -20,18 +23,24 @@ class BoundedTableIT {
         public long priority(long nowNs, long nowMillis) {
             return weight;
         }
+
+        @Override
+        public int bytes() {
+            return 0;
+        }
     }
 
     @Test
     void evictsOneEntryOnlyWhenLimitIsExceeded() {
         List<WeightedEntry> evicted = new ArrayList<>();
-        BoundedTable<Integer, WeightedEntry> table = new BoundedTable<>(100, evicted::add);
+        BoundedTable<Integer, WeightedEntry> table =
+                new BoundedTable<>(100, Quota.unlimited(), PoolClock.system(), evicted::add);
         for (int i = 0; i < 100; i++) {
-            table.getOrCreate(i, key -> new WeightedEntry(key, 7), 0, 0);
+            table.getOrCreate(i, key -> new WeightedEntry(key, 7));
         }
         assertThat(table.size()).isEqualTo(100);
         assertThat(evicted).isEmpty();
-        table.getOrCreate(100, key -> new WeightedEntry(key, 7), 0, 0);
+        table.getOrCreate(100, key -> new WeightedEntry(key, 7));
         assertThat(table.size()).isEqualTo(100);
         assertThat(evicted).hasSize(1);
         assertThat(table.find(evicted.get(0).key())).isNull();
@@ -41,11 +50,12 @@ class BoundedTableIT {
     @Test
     void evictsLowestRankedEntry() {
         List<WeightedEntry> evicted = new ArrayList<>();
-        BoundedTable<Integer, WeightedEntry> table = new BoundedTable<>(BoundedTable.SAMPLE, evicted::add);
+        BoundedTable<Integer, WeightedEntry> table =
+                new BoundedTable<>(BoundedTable.SAMPLE, Quota.unlimited(), PoolClock.system(), evicted::add);
         for (int i = 0; i < BoundedTable.SAMPLE; i++) {
-            table.getOrCreate(i, key -> new WeightedEntry(key, 1 + (key + 5) % BoundedTable.SAMPLE), 0, 0);
+            table.getOrCreate(i, key -> new WeightedEntry(key, 1 + (key + 5) % BoundedTable.SAMPLE));
         }
-        table.getOrCreate(50, key -> new WeightedEntry(key, 100), 0, 0);
+        table.getOrCreate(50, key -> new WeightedEntry(key, 100));
         assertThat(evicted).containsExactly(new WeightedEntry(11, 1));
     }
 
@@ -86,6 +96,16 @@ class BoundedTableIT {
         }
         assertThat(net.guard.remembered()).isLessThanOrEqualTo(3 * 512);
         assertThat(net.guard.isBanned(numberedAddress(19_999))).isTrue();
+    }
+
+    @Test
+    void automaticBansDoNotEvictTheOperators() {
+        GuardedNetwork net = new GuardedNetwork(config -> config.maxBans(16).points(Misbehaviour.OVERSIZED, 100));
+        net.guard.ban(numberedAddress(0).getHostAddress(), Duration.ofMinutes(1), "flood");
+        for (int i = 1; i < 100; i++) {
+            net.guard.onMisbehaviour(numberedAddress(i), null, Misbehaviour.OVERSIZED);
+        }
+        assertThat(net.guard.isBanned(numberedAddress(0))).isTrue();
     }
 
     @Test

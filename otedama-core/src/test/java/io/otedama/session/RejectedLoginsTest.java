@@ -2,9 +2,11 @@ package io.otedama.session;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.otedama.internal.Quota;
 import io.otedama.metrics.RejectedLogin;
 import io.otedama.testkit.Tags;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.IntFunction;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -52,6 +54,23 @@ class RejectedLoginsTest {
         assertThat(logins.list(now + RejectedLogins.LISTED_MS + 1)).isEmpty();
         reject(TYPO, 1, 12 * 3_600_000);
         assertThat(logins.list(now)).extracting(RejectedLogin::id).containsExactly(id);
+    }
+
+    @Test
+    void guessesStayWithinTheQuotaAndDisplaceEachOther() {
+        AtomicLong leased = new AtomicLong();
+        int maxBytes = 256 * 1_024;
+        logins.chargeTo(new Quota(maxBytes, bytes -> leased.getAndSet(bytes) >= 0, leased::set));
+        reject(TYPO, 3, 15_000);
+
+        guess(2_000, i -> "198.51.100.1");
+        for (int i = 0; i < 2_000; i++) {
+            logins.onAdmitted("acme.guess" + i, "198.51.100.1");
+            logins.onMined("10." + (i >> 8) + "." + (i & 255) + ".1");
+        }
+
+        assertThat(leased.get()).isBetween(maxBytes * 9L / 10, (long) maxBytes);
+        assertThat(listed()).containsExactly(TYPO);
     }
 
     @Test
