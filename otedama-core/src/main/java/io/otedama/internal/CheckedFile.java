@@ -2,7 +2,10 @@ package io.otedama.internal;
 
 import static io.otedama.internal.ConfigChecks.require;
 
+import java.io.BufferedInputStream;
+import java.io.DataInputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
@@ -11,6 +14,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.Arrays;
 import java.util.zip.CRC32C;
+import java.util.zip.CheckedInputStream;
 
 /**
  * A checksummed, versioned file format for files that are written and read whole.
@@ -64,19 +68,60 @@ public record CheckedFile(String magic, int newestFormat, int minContentBytes) {
      */
     public ByteBuffer open(byte[] file) {
         int end = file.length - CRC_BYTES;
-        require(end >= CONTENT_OFFSET + minContentBytes, "it has only " + file.length + " bytes");
-        require(
-                Arrays.equals(file, 0, FORMAT_OFFSET, magic.getBytes(StandardCharsets.US_ASCII), 0, FORMAT_OFFSET),
-                "it does not begin with " + magic);
+        requireLength(file.length);
         ByteBuffer bytes = ByteBuffer.wrap(file).order(ByteOrder.LITTLE_ENDIAN);
-        boolean isIntact = bytes.getInt(end) == crc(bytes.slice(0, end));
-        if (format(bytes) < 1 || format(bytes) > newestFormat) {
+        verify(bytes, bytes.getInt(end) == crc(bytes.slice(0, end)));
+        return bytes.limit(end).position(CONTENT_OFFSET);
+    }
+
+    /**
+     * Like {@link #open(byte[])}, for a file that is too large for the heap. It is read twice.
+     *
+     * @return a stream of its content, followed by the checksum
+     */
+    public InputStream open(Path file) throws IOException {
+        long length = Files.size(file);
+        requireLength(length);
+        try (CheckedInputStream in = new CheckedInputStream(buffered(file), new CRC32C())) {
+            ByteBuffer header = ByteBuffer.wrap(in.readNBytes(CONTENT_OFFSET)).order(ByteOrder.LITTLE_ENDIAN);
+            in.skipNBytes(contentBytes(length));
+            int computed = (int) in.getChecksum().getValue();
+            verify(header, Integer.reverseBytes(new DataInputStream(in).readInt()) == computed);
+        }
+        InputStream content = buffered(file);
+        try {
+            content.skipNBytes(CONTENT_OFFSET);
+            return content;
+        } catch (IOException e) {
+            content.close();
+            throw e;
+        }
+    }
+
+    /** Returns the size of the content in a file of this size. */
+    public static long contentBytes(long fileBytes) {
+        return fileBytes - CONTENT_OFFSET - CRC_BYTES;
+    }
+
+    private static InputStream buffered(Path file) throws IOException {
+        return new BufferedInputStream(Files.newInputStream(file));
+    }
+
+    private void requireLength(long fileBytes) {
+        require(contentBytes(fileBytes) >= minContentBytes, "it has only " + fileBytes + " bytes");
+    }
+
+    private void verify(ByteBuffer header, boolean isIntact) {
+        require(
+                Arrays.equals(
+                        header.array(), 0, FORMAT_OFFSET, magic.getBytes(StandardCharsets.US_ASCII), 0, FORMAT_OFFSET),
+                "it does not begin with " + magic);
+        if (format(header) < 1 || format(header) > newestFormat) {
             String unknown =
-                    "it has format " + format(bytes) + ", but this version of Otedama supports up to " + newestFormat;
+                    "it has format " + format(header) + ", but this version of Otedama supports up to " + newestFormat;
             throw isIntact ? new UnknownFormatException(unknown) : new IllegalArgumentException(unknown);
         }
         require(isIntact, "its checksum does not match");
-        return bytes.limit(end).position(CONTENT_OFFSET);
     }
 
     public static int format(ByteBuffer file) {

@@ -3,22 +3,24 @@ package io.otedama.storage.session;
 import static io.otedama.internal.ConfigChecks.require;
 
 import io.otedama.error.SessionStoreException;
-import io.otedama.internal.ByteArrays;
 import io.otedama.internal.CheckedFile;
+import io.otedama.internal.LittleEndian;
+import io.otedama.internal.PackedNames;
 import io.otedama.internal.WholeFile;
 import io.otedama.spi.SessionStore;
 import io.otedama.spi.WorkerState;
 import io.otedama.storage.internal.SessionFile;
 import java.io.BufferedOutputStream;
+import java.io.DataInputStream;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
 import java.nio.channels.Channels;
 import java.nio.channels.WritableByteChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.LinkedHashMap;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.zip.CRC32C;
@@ -27,16 +29,19 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A {@link SessionStore} that keeps worker state in memory and rewrites one file atomically on each sync, at about 90
- * bytes per worker. Synced state survives a kill and a power loss. A damaged file is renamed and reported. Thread-safe.
+ * bytes per worker in the file, and 100 on the heap. Synced state survives a kill and a power loss. A damaged file is renamed and reported. Thread-safe.
  */
 public final class FileSessionStore implements SessionStore {
     /** The maximum file size that is read, enough for over 6 million workers with names of maximum length. */
     private static final long MAX_BYTES = 1L << 30;
 
+    /** In an encoded {@link WorkerState}. */
+    private static final int LAST_SEEN_OFFSET = 16;
+
     private final Path path;
     private final int maxWorkers;
     private final SessionFile file;
-    private final Map<String, WorkerState> workers;
+    private final PackedNames workers;
     private @Nullable Path damaged;
     private boolean changed;
 
@@ -44,21 +49,21 @@ public final class FileSessionStore implements SessionStore {
         this.path = path;
         this.maxWorkers = maxWorkers;
         this.file = file;
-        this.workers = Files.exists(path) ? read() : new LinkedHashMap<>();
+        this.workers = Files.exists(path) ? read() : new PackedNames();
     }
 
     /** Loads the workers from the file. If it is damaged, it is renamed and the result is empty. */
-    private Map<String, WorkerState> read() throws IOException {
+    private PackedNames read() throws IOException {
         try {
             long bytes = Files.size(path);
             require(bytes <= MAX_BYTES, "it has " + bytes + " bytes, more than " + MAX_BYTES);
-            return WorkerFileFormat.read(Files.readAllBytes(path));
+            return WorkerFileFormat.read(path, bytes);
         } catch (CheckedFile.UnknownFormatException e) {
             String remedy = "; run the newer Otedama again, or give this one its own file";
             throw new SessionStoreException(file + " cannot be read: " + e.getMessage() + remedy, e);
         } catch (IllegalArgumentException e) {
             damaged = file.setAside(String.valueOf(e.getMessage()), null);
-            return new LinkedHashMap<>();
+            return new PackedNames();
         }
     }
 
@@ -87,26 +92,37 @@ public final class FileSessionStore implements SessionStore {
     @Override
     public synchronized @Nullable WorkerState load(String worker) {
         file.requireOpen();
-        return workers.get(worker);
+        int entry = workers.find(worker);
+        return entry == PackedNames.NONE ? null : stateOf(entry);
+    }
+
+    private WorkerState stateOf(int entry) {
+        return WorkerState.decode(workers.value(entry), 0);
     }
 
     @Override
     public synchronized boolean save(String worker, WorkerState state) {
         file.requireOpen();
         SessionStore.checkName(worker);
-        if (workers.size() >= maxWorkers && !workers.containsKey(worker)) {
-            return false;
+        int entry = workers.find(worker);
+        if (entry == PackedNames.NONE) {
+            if (workers.size() >= maxWorkers) {
+                return false;
+            }
+            entry = workers.add(worker, WorkerState.BYTES);
         }
-        changed |= !state.equals(workers.put(worker, state));
+        ByteBuffer encoded = LittleEndian.bytes(WorkerState.BYTES);
+        state.encode(encoded, 0);
+        ByteBuffer stored = workers.value(entry);
+        changed |= !encoded.equals(stored);
+        stored.put(encoded);
         return true;
     }
 
     @Override
     public synchronized int forget(long seenBeforeMillis) {
         file.requireOpen();
-        int before = workers.size();
-        workers.values().removeIf(state -> state.lastSeenMillis() < seenBeforeMillis);
-        int forgotten = before - workers.size();
+        int forgotten = workers.removeIf(entry -> workers.value(entry).getLong(LAST_SEEN_OFFSET) < seenBeforeMillis);
         changed |= forgotten > 0;
         return forgotten;
     }
@@ -134,7 +150,7 @@ public final class FileSessionStore implements SessionStore {
     @Override
     public synchronized void forEach(BiConsumer<String, WorkerState> action) {
         file.requireOpen();
-        workers.forEach(action);
+        workers.forEach(entry -> action.accept(workers.name(entry), stateOf(entry)));
     }
 
     @Override
@@ -165,17 +181,24 @@ public final class FileSessionStore implements SessionStore {
         private WorkerFileFormat() {}
 
         /** Writes the whole file in chunks of about {@value #CHUNK_BYTES} bytes. */
-        static void write(Map<String, WorkerState> workers, WritableByteChannel channel) throws IOException {
+        static void write(PackedNames workers, WritableByteChannel channel) throws IOException {
             CheckedOutputStream stream = new CheckedOutputStream(
                     new BufferedOutputStream(Channels.newOutputStream(channel), CHUNK_BYTES), new CRC32C());
             WritableByteChannel out = Channels.newChannel(stream);
             ByteBuffer bytes = FILE.begin(FILE.newestFormat(), MAX_ENTRY_BYTES).putInt(workers.size());
             out.write(bytes.flip());
-            for (Map.Entry<String, WorkerState> entry : workers.entrySet()) {
-                byte[] name = entry.getKey().getBytes(StandardCharsets.US_ASCII);
-                bytes.clear().put((byte) name.length).put(name);
-                entry.getValue().encode(bytes, bytes.position());
-                out.write(bytes.limit(bytes.position() + WorkerState.BYTES).rewind());
+            try {
+                workers.forEach(entry -> {
+                    byte[] name = workers.name(entry).getBytes(StandardCharsets.US_ASCII);
+                    bytes.clear().put((byte) name.length).put(name).put(workers.value(entry));
+                    try {
+                        out.write(bytes.flip());
+                    } catch (IOException e) {
+                        throw new UncheckedIOException(e);
+                    }
+                });
+            } catch (UncheckedIOException e) {
+                throw e.getCause();
             }
             out.write(
                     bytes.clear().putInt((int) stream.getChecksum().getValue()).flip());
@@ -183,24 +206,28 @@ public final class FileSessionStore implements SessionStore {
         }
 
         /**
-         * Decodes a whole file.
+         * Decodes a whole file, without holding its bytes.
          *
-         * @throws IllegalArgumentException if the file is invalid; see {@link CheckedFile#open}
+         * @throws IllegalArgumentException if the file is invalid; see {@link CheckedFile#open(Path)}
          */
-        static Map<String, WorkerState> read(byte[] file) {
-            ByteBuffer bytes = FILE.open(file);
-            int count = bytes.getInt();
-            Map<String, WorkerState> workers = new LinkedHashMap<>();
-            while (bytes.hasRemaining()) {
-                int length = bytes.get();
-                require(length > 0 && bytes.remaining() >= length + WorkerState.BYTES, "an entry is truncated");
-                String name = new String(ByteArrays.take(bytes, length), StandardCharsets.US_ASCII);
-                workers.put(name, WorkerState.decode(bytes, bytes.position()));
-                bytes.position(bytes.position() + WorkerState.BYTES);
+        static PackedNames read(Path file, long fileBytes) throws IOException {
+            PackedNames workers = new PackedNames();
+            try (DataInputStream in = new DataInputStream(FILE.open(file))) {
+                int count = Integer.reverseBytes(in.readInt());
+                for (long rest = CheckedFile.contentBytes(fileBytes) - Integer.BYTES; rest > 0; ) {
+                    int length = in.readByte();
+                    rest -= 1 + length + WorkerState.BYTES;
+                    require(length > 0 && rest >= 0, "an entry is truncated");
+                    String name = new String(in.readNBytes(length), StandardCharsets.US_ASCII);
+                    ByteBuffer encoded =
+                            ByteBuffer.wrap(in.readNBytes(WorkerState.BYTES)).order(ByteOrder.LITTLE_ENDIAN);
+                    require(workers.find(name) == PackedNames.NONE, "it has a worker twice");
+                    WorkerState.decode(encoded, 0).encode(workers.value(workers.add(name, WorkerState.BYTES)), 0);
+                }
+                require(
+                        workers.size() == count,
+                        "it announces " + count + " workers and has " + workers.size() + " entries");
             }
-            require(
-                    workers.size() == count,
-                    "it announces " + count + " workers and has " + workers.size() + " entries");
             return workers;
         }
     }
