@@ -2,9 +2,7 @@ package io.otedama.metrics;
 
 import io.otedama.annotation.Internal;
 import io.otedama.chain.Difficulty;
-import java.util.concurrent.atomic.AtomicLong;
-import java.util.concurrent.atomic.AtomicLongArray;
-import java.util.concurrent.atomic.LongAdder;
+import java.util.concurrent.atomic.AtomicLongFieldUpdater;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -13,25 +11,35 @@ import org.jspecify.annotations.Nullable;
  */
 @Internal
 public final class WorkerStatistics {
+    // An atomic object for each counter would triple its size, in every worker.
+    private static final AtomicLongFieldUpdater<WorkerStatistics> ACCEPTED =
+            AtomicLongFieldUpdater.newUpdater(WorkerStatistics.class, "accepted");
+    private static final AtomicLongFieldUpdater<WorkerStatistics> LAST_SHARE_MILLIS =
+            AtomicLongFieldUpdater.newUpdater(WorkerStatistics.class, "lastShareMillis");
+    private static final AtomicLongFieldUpdater<WorkerStatistics> CREDITED_HASHES_BITS =
+            AtomicLongFieldUpdater.newUpdater(WorkerStatistics.class, "creditedHashesBits");
+
     private final HashrateEstimate hashrate = new HashrateEstimate();
-    private final AtomicLong accepted = new AtomicLong();
-    private final LongAdder rejected = new LongAdder();
-    private final AtomicLongArray byReason = new AtomicLongArray(RejectReason.values().length);
     private final ExpectedBlocks expected = new ExpectedBlocks();
-    private final AtomicLong lastShareMillis = new AtomicLong();
-    private final AtomicLong creditedHashesBits = new AtomicLong();
+    private volatile long accepted;
+    private volatile long lastShareMillis;
+    private volatile long creditedHashesBits;
 
     private final ShareTally.Recorder tally = new ShareTally.Recorder();
     private volatile WorkerCondition condition = WorkerCondition.UNKNOWN;
     private volatile BestShares best = BestShares.NONE;
     private volatile String userAgent = "";
     private volatile String difficultyNotice = "";
-    private final AtomicLong firstLoginMillis = new AtomicLong();
-    private volatile @Nullable RejectReason lastRejection;
-    private final AtomicLong rejectedInARow = new AtomicLong();
+    private volatile long firstLoginMillis;
+
+    // Guarded by this.
+    private final long[] byReason = new long[RejectReason.values().length];
+    private long rejected;
+    private @Nullable RejectReason lastRejection;
+    private long rejectedInARow;
 
     /** The accepted count at the latest rejection. Comparing with it ends a run of rejections at no cost per accepted share. */
-    private final AtomicLong acceptedAtRejection = new AtomicLong();
+    private long acceptedAtRejection;
 
     public WorkerStatistics() {}
 
@@ -39,10 +47,10 @@ public final class WorkerStatistics {
     public void accepted(long epochMillis, long workHi, long workLo) {
         double hashes = hashes(workHi, workLo);
         tally.add(epochMillis, hashes);
-        accepted.lazySet(accepted.get() + 1);
+        ACCEPTED.lazySet(this, accepted + 1);
         setCreditedHashes(creditedHashes() + hashes);
         hashrate.add(epochMillis, workHi, workLo);
-        lastShareMillis.lazySet(epochMillis);
+        LAST_SHARE_MILLIS.lazySet(this, epochMillis);
     }
 
     /**
@@ -62,16 +70,13 @@ public final class WorkerStatistics {
     }
 
     /** Counts a rejected share. */
-    public void rejected(RejectReason reason) {
-        rejected.increment();
-        byReason.getAndIncrement(reason.slot());
+    public synchronized void rejected(RejectReason reason) {
+        rejected++;
+        byReason[reason.slot()]++;
         lastRejection = reason;
-        long acceptedNow = accepted.get();
-        if (acceptedAtRejection.getAndSet(acceptedNow) == acceptedNow) {
-            rejectedInARow.incrementAndGet();
-        } else {
-            rejectedInARow.set(1);
-        }
+        long acceptedNow = accepted;
+        rejectedInARow = acceptedAtRejection == acceptedNow ? rejectedInARow + 1 : 1;
+        acceptedAtRejection = acceptedNow;
     }
 
     /**
@@ -79,17 +84,19 @@ public final class WorkerStatistics {
      *
      * @param agent the user agent as the miner sent it; may be empty
      */
-    public void loggedIn(String agent, long epochMillis) {
+    public synchronized void loggedIn(String agent, long epochMillis) {
         userAgent = agent.substring(0, Math.min(agent.length(), WorkerActivity.MAX_USER_AGENT_CHARS));
-        firstLoginMillis.compareAndSet(0, epochMillis);
+        if (firstLoginMillis == 0) {
+            firstLoginMillis = epochMillis;
+        }
     }
 
     /** Returns the worker's device and its current run of rejected shares. Allocates. */
-    public WorkerActivity activity() {
-        long consecutiveRejections = acceptedAtRejection.get() == accepted.get() ? rejectedInARow.get() : 0;
+    public synchronized WorkerActivity activity() {
+        long consecutiveRejections = acceptedAtRejection == accepted ? rejectedInARow : 0;
         return new WorkerActivity(
                 userAgent,
-                firstLoginMillis.get(),
+                firstLoginMillis,
                 consecutiveRejections,
                 lastRejection,
                 creditedHashes(),
@@ -122,7 +129,7 @@ public final class WorkerStatistics {
     /** Returns {@link WorkerActivity#firstLoginMillis}. */
     @Internal
     public long firstLoginMillis() {
-        return firstLoginMillis.get();
+        return firstLoginMillis;
     }
 
     /** Sets {@link WorkerActivity#difficultyNotice}. Thread-safe. */
@@ -135,23 +142,31 @@ public final class WorkerStatistics {
      * Restores the counts from before a restart, unless the journal replay produced higher ones. Call before the first
      * share.
      */
-    public void recall(long lastShareEpochMillis, long acceptedBefore, long rejectedBefore) {
-        accepted.accumulateAndGet(acceptedBefore, Math::max);
-        rejected.add(Math.max(rejectedBefore - rejected.sum(), 0));
-        lastShareMillis.accumulateAndGet(lastShareEpochMillis, Math::max);
+    public synchronized void recall(long lastShareEpochMillis, long acceptedBefore, long rejectedBefore) {
+        ACCEPTED.accumulateAndGet(this, acceptedBefore, Math::max);
+        rejected = Math.max(rejected, rejectedBefore);
+        LAST_SHARE_MILLIS.accumulateAndGet(this, lastShareEpochMillis, Math::max);
     }
 
     /** Raises the credited work to the ledger's total for this worker. Call it before the first share of this run. */
     public void recallWork(long workHi, long workLo) {
-        setCreditedHashes(Math.max(creditedHashes(), hashes(workHi, workLo)));
+        recallHashes(hashes(workHi, workLo));
     }
 
-    private double creditedHashes() {
-        return Double.longBitsToDouble(creditedHashesBits.get());
+    /** Like {@link #recallWork}, in expected hashes. */
+    @Internal
+    public void recallHashes(double hashes) {
+        setCreditedHashes(Math.max(creditedHashes(), hashes));
+    }
+
+    /** Returns {@link WorkerActivity#creditedHashes}. */
+    @Internal
+    public double creditedHashes() {
+        return Double.longBitsToDouble(creditedHashesBits);
     }
 
     private void setCreditedHashes(double hashes) {
-        creditedHashesBits.lazySet(Double.doubleToRawLongBits(hashes));
+        CREDITED_HASHES_BITS.lazySet(this, Double.doubleToRawLongBits(hashes));
     }
 
     private static double hashes(long workHi, long workLo) {
@@ -159,16 +174,16 @@ public final class WorkerStatistics {
     }
 
     public long acceptedShares() {
-        return accepted.get();
+        return accepted;
     }
 
-    public long rejectedShares() {
-        return rejected.sum();
+    public synchronized long rejectedShares() {
+        return rejected;
     }
 
     /** Returns the shares rejected for this reason in the current run. Restored counts have no reason. */
-    public long rejectedShares(RejectReason reason) {
-        return byReason.get(reason.slot());
+    public synchronized long rejectedShares(RejectReason reason) {
+        return byReason[reason.slot()];
     }
 
     /**
@@ -181,7 +196,7 @@ public final class WorkerStatistics {
 
     /** Returns the time of the last credited share in epoch milliseconds, or 0 if there is none. */
     public long lastShareMillis() {
-        return lastShareMillis.get();
+        return lastShareMillis;
     }
 
     /** Returns the worker's best shares, as recorded in the journal. */
@@ -191,7 +206,13 @@ public final class WorkerStatistics {
 
     /** Records a journaled best share. Call it on the thread that records accepted shares. */
     public void bestShare(Difficulty difficulty, long epochMillis) {
-        best = best.with(difficulty.toBigDecimal().doubleValue(), epochMillis);
+        bestShare(difficulty.toBigDecimal().doubleValue(), epochMillis);
+    }
+
+    /** Like {@link #bestShare(Difficulty, long)}. */
+    @Internal
+    public void bestShare(double difficulty, long epochMillis) {
+        best = best.with(difficulty, epochMillis);
     }
 
     public HashrateEstimate hashrate() {

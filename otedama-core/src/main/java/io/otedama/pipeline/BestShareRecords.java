@@ -3,14 +3,15 @@ package io.otedama.pipeline;
 import io.otedama.chain.Difficulty;
 import io.otedama.chain.Target;
 import io.otedama.internal.LittleEndian;
-import io.otedama.metrics.BestShares;
 import io.otedama.session.Worker;
 import io.otedama.share.ShareCandidate;
 import io.otedama.spi.BestShareRecord;
 import io.otedama.spi.BootRecord;
 import io.otedama.spi.RecordView;
 import java.math.BigDecimal;
-import org.agrona.collections.Int2ObjectHashMap;
+import java.util.Map;
+import java.util.WeakHashMap;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,14 +30,15 @@ final class BestShareRecords {
     private final double maxHashDifficulty;
 
     /**
-     * The best shares appended so far, by worker id. A worker's statistics are updated only once the batch is durable.
+     * The best shares appended so far, until their worker is evicted. A worker's statistics are updated only once the batch is durable.
      */
-    private final Int2ObjectHashMap<Written> written = new Int2ObjectHashMap<>();
+    private final Map<Worker, Written> written = new WeakHashMap<>();
 
     private boolean enabled;
 
     private static final class Written {
-        private BestShares best = BestShares.NONE;
+        private long day;
+        private double best;
         private int recordsToday;
     }
 
@@ -59,13 +61,15 @@ final class BestShareRecords {
         if (!enabled || difficulty <= worker.statistics().bestShares().today(nowMillis)) {
             return null;
         }
-        Written entry = written.computeIfAbsent(worker.id(), (int id) -> new Written());
-        double previousBest = entry.best.today(nowMillis);
+        Written entry = written.computeIfAbsent(worker, key -> new Written());
+        long today = TimeUnit.MILLISECONDS.toDays(nowMillis);
+        double previousBest = entry.day == today ? entry.best : 0;
         int count = previousBest == 0 ? 0 : entry.recordsToday;
         if (difficulty <= (count < MAX_RECORDS_PER_DAY ? previousBest : 2 * previousBest)) {
             return null;
         }
-        entry.best = entry.best.with(difficulty, nowMillis);
+        entry.day = today;
+        entry.best = difficulty;
         entry.recordsToday = count + 1;
         return new BestShareRecord()
                 .encode(
@@ -77,6 +81,6 @@ final class BestShareRecords {
 
     /** Discards the worker's entry after the journal failed to store one of its shares, which may be resubmitted. */
     void rollBack(Worker worker) {
-        written.remove(worker.id());
+        written.remove(worker);
     }
 }

@@ -35,11 +35,13 @@ public final class AttackDetectors {
     private final Map<String, WorkerWatch> workers = new HashMap<>();
     private final Map<String, AccountWatch> accounts = new HashMap<>();
     private final List<StormTest> stormTests;
+    private final WithholdingTest withholding;
     private final double[] poolTotals = new double[WorkerWatch.COUNTER_COUNT];
     private long round;
 
     public AttackDetectors(DetectionConfig config) {
         this.config = config;
+        this.withholding = config.newWithholdingTest();
         this.logins = new LoginEnumeration(config.logins());
         this.stormTests = List.of(config.stale(), config.duplicate(), config.lowDifficulty(), config.malformed());
     }
@@ -106,7 +108,7 @@ public final class AttackDetectors {
         if (workers.size() >= config.maxWorkers()) {
             return null;
         }
-        WorkerWatch watch = new WorkerWatch(sample, config.newWithholdingTest(), nowMillis, round);
+        WorkerWatch watch = new WorkerWatch(sample, withholding.another(), nowMillis, round);
         workers.put(sample.name(), watch);
         return watch;
     }
@@ -160,8 +162,8 @@ public final class AttackDetectors {
         long blocks = watch.newBlocks;
         double[] gaps = watch.firstRound == round ? history.workers().get(watch.last.name) : null;
         checkWithholding(watch.withholding, gaps, expected, blocks, watch.last.name, nowMillis, alarms);
-        AccountWatch account = accounts.computeIfAbsent(
-                watch.last.account, name -> new AccountWatch(config.newWithholdingTest(), round));
+        AccountWatch account =
+                accounts.computeIfAbsent(watch.last.account, name -> new AccountWatch(withholding.another(), round));
         account.round = round;
         boolean hasReturned = watch.firstRound == round && watch.last.seenBefore;
         // Otherwise the account already counted this work before the worker's absence.

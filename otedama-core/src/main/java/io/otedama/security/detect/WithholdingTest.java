@@ -69,6 +69,17 @@ public final class WithholdingTest {
         this.ratio = new double[withheld.length];
     }
 
+    private WithholdingTest(WithholdingTest model) {
+        this.bounds = model.bounds;
+        this.withheld = model.withheld;
+        this.ratio = new double[withheld.length];
+    }
+
+    /** Returns a new test that shares this one's parameters, because every worker and account has one. */
+    WithholdingTest another() {
+        return new WithholdingTest(this);
+    }
+
     /**
      * Adds the shares credited since the last call.
      *

@@ -146,7 +146,10 @@ final class WorkerWatch {
 
         /** Returns true if a counter has fallen, which means that the worker was forgotten and created again. */
         private boolean isResetIn(WorkerSample sample) {
-            return sample.shares() < shares || sample.accepted() < accepted || sample.blocks() < blocks;
+            return sample.shares() < shares
+                    || sample.accepted() < accepted
+                    || sample.blocks() < blocks
+                    || sample.work() < work;
         }
     }
 }
