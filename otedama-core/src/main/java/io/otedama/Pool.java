@@ -1,6 +1,5 @@
 package io.otedama;
 
-import io.otedama.memory.MemoryBudget;
 import io.otedama.activity.ActivityLog;
 import io.otedama.annotation.Internal;
 import io.otedama.engine.PoolLifecycle;
@@ -14,6 +13,7 @@ import io.otedama.error.PoolException;
 import io.otedama.event.PoolEvent;
 import io.otedama.event.PoolListener;
 import io.otedama.history.CurrentQuery;
+import io.otedama.memory.MemoryBudget;
 import io.otedama.metrics.Fleet;
 import io.otedama.payment.PayoutRun;
 import io.otedama.security.Guard;
@@ -101,7 +101,8 @@ public final class Pool implements AutoCloseable {
     }
 
     /**
-     * Returns the pool's current statistics. This visits every worker and block, so do not call it in a tight loop.
+     * Returns the pool's current statistics. This visits every worker and block, so do not call it in a tight loop. It
+     * omits idle workers whose statistics were evicted for lack of memory, unless they have found a block.
      *
      * @throws IllegalStateException if the pool has not started, or is closed
      */
@@ -127,6 +128,20 @@ public final class Pool implements AutoCloseable {
         started()
                 .statistics()
                 .forEachWorker(lifecycle.settings().clock.epochMillis(), WorkerSnapshots::combine, visitor);
+    }
+
+    /** Returns the totals of an account's idle workers whose statistics were evicted, from among its newest 4,096 names. */
+    @Internal
+    public List<WorkerSnapshot> evictedWorkers(String account) {
+        return WorkerSnapshots.combine(started()
+                .statistics()
+                .evictedOf(account, lifecycle.settings().clock.epochMillis()));
+    }
+
+    /** Returns the totals of an idle worker; empty unless its statistics were evicted. */
+    @Internal
+    public Optional<WorkerSnapshot> evictedWorker(String name) {
+        return started().statistics().evicted(name, lifecycle.settings().clock.epochMillis());
     }
 
     /**

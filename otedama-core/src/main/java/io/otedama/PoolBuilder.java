@@ -1,6 +1,5 @@
 package io.otedama;
 
-import io.otedama.memory.MemoryBudget;
 import io.otedama.account.AccountPolicy;
 import io.otedama.annotation.Internal;
 import io.otedama.chain.Difficulty;
@@ -15,6 +14,7 @@ import io.otedama.event.PoolListener;
 import io.otedama.internal.Providers;
 import io.otedama.job.ExtranonceLayout;
 import io.otedama.job.FollowerConfig;
+import io.otedama.memory.MemoryBudget;
 import io.otedama.payment.PaymentPolicy;
 import io.otedama.payout.PayoutScheme;
 import io.otedama.payout.PayoutTerms;
@@ -519,7 +519,7 @@ public final class PoolBuilder {
         return this;
     }
 
-    /** Sets the maximum number of worker names tracked at once. The default is {@value #DEFAULT_MAX_WORKERS}. */
+    /** Sets the maximum number of workers with statistics; idle ones make way. The default is {@value #DEFAULT_MAX_WORKERS}. */
     public PoolBuilder maxWorkers(int workers) {
         return set(draft -> draft.maxWorkers = workers);
     }

@@ -8,6 +8,7 @@ import io.otedama.spi.RecordView;
 import io.otedama.spi.WorkerRecord;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 import org.agrona.collections.Int2ObjectHashMap;
 import org.agrona.collections.IntHashSet;
 
@@ -54,6 +55,11 @@ public final class WorkerAccounts implements ShareOwners {
     /** Returns whether the worker mines for a registered name; see {@link WorkerRecord#isRegistered()}. */
     public boolean isRegistered(int workerId) {
         return registered.contains(workerId);
+    }
+
+    /** Returns the ids in ascending order. */
+    public IntStream ids() {
+        return names.keySet().stream().mapToInt(Integer::intValue).sorted();
     }
 
     /** Returns a copy of the names by worker id, in ascending order. */

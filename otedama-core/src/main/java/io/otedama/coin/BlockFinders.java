@@ -41,7 +41,7 @@ public final class BlockFinders {
      */
     int journalFinder(BlockClaim claim) {
         String name = claim.workerName();
-        Worker worker = name.isEmpty() ? null : workers.acquire(name, Owner.of(claim.account()), clock.epochMillis());
+        Worker worker = name.isEmpty() ? null : workers.acquire(name, Owner.of(claim.account()));
         if (worker == null) {
             return UNKNOWN_WORKER; // The old id may now belong to another worker.
         }

@@ -1,6 +1,5 @@
 package io.otedama.engine;
 
-import io.otedama.memory.BudgetStatus;
 import io.otedama.EarningsReport;
 import io.otedama.PoolHealth;
 import io.otedama.PoolState;
@@ -27,6 +26,7 @@ import io.otedama.job.JobFactory;
 import io.otedama.job.JobPublisher;
 import io.otedama.job.JobTable;
 import io.otedama.job.TemplateFollower;
+import io.otedama.memory.BudgetStatus;
 import io.otedama.merged.MergedMining;
 import io.otedama.metrics.Fleet;
 import io.otedama.metrics.RejectedLogin;
@@ -118,7 +118,7 @@ final class EngineAssembly {
         this.errors = errors;
         this.node = Objects.requireNonNull(settings.node);
         this.jobs = new JobTable(!settings.upstreams.isEmpty());
-        this.workers = new WorkerTable(settings.config.maxWorkers());
+        this.workers = new WorkerTable(settings.config.maxWorkers(), settings.memory(), settings.clock);
         workers.publishTo(new SessionEvents(settings.clock, events::publish));
         this.meters = new PoolMeters(settings.metrics, errors);
         this.work = new WorkWatch(jobs, settings.clock);
@@ -133,7 +133,9 @@ final class EngineAssembly {
         health.add(() -> HungListeners.health(events));
         BudgetStatus memory = new BudgetStatus(settings.memory(), meters.sink());
         health.add(memory::health);
+        health.add(workers::health);
         shutdown.add(Phase.REMOVE_GAUGES, memory);
+        shutdown.add(Phase.CLOSE_ADAPTERS, workers);
         if (settings.relay != null) {
             shutdown.add(Phase.STOP_ACCEPTING_SHARES, settings.relay::onDraining);
             shutdown.add(Phase.STOP_RELAY, settings.relay);

@@ -48,7 +48,6 @@ import io.otedama.spi.ComponentHealth;
 import io.otedama.spi.InMemoryJournal;
 import io.otedama.spi.LedgerStore;
 import io.otedama.spi.MetricsSink;
-import io.otedama.spi.Owner;
 import io.otedama.spi.QueryStore;
 import io.otedama.spi.RecordView;
 import java.util.ArrayList;
@@ -279,6 +278,8 @@ final class PoolAccounting {
         JournalRole.require(accounting, settings.mainPool == null ? "" : settings.mainPool.name());
         long now = settings.clock.epochMillis();
         List<RecordView> introductions = openMerged(start, now);
+        markFinders(accounting);
+        merged.forEach(coin -> markFinders(coin.books()));
         forEachCoin(coin -> coin.read(settings.journal.bootFormat()));
         // at least the current time, so that boot numbers increase even if the journal was lost
         long boot = Math.max(accounting.bootNumber() + 1, now);
@@ -298,7 +299,10 @@ final class PoolAccounting {
         if (!settings.config.accounts().selfService()) {
             coins.get(0).operatorLedger().cancelOwnerRequests(lastOfPreviousRun);
         }
-        pipeline.ask(PoolAccounting::owners).forEach((name, account) -> workers.belong(name, Owner.of(account)));
+        var unused = pipeline.ask(ledger -> {
+            replay.updateOwners();
+            return true;
+        });
         if (snapshots != null) {
             if (settings.mainPool == null) {
                 snapshots.onMismatch(() -> forEachCoin(coin -> coin.holds().place(SafetyHold.LEDGER_DIVERGED)));
@@ -347,14 +351,10 @@ final class PoolAccounting {
                 .withRules(settings.journal.bootFormat());
     }
 
-    /** Maps worker names to the accounts credited, since a name may contain another spelling of an address. */
-    private static Map<String, String> owners(Accounting accounting) {
-        Map<String, String> owners = new HashMap<>();
-        accounting.workers().names().forEach((id, name) -> {
-            int owner = accounting.ledger().owner(accounting.workers().account(id));
-            owners.put(name, accounting.accounts().name(owner));
-        });
-        return owners;
+    private void markFinders(Accounting ledger) {
+        ledger.blocks()
+                .list()
+                .forEach(block -> workers.markAsFinder(accounting.workers().name(block.workerId())));
     }
 
     /**

@@ -20,6 +20,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
@@ -100,15 +101,23 @@ public final class PoolStatistics {
      */
     public void forEachWorker(
             long nowMillis, UnaryOperator<List<WorkerSnapshot>> combineLogins, Consumer<WorkerSnapshot> visitor) {
+        List<Worker> finders = workers.evictedFinders();
+        Consumer<Consumer<Worker>> forEachListed = action -> {
+            workers.forEach(action);
+            // One that has returned since is listed already.
+            finders.stream()
+                    .filter(finder -> workers.find(finder.name()) == null)
+                    .forEach(action);
+        };
         Set<String> withAddresses = new HashSet<>();
-        workers.forEach(worker -> {
+        forEachListed.accept(worker -> {
             // The login of a registered name drops its addresses.
             if (!worker.isRegistered() && !worker.displayName().equals(worker.name())) {
                 withAddresses.add(worker.displayName());
             }
         });
         List<WorkerSnapshot> logins = new ArrayList<>();
-        workers.forEach(worker -> {
+        forEachListed.accept(worker -> {
             if (worker.isOnlyProxy()) { // It would look like an idle miner.
                 return;
             }
@@ -119,6 +128,18 @@ public final class PoolStatistics {
             }
         });
         combineLogins.apply(logins).forEach(visitor);
+    }
+
+    /** Returns one snapshot for each of an account's logins whose statistics have been evicted. */
+    public List<WorkerSnapshot> evictedOf(String account, long nowMillis) {
+        return workers.evictedOf(account).stream()
+                .map(worker -> login(worker, nowMillis))
+                .toList();
+    }
+
+    /** Returns the snapshot of the login with this name, if its statistics have been evicted. */
+    public Optional<WorkerSnapshot> evicted(String name, long nowMillis) {
+        return Optional.ofNullable(workers.findEvicted(name)).map(worker -> login(worker, nowMillis));
     }
 
     private static WorkerSnapshot login(Worker worker, long nowMillis) {

@@ -68,6 +68,12 @@ public enum HealthCode {
             "The memory budget was full within the last five minutes, so the clients with the most memory and the least"
                     + " work were closed or rejected"),
     MEMORY_NEARLY_FULL(Area.MEMORY, COMPONENTS, "the memory budget is nearly full"),
+    NAMES_NEARLY_FULL(
+            Area.MEMORY,
+            COMPONENTS,
+            "the memory for worker names is nearly full",
+            "The memory for worker names is at least 60% full. From 70%, the addresses that have added most names can add no"
+                    + " more. Known names always log in"),
     SIZE_OUTGROWN(Area.MEMORY, COMPONENTS, "the pool has outgrown its size setting"),
 
     DUPLICATE_FILTER_FULL(Area.LOAD, COMPONENTS, "too many shares on this block"),

@@ -76,7 +76,10 @@ public final class OwnerScripts {
                     ? owner
                     : Owner.of(account, Address.parse(account, chain).script());
         }
-        latest.put(account, owner);
+        // Anyone may be able to invent names without a script, which matter only if they replace one.
+        if (owner.hasScript() || latest.containsKey(account) || journaled.containsKey(account)) {
+            latest.put(account, owner);
+        }
         return owner;
     }
 

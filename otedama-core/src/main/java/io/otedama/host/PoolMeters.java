@@ -63,10 +63,14 @@ public final class PoolMeters implements AutoCloseable {
                     "Open mining sessions by firmware class, according to the user agent",
                     () -> ingress.clients().open(clientClass));
         }
+        gauge("workers.known", "Workers that are connected or were ever credited", workers::knownCount);
         gauge(
-                "workers.known",
-                "Workers that are connected or were ever credited",
-                () -> workers.list().size());
+                "workers.names.fill",
+                "Fraction of the memory for worker names that is taken. Health warns from 0.6, and new names are limited from 0.7",
+                workers::nameFill);
+        workers.countRefusedNamesIn(sink.counter(
+                "workers.names.refused",
+                "New worker names that had no room, and were rejected or credited to another worker of their account"));
         gauge(
                 "pool.hashrate",
                 "Pool hashrate in hashes per second, from credited shares, averaged over five minutes",

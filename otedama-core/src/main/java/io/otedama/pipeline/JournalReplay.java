@@ -2,6 +2,7 @@ package io.otedama.pipeline;
 
 import io.otedama.accounting.Accounting;
 import io.otedama.accounting.LedgerReplay;
+import io.otedama.accounting.WorkerAccounts;
 import io.otedama.annotation.Internal;
 import io.otedama.chain.Hash256;
 import io.otedama.chain.Work;
@@ -31,6 +32,7 @@ import org.jspecify.annotations.Nullable;
 @SuppressWarnings("exports") // only other packages of this module use it
 public final class JournalReplay {
     private static final int MAX_RECENT_JOBS = 4096;
+    private static final int MAX_CACHED_EVICTED = 256;
 
     private final Accounting accounting;
     private final DuplicateFilter filter;
@@ -39,7 +41,10 @@ public final class JournalReplay {
     private final JobRecord job = new JobRecord();
     private final ShareRecord share = new ShareRecord();
     private final WorkerRecord workerRecord = new WorkerRecord();
+
+    /** Saves most shares a lookup by name. Cleared before it holds many evicted workers. */
     private final Int2ObjectHashMap<Worker> byId = new Int2ObjectHashMap<>();
+
     private final Map<Long, Hash256> previousBlocks = RecentMap.byAge(MAX_RECENT_JOBS);
     private final byte[] hash = new byte[Hash256.BYTES];
     private long lastJob = -1;
@@ -85,8 +90,8 @@ public final class JournalReplay {
                 .verifyingDigests()
                 .observing(this::afterRecord)
                 .advanceToEnd();
-        restoreCounts();
-        restoreBestShares();
+        byId.clear();
+        restoreTotals();
         return records;
     }
 
@@ -95,43 +100,57 @@ public final class JournalReplay {
         return runs.endOfLast(minLength);
     }
 
+    /**
+     * Gives each worker the account that it is credited to now, which the records of a start can change: a first payout scheme
+     * joins the spellings of an address. Call it on the ledger's thread.
+     */
+    public void updateOwners() {
+        WorkerAccounts ledgerWorkers = accounting.workers();
+        ledgerWorkers.ids().forEachOrdered(id -> workers.reassign(id, ledgerWorkers.name(id), ownerOf(id)));
+    }
+
     private void restoreWorkers() {
-        accounting.workers().names().forEach((id, name) -> byId.put(id, restore(id, name)));
+        accounting
+                .workers()
+                .ids()
+                .forEachOrdered(id -> register(id, accounting.workers().name(id)));
         for (int id : accounting.credits().workers()) {
             workers.reserve(id);
         }
     }
 
-    private Worker restore(int id, String name) {
-        return workers.restore(id, name, accounting.workers().isRegistered(id));
+    private void register(int id, String name) {
+        workers.register(id, name, ownerOf(id), accounting.workers().isRegistered(id));
+    }
+
+    private String ownerOf(int id) {
+        return accounting
+                .accounts()
+                .name(accounting.ledger().owner(accounting.workers().account(id)));
     }
 
     /**
-     * Restores the workers' totals from the ledger, because a replay that started at a snapshot has not seen every
-     * share.
+     * Restores the workers' totals from the ledger, because a replay that started at a snapshot has not seen every share. A name
+     * can have several ids, whose best shares count if they were for the same account.
      */
-    private void restoreCounts() {
-        byId.forEach((id, worker) -> {
-            Work work = accounting.credits().work(id);
-            worker.statistics().recall(0, accounting.credits().shares(id), 0);
-            worker.statistics().recallWork(work.hi(), work.lo());
-        });
-    }
-
-    /** Restores the workers' best shares. A worker that was evicted and returned has several ids. */
-    private void restoreBestShares() {
-        byId.forEach((id, restored) -> {
-            Worker worker = workers.find(restored.name());
-            if (worker != null
-                    && accounting.workers().account(worker.id())
-                            == accounting.workers().account(id)) {
-                accounting
-                        .registry()
-                        .bestShares()
-                        .of(id)
-                        .forEach(best -> worker.statistics().bestShare(best.difficulty(), best.epochMillis()));
-            }
-        });
+    private void restoreTotals() {
+        WorkerAccounts ledgerWorkers = accounting.workers();
+        for (int id : ledgerWorkers.ids().toArray()) {
+            workers.update(ledgerWorkers.name(id), worker -> {
+                if (worker.id() == id) {
+                    Work work = accounting.credits().work(id);
+                    worker.statistics().recall(0, accounting.credits().shares(id), 0);
+                    worker.statistics().recallWork(work.hi(), work.lo());
+                }
+                if (ledgerWorkers.account(worker.id()) == ledgerWorkers.account(id)) {
+                    accounting
+                            .registry()
+                            .bestShares()
+                            .of(id)
+                            .forEach(best -> worker.statistics().bestShare(best.difficulty(), best.epochMillis()));
+                }
+            });
+        }
     }
 
     private void afterRecord(RecordView record) {
@@ -144,7 +163,7 @@ public final class JournalReplay {
             }
             case WORKER -> {
                 workerRecord.wrap(record);
-                byId.computeIfAbsent(workerRecord.workerId(), id -> restore(id, workerRecord.workerName()));
+                register(workerRecord.workerId(), workerRecord.workerName());
             }
             case JOB -> {
                 job.wrap(record);
@@ -186,9 +205,24 @@ public final class JournalReplay {
         runs.onMining(shareMillis);
         poolHashrate.add(shareMillis, share.workHi(), share.workLo());
         workers.reserve(share.workerId()); // Reserve the id even if the record with the worker's name has been pruned.
-        Worker worker = byId.get(share.workerId());
-        if (worker != null) {
-            worker.onJournaledShare(share, share.isRemote() ? batchServer : "");
+        int id = share.workerId();
+        Worker cached = byId.get(id);
+        if (cached != null && !cached.isEvicted()) {
+            countShare(cached);
+            return;
         }
+        if (byId.size() > workers.size() + MAX_CACHED_EVICTED) {
+            byId.clear();
+        }
+        workers.update(accounting.workers().name(id), worker -> {
+            if (worker.id() == id) {
+                countShare(worker);
+                byId.put(id, worker);
+            }
+        });
+    }
+
+    private void countShare(Worker worker) {
+        worker.onJournaledShare(share, share.isRemote() ? batchServer : "");
     }
 }

@@ -184,6 +184,7 @@ final class JournalStage implements Stage {
         Worker finder = finders.of(record);
         if (finder != null) {
             introduce(event, finder);
+            finder.markAsFinder();
         }
     }
 

@@ -63,7 +63,6 @@ final class PublishStage implements Stage {
             double hash = ProofHashes.fraction(event.candidate);
             observer.get().onHashed(event.session, worker, event.candidate, hash, event.verdict);
         }
-        worker.release();
         publishBestShares(event, worker.statistics());
         Job job = event.candidate.job;
         if (event.verdict.isAccepted() && target != null && job != null) {
@@ -76,6 +75,7 @@ final class PublishStage implements Stage {
         } else {
             worker.statistics().rejected(event.verdict.reason());
         }
+        worker.release(); // Last, because it may evict the worker with the totals that it has then.
     }
 
     private void publishRemote(RemoteBatch batch) {

@@ -272,7 +272,7 @@ final class BatchBooking {
     }
 
     private Worker acquire(BatchEntry.Login login) {
-        Worker worker = ledger.workers().acquireRemote(login.name(), login.owner(), login.isRegistered(), nowMillis);
+        Worker worker = ledger.workers().acquireRemote(login.name(), login.owner(), login.isRegistered());
         acquired.add(worker);
         return worker;
     }

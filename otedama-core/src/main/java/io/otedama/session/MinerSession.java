@@ -1,7 +1,5 @@
 package io.otedama.session;
 
-import io.otedama.memory.Lease;
-import io.otedama.memory.Client;
 import io.otedama.account.AccountDirectory;
 import io.otedama.annotation.Internal;
 import io.otedama.chain.Difficulty;
@@ -9,6 +7,8 @@ import io.otedama.chain.Hash256;
 import io.otedama.chain.ShareTarget;
 import io.otedama.chain.Target;
 import io.otedama.job.Job;
+import io.otedama.memory.Client;
+import io.otedama.memory.Lease;
 import io.otedama.metrics.HashrateWindow;
 import io.otedama.metrics.WorkerStatistics;
 import io.otedama.security.PasswordList;
@@ -26,7 +26,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -40,11 +39,8 @@ public final class MinerSession {
 
     private static final String TOO_MANY_WORKERS = "more than " + MAX_WORKERS + " workers on one connection";
 
-    /** The memory of a session without its logins. */
-    private static final int SESSION_BYTES = 1_024;
-
-    /** The memory of a login: its worker's statistics, and its entries in the guard and in the pool's checks. */
-    static final int LOGIN_BYTES = 3_584;
+    /** As much as any log or page shows. */
+    private static final int MAX_KEPT_AGENT_CHARS = 256;
 
     /** How long a former version mask is still accepted after a new one was sent. */
     private static final long MASK_GRACE_NS = 5_000_000_000L;
@@ -60,6 +56,7 @@ public final class MinerSession {
     private final LoginReports loginReports;
     private @Nullable Client client;
     private @Nullable Lease memory;
+    private int loginBytes;
     private @Nullable Firmware firmware;
     private @Nullable ClientCensus census;
     private @Nullable ProvenMinimum provenMinimum;
@@ -83,6 +80,7 @@ public final class MinerSession {
     private long listedLogins;
 
     private boolean loginFailed;
+    private boolean isShortOfRoom;
     private boolean minedSinceLogin = true;
     private int mask;
     private int previousMask;
@@ -157,7 +155,7 @@ public final class MinerSession {
                     isExtendedChannel ? terms.firmware().of(userAgent).clientClass() : clientClass();
             largestClass = general.compareTo(clientClass()) > 0 ? general : clientClass();
             difficulty.applyFirmware(detected, userAgent);
-            this.userAgent = userAgent;
+            this.userAgent = userAgent.substring(0, Math.min(userAgent.length(), MAX_KEPT_AGENT_CHARS));
             workers.values().forEach(this::recordLogin); // Stratum allows the login to precede the subscription.
         }
     }
@@ -181,11 +179,17 @@ public final class MinerSession {
     public boolean chargeTo(Client payer) {
         client = payer;
         memory = payer.lease();
-        return reserveLogins(0);
+        return reserve(0, 0);
     }
 
-    private boolean reserveLogins(int count) {
-        return memory == null || memory.resize(SESSION_BYTES + (long) LOGIN_BYTES * count);
+    private boolean reserve(int forLogins, int proxiedNames) {
+        return memory == null
+                || memory.resize(
+                        MemoryPrices.SESSION_BYTES + forLogins + (long) MemoryPrices.PROXIED_BYTES * proxiedNames);
+    }
+
+    private boolean reserveLogins(int bytes) {
+        return reserve(bytes, proxied == null ? 0 : proxied.size());
     }
 
     /** Returns the known properties of this client's firmware. */
@@ -373,6 +377,7 @@ public final class MinerSession {
         refusal = "";
         remark = "";
         loginFailed = false;
+        isShortOfRoom = false;
         Worker existing = workers.get(user);
         if (existing != null) {
             return existing;
@@ -401,19 +406,29 @@ public final class MinerSession {
             return reject("this connection already mines for " + currentOwner + ": open another connection for "
                     + requestedOwner);
         }
-        if (!reserveLogins(workers.size() + 1)) {
-            return reject("the pool has no memory for another login; try again later");
+        int price = MemoryPrices.ofLogin(name);
+        if (!reserveLogins(loginBytes + price)) {
+            return defer("the pool has no memory for another login");
         }
-        Worker worker =
-                terms.workers().acquire(name, requestedOwner, terms.clock().epochMillis());
-        if (worker == null) {
-            reserveLogins(workers.size());
-            return reject("the pool accepts no new worker names: too many were active in the last "
-                    + TimeUnit.MILLISECONDS.toDays(SessionKeeper.FORGET_MS) + " days");
+        boolean isFresh = workers.isEmpty() && currentTarget() == null;
+        WorkerTable.Login login = terms.workers().logIn(name, requestedOwner, connection.remoteAddress(), isFresh);
+        if (login == null) {
+            reserveLogins(loginBytes);
+            return defer("the pool accepts no new worker names from this address now");
         }
+        if (login.doublings() > 0) {
+            difficulty.setEntryFloor(login.doublings());
+        }
+        Worker worker = login.worker();
         workers.put(user, worker);
+        loginBytes += price;
         owner = currentOwner == null ? requestedOwner : currentOwner;
         return worker;
+    }
+
+    private @Nullable Worker defer(String reason) {
+        isShortOfRoom = true;
+        return reject(reason + "; try again later");
     }
 
     private @Nullable Worker reject(String reason) {
@@ -445,6 +460,12 @@ public final class MinerSession {
         return loginFailed;
     }
 
+    /** Returns true if the last login was valid, but the pool had no room for it, so that the miner should try again later. */
+    @Internal
+    public boolean isShortOfRoom() {
+        return isShortOfRoom;
+    }
+
     /** Returns whether at least one worker has logged in on this connection. */
     public boolean isAuthorized() {
         return !workers.isEmpty();
@@ -462,7 +483,13 @@ public final class MinerSession {
         if (proxied == null) {
             Worker login = workers.values().iterator().next();
             proxyLogin = login;
-            proxied = new ProxiedWorkers(terms, login, loginAddress, userAgent, difficulty.queuedShares());
+            proxied = new ProxiedWorkers(
+                    terms,
+                    login,
+                    loginAddress,
+                    userAgent,
+                    difficulty.queuedShares(),
+                    names -> reserve(loginBytes, names));
         }
         return proxied;
     }
@@ -741,6 +768,9 @@ public final class MinerSession {
     public void close() {
         if (!closed) {
             closed = true;
+            if (memory != null) {
+                memory.release(); // First, so that its workers are not charged twice when they become idle.
+            }
             loginReports.onClosed();
             if (census != null) {
                 census.add(clientClass(), -1);
@@ -763,9 +793,6 @@ public final class MinerSession {
                 terms.workers().events().disconnected(worker, loginAddress);
             }
             workers.clear();
-            if (memory != null) {
-                memory.release();
-            }
         }
     }
 
@@ -791,6 +818,9 @@ public final class MinerSession {
             }
             if (client != null) {
                 client.onWork(ClassActivity.hashesOf(target.work()));
+            }
+            if (verdict.isAccepted() && isLoginsShare) {
+                difficulty.liftEntryFloor();
             }
             reportFirstShare();
         } else if (verdict == ShareVerdict.OVERLOADED && target != null) {

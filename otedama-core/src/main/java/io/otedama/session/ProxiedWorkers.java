@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Queue;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,8 +24,8 @@ import org.jspecify.annotations.Nullable;
  * <p>A new name is provisional while its share is in the pipeline, which finds duplicates and validates expensive
  * algorithms. It is removed again unless a share is accepted, and otherwise an hour after its last one.
  *
- * <p>New names are admitted until half of the pool's workers are taken, or the account has an eighth of them and at
- * least 4,096. An equals sign and bytes outside printable ASCII are percent-encoded. A malformed name field rejects the
+ * <p>Names are charged to the connection, and new ones need room as a login's does. They are admitted until half of the pool's
+ * workers are in use, or the account uses an eighth of them and at least 4,096. An equals sign and bytes outside printable ASCII are percent-encoded. A malformed name field rejects the
  * share, but a block on it is still submitted. Vardiff lowers the session's difficulty until its names average two to
  * six shares a minute, within the request limit. The login's own worker is listed only once it has a share or a block;
  * if it has mined without names before, it is reported offline once.
@@ -56,14 +57,25 @@ public final class ProxiedWorkers {
     private final String address;
     private final String userAgent;
     private final Entry login;
+    private final IntPredicate reserveNames;
 
     private Entry nextQueued;
     private int activeNames;
     private long sweptNs;
     private boolean limitLogged;
 
-    /** @param queuedShares the session's shares that are already in the pipeline */
-    ProxiedWorkers(SessionTerms terms, Worker loginWorker, String address, String userAgent, int queuedShares) {
+    /**
+     * @param queuedShares the session's shares that are already in the pipeline
+     * @param reserveNames charges this many names to the connection; returns false if there is no room
+     */
+    ProxiedWorkers(
+            SessionTerms terms,
+            Worker loginWorker,
+            String address,
+            String userAgent,
+            int queuedShares,
+            IntPredicate reserveNames) {
+        this.reserveNames = reserveNames;
         this.table = terms.workers();
         this.clock = terms.clock();
         this.sweptNs = clock.nanoTime();
@@ -77,7 +89,7 @@ public final class ProxiedWorkers {
         }
     }
 
-    /** Returns the worker with this name, or the login's own if the pool has never credited the name. Stores nothing. */
+    /** Returns the worker with this name, or the login's own if the pool has no statistics for the name. Stores nothing. */
     public Worker find(ByteBuffer name) {
         Entry known = byName.get(name);
         if (known != null) {
@@ -114,13 +126,16 @@ public final class ProxiedWorkers {
             return overLimit("a name is too long once it is encoded. Use ASCII names");
         }
         // A farm that reconnects brings back all its names at once, and they cost the pool nothing new.
-        if (table.find(fullName) == null && !newNames.tryTake(1, clock.nanoTime())) {
+        if (!table.isKnown(fullName) && !newNames.tryTake(1, clock.nanoTime())) {
             return overLimit("new names arrive too fast. They are added with later shares");
         }
-        Worker worker = table.acquireProxied(fullName, login.worker, clock.epochMillis());
+        if (!reserveNames.test(size() + 1)) {
+            return overLimit("the memory budget is full. Raise the heap with -Xmx");
+        }
+        Worker worker = table.acquireProxied(fullName, login.worker, address);
         if (worker == null) {
-            return overLimit(
-                    "another account has the name, or the pool or this account has too many names for maxWorkers");
+            var unused = reserveNames.test(size());
+            return overLimit("another account has the name, or the pool or this account has too many names");
         }
         Entry entry = new Entry(ByteBuffer.wrap(bytes), worker);
         byName.put(entry.name, entry);
@@ -177,6 +192,10 @@ public final class ProxiedWorkers {
         }
     }
 
+    int size() {
+        return byName.size();
+    }
+
     /** Returns the number of names that have had a share accepted in the last hour. */
     int activeNames() {
         return activeNames;
@@ -199,6 +218,7 @@ public final class ProxiedWorkers {
 
     private void remove(Entry entry) {
         byName.remove(entry.name);
+        var unused = reserveNames.test(size());
         if (entry.isActive) {
             activeNames--;
             entry.worker.addresses().onDisconnect(address, entry.isAddressListed, clock.epochMillis());

@@ -8,6 +8,7 @@ import io.otedama.job.JobTable;
 import io.otedama.security.RepeatLog;
 import io.otedama.spi.Firmware;
 import io.otedama.spi.MiningJob;
+import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -78,6 +79,10 @@ final class SessionDifficulty {
     private @Nullable Difficulty extensionFloor;
     private @Nullable Difficulty passwordFloor;
     private @Nullable Difficulty clientFloor;
+
+    /** The price of a new name while {@link NameRoom} is short. The first accepted share pays it. */
+    private @Nullable Difficulty entryFloor;
+
     private boolean fixed;
     private @Nullable ShareRateLimit requestedRateLimit;
     private boolean fixedByMiner;
@@ -202,6 +207,20 @@ final class SessionDifficulty {
         requestIfPending();
     }
 
+    /** Raises the difficulty to a multiple of the starting one, until {@link #liftEntryFloor}. Call before the first job. */
+    void setEntryFloor(int doublings) {
+        Difficulty wantedFloor =
+                policy.startDifficulty().max(terms.minDifficulty()).scaledBy(BigDecimal.valueOf(1L << doublings));
+        entryFloor = entryFloor == null ? wantedFloor : entryFloor.max(wantedFloor);
+    }
+
+    void liftEntryFloor() {
+        if (entryFloor != null) {
+            entryFloor = null;
+            requestIfPending();
+        }
+    }
+
     /** Resumes at the worker's last difficulty, unless a starting difficulty was requested. */
     void resumeFromWorker(Worker authorized) {
         if (worker == null) {
@@ -275,8 +294,9 @@ final class SessionDifficulty {
         Difficulty requested = minersRequest == null ? ownMinimum : minersRequest.max(ownMinimum);
         Difficulty granted = clamp(fixed ? wanted : requested);
         int change = granted.compareTo(requested);
-        boolean isGranted =
-                change == 0 || (change > 0 && (minersRequest == null || Objects.equals(granted, clientFloor)));
+        boolean isGranted = change == 0
+                || (change > 0
+                        && (minersRequest == null || Objects.equals(granted, clientFloor) || entryFloor != null));
         DifficultyLimit limit = isGranted ? null : limitAt(granted, change > 0);
         return limit == null ? "" : limit.notice(requested, granted);
     }
@@ -528,6 +548,7 @@ final class SessionDifficulty {
         Difficulty operatorFixed = worker == null ? null : worker.fixedDifficulty();
         Difficulty min = extensionFloor == null ? floor : floor.max(extensionFloor);
         min = passwordFloor == null ? min : min.max(passwordFloor);
+        min = entryFloor == null ? min : min.max(entryFloor);
         Difficulty hardware = hardwareFloor.under(cap);
         min = hardware == null || isFixed() ? min : min.max(hardware);
         Difficulty portMinimum = operatorFixed == null ? port.minimum() : null;
@@ -539,6 +560,7 @@ final class SessionDifficulty {
         Difficulty max = overloadMinimum != null && mayOverloadFloorExceedMax()
                 ? overloadMinimum.max(terms.maxDifficulty())
                 : terms.maxDifficulty();
+        max = entryFloor == null ? max : max.max(entryFloor); // Otherwise a fixed difficulty would make names free.
         boolean tooHard = requested.min(max).compareTo(networkDifficulty) > 0;
         Difficulty ceiling = min.min(max).compareTo(networkDifficulty) > 0 ? networkPowerOfTwo : networkDifficulty;
         return DifficultyBounds.of(min, clientFloor, max, ceiling).clamp(tooHard ? networkPowerOfTwo : requested);

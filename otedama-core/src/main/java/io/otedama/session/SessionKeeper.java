@@ -14,7 +14,7 @@ import io.otedama.spi.WorkerState;
  * restores it at startup. A store failure never affects shares: it is logged once, and the next round retries all
  * changes.
  *
- * <p>At startup, all stored workers are loaded into the {@link WorkerTable}. Every {@value #ROUND_MS} ms (one round)
+ * <p>At startup, the stored states are applied to the {@link WorkerTable}. Every {@value #ROUND_MS} ms (one round)
  * and at shutdown, changed workers are saved and the store is synced. Every {@value #MAINTENANCE_ROUNDS} rounds, workers that
  * have long been idle are removed from the store. A store with more than {@value #SMALL_STORE_WORKERS} workers is synced only at that
  * longer interval.
@@ -24,7 +24,7 @@ public final class SessionKeeper implements AutoCloseable {
     /** The delay between the end of one round and the start of the next. */
     public static final long ROUND_MS = PeriodicSave.ROUND_MS;
 
-    /** The idle time after which a worker is evicted: 30 days. */
+    /** The idle time after which a worker is removed from the store: 30 days. */
     public static final long FORGET_MS = 30L * 24 * 60 * 60_000;
 
     /** The number of rounds in five minutes, which is how much a large store can lose in a crash. */

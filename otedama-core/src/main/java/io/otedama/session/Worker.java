@@ -15,8 +15,8 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A worker, identified by its name, and the {@link Owner} that its work is credited to. There is one instance per name
- * in the pool, shared by all connections that use it; an owner can have many workers. Thread-safe.
+ * A worker, identified by its name, and the {@link Owner} that its work is credited to. At any time there is one instance per
+ * name in the pool, shared by all connections that use it; an owner can have many workers. Thread-safe.
  */
 public final class Worker {
     /** The maximum length of a user name; longer ones are rejected. */
@@ -37,7 +37,9 @@ public final class Worker {
      */
     final AtomicInteger uses = new AtomicInteger();
 
-    private volatile boolean journaled;
+    volatile boolean journaled;
+    private volatile boolean isEvicted;
+    private volatile boolean hasReturned;
     private volatile boolean isProxy;
     private boolean isDifficultyNoticeLogged;
     private boolean isFirmwareCounted;
@@ -54,6 +56,13 @@ public final class Worker {
     /** The state last saved to the session store. Accessed only by {@link SessionKeeper}'s thread. */
     @Nullable
     WorkerState savedState;
+
+    // Guarded by the table's lock.
+    NameRoom.@Nullable Reservation reservation;
+    int owedDoublings;
+
+    /** Its place among the {@link IdleWorkers}, or NaN if it is not one of them. */
+    double idleRank = Double.NaN;
 
     Worker(int id, String name, Owner owner, boolean isRegistered, WorkerTable table) {
         this.isRegistered = isRegistered;
@@ -123,7 +132,7 @@ public final class Worker {
         return isProxy && !journaled;
     }
 
-    /** Updates the owner after a new login. */
+    /** Updates the owner after a new login, or from the ledger. */
     void setOwner(Owner newOwner) {
         owner = newOwner;
     }
@@ -137,8 +146,8 @@ public final class Worker {
     /** Drops a reference. A worker that was never credited leaves the table with its last reference. */
     @Internal
     public void release() {
-        if (uses.decrementAndGet() <= 0 && !isJournaled()) {
-            table.removeUnused(this);
+        if (uses.decrementAndGet() <= 0) {
+            table.onUnused(this);
         }
     }
 
@@ -154,7 +163,36 @@ public final class Worker {
      */
     @Internal
     public void markJournaled(boolean value) {
-        journaled = value;
+        if (journaled != value) {
+            journaled = value;
+            table.onJournaled(this);
+        }
+    }
+
+    /** Keeps this worker in the pool's snapshots for good, because it has found a block. */
+    @Internal
+    public void markAsFinder() {
+        table.markAsFinder(name);
+    }
+
+    /** Returns whether this instance has left the table for good, and is unused. Whoever keeps state for it should drop that. */
+    @Internal
+    public boolean isEvicted() {
+        return isEvicted && !isInUse();
+    }
+
+    void markAsEvicted() {
+        isEvicted = true;
+    }
+
+    /** Returns whether it has come back after an eviction, so that nothing is known about the time since its last share. */
+    @Internal
+    public boolean hasReturned() {
+        return hasReturned;
+    }
+
+    void markAsReturned() {
+        hasReturned = true;
     }
 
     /** Returns whether a connection uses this worker or one of its shares is in flight. */
@@ -163,11 +201,10 @@ public final class Worker {
         return uses.get() > 0;
     }
 
-    /** Returns whether the worker is unused and has had no share credited for {@link SessionKeeper#FORGET_MS}. */
-    boolean isEvictable(long nowMillis) {
-        // The lastShareMillis field is updated for only one worker of each connection, so check the statistics too.
-        long last = Math.max(lastShareMillis.get(), statistics.lastShareMillis());
-        return !isInUse() && nowMillis - last > SessionKeeper.FORGET_MS;
+    /** Returns the time of the last credited share, or 0 if it is unknown. */
+    long lastShareMillis() {
+        // The field is updated for only one worker of each connection, so check the statistics too.
+        return Math.max(lastShareMillis.get(), statistics.lastShareMillis());
     }
 
     /** Returns the reference count: the connections that use this worker plus its shares in flight. */
@@ -192,7 +229,7 @@ public final class Worker {
         fixedDifficulty = difficulty;
     }
 
-    /** Returns this worker's statistics since the pool started, or as far back as the journal reaches. */
+    /** Returns this worker's statistics since the pool started or the worker was evicted, and its earlier totals. */
     @Internal
     public WorkerStatistics statistics() {
         return statistics;

@@ -21,6 +21,7 @@
  * <h2>Implementation</h2>
  *
  * <p>{@code SessionKeeper} saves the {@code WorkerTable} in a {@code SessionStore} and restores it after a restart.
+ * {@code MemoryPrices} has what sessions, workers and names are charged to the memory budget.
  */
 @NullMarked
 package io.otedama.session;

@@ -101,24 +101,17 @@ class ProxiedSharesTest {
     }
 
     @Test
-    void oneAccountLeavesRoomForOtherFarmsAndForgetsItsOldNames() {
+    void oneAccountLeavesRoomForOtherFarmsWhileItsNamesAreInUse() {
         PipelineRig.Miner first = start("sha256d", LOGIN);
         submitNames(first, ProxiedWorkers.MAX_NAMES, Duration.ofMillis(20));
-        first.loop.lane.disconnect(first.session);
-        await().until(() -> rig.workers.list().stream().noneMatch(Worker::isInUse));
         PipelineRig.Miner second = connect(LOGIN);
 
         assertThat(submit(second, "another", 1).name()).isEqualTo(LOGIN);
         assertThat(submit(second, "rig7", 2).name()).isEqualTo("alice.rig7");
         assertThat(submit(connect("bob.proxy"), "another", 1).name()).isEqualTo("bob.another");
 
-        second.awaitAll();
-        clock.advance(Duration.ofDays(31));
-        assertThat(second.session
-                        .proxiedWorkers()
-                        .admit(StandardCharsets.UTF_8.encode("another"))
-                        .name())
-                .isEqualTo("alice.another");
+        first.loop.lane.disconnect(first.session);
+        assertThat(submit(second, "another", 3).name()).isEqualTo("alice.another");
     }
 
     @Test

@@ -9,12 +9,11 @@ import org.junit.jupiter.api.Test;
 class WorkerTableTest {
     private static final Owner OWNER = Owner.of("account");
     private static final long START = 1_700_000_000_000L;
-    private static final long LATER = START + SessionKeeper.FORGET_MS + 1;
 
     private final WorkerTable workers = new WorkerTable(2);
 
     private Worker workerWithShares(String name) {
-        Worker worker = workers.acquire(name, OWNER, START);
+        Worker worker = workers.acquire(name, OWNER);
         worker.markJournaled(true);
         worker.rememberDifficulty(Difficulty.ONE, START);
         workers.release(worker);
@@ -44,20 +43,27 @@ class WorkerTableTest {
     }
 
     @Test
-    void longIdleWorkersAreEvictedForNewOnes() {
+    void idleWorkersMakeWayForNewOnesAndKeepTheirIds() {
         Worker a = workerWithShares("a");
-        Worker b = workerWithShares("b");
-        assertThat(workers.acquire("c", OWNER, LATER - 1))
-                .as("both have mined lately")
-                .isNull();
-        Worker c = workers.acquire("c", OWNER, LATER + WorkerTable.SCAN_INTERVAL_MS);
-        assertThat(c).isNotNull();
-        assertThat(workers.acquire("d", OWNER, LATER + WorkerTable.SCAN_INTERVAL_MS))
-                .isNotNull();
-        assertThat(workers.acquire("a", OWNER, LATER + 2 * WorkerTable.SCAN_INTERVAL_MS))
-                .as("both are in use")
-                .isNull();
+        workerWithShares("b");
+        Worker c = workers.acquire("c", OWNER);
+        assertThat(workers.acquire("d", OWNER)).isNotNull();
+        assertThat(workers.acquire("a", OWNER)).as("both are in use").isNull();
+
         workers.release(c);
-        assertThat(workers.acquire("a", OWNER, LATER).id()).isGreaterThan(Math.max(a.id(), b.id()));
+        Worker returned = workers.acquire("a", OWNER);
+        assertThat(returned.id()).isEqualTo(a.id());
+        assertThat(returned.isJournaled()).isTrue();
+    }
+
+    @Test
+    void aRecordThatWasRolledBackIsWrittenAgainAfterAnEviction() {
+        Worker first = workers.acquire("a", OWNER);
+        first.markJournaled(true);
+        first.markJournaled(false);
+        workers.release(first);
+
+        assertThat(workers.find("a")).isNull();
+        assertThat(workers.acquire("a", OWNER).isJournaled()).isFalse();
     }
 }

@@ -42,7 +42,7 @@ import java.util.stream.Stream;
  * which the listeners have no room is published by a later scan. Thread-safe.
  */
 public final class FleetWatch implements AutoCloseable {
-    /** After this long the worker table may evict a worker, and so no longer limits the number of tracks. */
+    /** A worker that has been silent for this long is not expected back soon. */
     public static final long LONG_GONE_MS = SessionKeeper.FORGET_MS;
 
     /** Beyond this many such workers, offline ones are dismissed. Beyond as many dismissed ones, those are forgotten. */
@@ -125,7 +125,13 @@ public final class FleetWatch implements AutoCloseable {
      */
     public synchronized void recall(List<WorkerMark> marks, long unmarkedRunMillis) {
         servingSinceMillis = clock.epochMillis();
+        Set<String> present = new HashSet<>();
+        workers.forEach(worker -> present.add(worker.displayName()));
+        int absent = 0;
         for (WorkerMark mark : marks) {
+            if (!present.contains(mark.worker()) && ++absent > workers.maxEvictedTracks()) {
+                continue;
+            }
             WorkerTrack track = track(mark.worker());
             track.recall(mark);
             track.saved = mark;
@@ -194,6 +200,7 @@ public final class FleetWatch implements AutoCloseable {
     }
 
     private void judgeAll() {
+        workers.evictSurplus();
         Pass pass = new Pass(clock.epochMillis());
         WorkerLogins.forEach(workers, pass::judge);
         tracks.forEach(pass::finish);
@@ -215,6 +222,7 @@ public final class FleetWatch implements AutoCloseable {
         private final Map<String, Long> servedSinceByRegion = new HashMap<>();
         private final Set<String> dismissed = new HashSet<>();
         private final List<WorkerTrack> longDismissed = new ArrayList<>();
+        private final List<WorkerTrack> absent = new ArrayList<>();
         private int mining;
         private int announced;
 
@@ -227,6 +235,13 @@ public final class FleetWatch implements AutoCloseable {
             if (worker.activeMillis() == 0 || (known == null && worker.activeMillis() <= forgottenBeforeMillis)) {
                 worker.setCondition(
                         worker.isConnected() ? WorkerCondition.UNKNOWN : dismissedSince(worker.activeMillis()));
+                return;
+            }
+            if (known == null && worker.isReturning()) { // Its old last share would look like an outage.
+                worker.setCondition(
+                        worker.isConnected()
+                                ? WorkerCondition.UNKNOWN
+                                : new WorkerCondition(State.OFFLINE, worker.activeMillis(), 0, 0));
                 return;
             }
             WorkerTrack track = known == null ? track(worker.name()) : known;
@@ -265,7 +280,11 @@ public final class FleetWatch implements AutoCloseable {
             if (track.isDismissed() && now - track.activeMillis() > LONG_GONE_MS) {
                 longDismissed.add(track);
             }
+            boolean isAbsent = !track.isJudged();
             track.endPass();
+            if (isAbsent && !track.isGone()) {
+                absent.add(track);
+            }
         }
 
         /** Strangers' workers go first, so that they cannot raise a customer's uptime. */
@@ -280,6 +299,10 @@ public final class FleetWatch implements AutoCloseable {
                     .forEach(finding -> track(finding.worker()).dismiss(now));
             surplus(longDismissed, Comparator.comparingLong(WorkerTrack::dismissedMillis))
                     .forEach(WorkerTrack::forget);
+            if (absent.size() > workers.maxEvictedTracks()) {
+                absent.sort(Comparator.comparingDouble(WorkerTrack::importance).reversed());
+                absent.subList(workers.maxEvictedTracks(), absent.size()).forEach(WorkerTrack::forget);
+            }
         }
 
         private long servedSince(String region) {

@@ -88,6 +88,11 @@ record WorkerLogins(
         return latest.statistics().activity().rejectedByPool();
     }
 
+    /** Returns whether it has come back after an eviction and has not sent a share since. */
+    boolean isReturning() {
+        return tally.shares() == 0 && all.stream().anyMatch(Worker::hasReturned);
+    }
+
     long firstLoginMillis() {
         return latest.statistics().firstLoginMillis();
     }

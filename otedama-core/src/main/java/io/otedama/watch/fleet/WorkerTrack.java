@@ -137,6 +137,16 @@ final class WorkerTrack {
         return isJudged || !isOffline || isDismissed ? null : finding;
     }
 
+    /** Returns whether this pass has found the worker in the worker table. */
+    boolean isJudged() {
+        return isJudged;
+    }
+
+    /** Returns how much it would matter to forget it: its usual hashrate or, if that is unknown, a little for its work. */
+    double importance() {
+        return Math.max(baseline.hashrateToRecall(), tally.hashes() / FleetWatch.LONG_GONE_MS * 1_000);
+    }
+
     private double luckLimitMs(WorkerLogins worker, boolean hasMined) {
         if (tally.shares() > 0) {
             return gapLimitMs * worker.pinnedRise();

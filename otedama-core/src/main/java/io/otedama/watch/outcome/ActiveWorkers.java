@@ -39,7 +39,8 @@ final class ActiveWorkers {
         evidence.takeNewWorkers().forEach((worker, tally) -> workers.add(new ActiveWorker(worker, tally, nowNs)));
         workers.removeIf(active -> {
             active.update(nowNs, decay);
-            boolean isExpired = active.idleNs(nowNs) > IDLE_TIMEOUT_NS;
+            boolean isExpired =
+                    active.idleNs(nowNs) > IDLE_TIMEOUT_NS || active.worker().isEvicted();
             if (isExpired) {
                 evidence.forget(active.worker());
             } else {

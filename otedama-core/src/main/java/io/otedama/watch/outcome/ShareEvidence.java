@@ -24,6 +24,8 @@ import org.jspecify.annotations.Nullable;
  * only if the miner had not been sent a newer job, so neither ordinary nor deliberate lateness is evidence.
  */
 public final class ShareEvidence implements ShareObserver {
+    private static final int MIN_SWEEP_GAP = 64;
+
     private final int maxWorkers;
     private final Map<String, UpstreamTally> upstreams = new ConcurrentHashMap<>();
     private final ReplayFilter replays = new ReplayFilter();
@@ -33,6 +35,7 @@ public final class ShareEvidence implements ShareObserver {
     // Guarded by this.
     private Map<Worker, WorkerTally> newWorkers = new LinkedHashMap<>();
     private int trackedWorkers;
+    private int sweepAtSize = MIN_SWEEP_GAP;
 
     /** @param maxWorkers the maximum number of workers tracked at a time; the shares of further workers are ignored */
     public ShareEvidence(int maxWorkers) {
@@ -118,8 +121,19 @@ public final class ShareEvidence implements ShareObserver {
             worker.attach(tally);
             newWorkers.put(worker, tally);
             trackedWorkers++;
+            dropEvicted();
         }
         return (WorkerTally) worker.attachment();
+    }
+
+    /** Names can come and go much faster than they are evaluated. Each sweep is paid for by the growth since the last. */
+    private void dropEvicted() {
+        int size = newWorkers.size();
+        if (size >= sweepAtSize) {
+            newWorkers.keySet().removeIf(Worker::isEvicted);
+            trackedWorkers -= size - newWorkers.size();
+            sweepAtSize = newWorkers.size() + Math.max(MIN_SWEEP_GAP, newWorkers.size() / 8);
+        }
     }
 
     UpstreamTally tallyOf(String upstream) {
@@ -131,6 +145,7 @@ public final class ShareEvidence implements ShareObserver {
     synchronized Map<Worker, WorkerTally> takeNewWorkers() {
         Map<Worker, WorkerTally> drained = newWorkers;
         newWorkers = new LinkedHashMap<>();
+        sweepAtSize = MIN_SWEEP_GAP;
         return drained;
     }
 

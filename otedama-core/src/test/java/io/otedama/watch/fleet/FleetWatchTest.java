@@ -7,7 +7,9 @@ import io.otedama.event.EventBus;
 import io.otedama.event.PoolEvent;
 import io.otedama.event.PoolEvent.WorkerResumed;
 import io.otedama.event.PoolEvent.WorkerSilent;
+import io.otedama.memory.MemoryBudget;
 import io.otedama.metrics.Fleet.Finding;
+import io.otedama.metrics.WorkerCondition;
 import io.otedama.metrics.WorkerCondition.State;
 import io.otedama.session.Worker;
 import io.otedama.session.WorkerTable;
@@ -152,6 +154,48 @@ class FleetWatchTest {
     }
 
     @Test
+    void anEvictedWorkerRaisesNoAlarmWhenItLeavesOrReturns() {
+        WorkerTable small = new WorkerTable(1);
+        try (FleetWatch own = new FleetWatch(small, SILENCE, () -> true, bus, clock)) {
+            small.restore(1, "alice.rig").statistics().accepted(clock.epochMillis(), 0, 1);
+            own.recall(List.of(), 0);
+            small.acquire("bob.rig", Owner.of("bob")).release();
+            for (int day = 0; day < 3; day++) {
+                clock.advance(Duration.ofDays(1));
+                own.scan();
+            }
+
+            Worker returned = small.acquire("alice.rig", Owner.of("alice"));
+            own.scan();
+            returned.statistics().accepted(clock.epochMillis(), 0, 1);
+            own.scan();
+            assertThat(returned.statistics().condition().state()).isEqualTo(WorkerCondition.State.MINING);
+        }
+        assertThat(delivered()).isEmpty();
+    }
+
+    @Test
+    void onlyTheLargestEvictedWorkersStayListedAsOffline() {
+        WorkerTable small = new WorkerTable(1, new MemoryBudget(MemoryBudget.MIN_BYTES, clock), clock);
+        try (FleetWatch own = new FleetWatch(small, SILENCE, () -> true, bus, clock)) {
+            own.recall(List.of(), 0);
+            for (int i = 0; i < 3 * small.maxEvictedTracks(); i++) {
+                Worker worker = small.acquire("farm.rig" + i, Owner.of("farm"));
+                worker.statistics().accepted(clock.epochMillis(), 0, i == 0 ? 1L << 50 : 1);
+                disconnect(worker);
+                own.scan();
+                clock.advance(SILENCE);
+                own.scan();
+            }
+            own.scan();
+
+            assertThat(own.latest().findings())
+                    .hasSize(small.maxEvictedTracks() + 1)
+                    .anyMatch(finding -> finding.worker().equals("farm.rig0"));
+        }
+    }
+
+    @Test
     void aDeadWorkerOutlastsItsEvictionFromTheWorkerTable() {
         WorkerTable small = new WorkerTable(1);
         try (FleetWatch own = new FleetWatch(small, SILENCE, () -> true, bus, clock)) {
@@ -161,7 +205,7 @@ class FleetWatchTest {
             clock.advance(MONTHS);
             own.scan();
 
-            small.acquire("bob.rig", Owner.of("bob"), clock.epochMillis()).release();
+            small.acquire("bob.rig", Owner.of("bob")).release();
             own.scan();
             own.scan();
             assertThat(small.find("alice.rig")).isNull();

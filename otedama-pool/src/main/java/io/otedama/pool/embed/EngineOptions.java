@@ -104,7 +104,7 @@ public final class EngineOptions {
         return add("maturity", engine -> engine.maturity(confirmations));
     }
 
-    /** Sets the maximum number of worker names tracked at once. */
+    /** Sets the maximum number of workers with statistics; idle ones make way. */
     public EngineOptions maxWorkers(int workers) {
         return add("maxWorkers", engine -> engine.maxWorkers(workers));
     }

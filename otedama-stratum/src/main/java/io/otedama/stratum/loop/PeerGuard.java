@@ -56,7 +56,7 @@ public final class PeerGuard {
         /** The pool does not accept the name or password. */
         INVALID,
         BANNED,
-        /** The login could not be checked, so the miner should try again. */
+        /** The login could not be checked, or the pool has no room for it, so the miner should try again. */
         UNAVAILABLE
     }
 
@@ -113,7 +113,7 @@ public final class PeerGuard {
         if (worker == null) {
             if (session.isLoginFailed()) {
                 applyStep(guarded.onFailedLogin(), null, Misbehaviour.FAILED_LOGIN);
-            } else if (checked instanceof Admission.Refused) {
+            } else if (checked instanceof Admission.Refused || session.isShortOfRoom()) {
                 connection.onLoginUnavailable();
                 return rejectLogin(user, session.refusal(), Cause.UNAVAILABLE);
             }
