@@ -49,7 +49,10 @@ public final class PictureCache implements BuiltInListener {
 
     private static PoolPicture takeSnapshot(PoolSource pool, PoolClock clock) {
         try {
-            return new PoolPicture(pool.unsortedSnapshot(), clock.epochMillis());
+            return new PoolPicture(
+                    pool.unsortedSnapshot(),
+                    clock.epochMillis(),
+                    new EvictedWorkers(pool.engine().orElse(null), null));
         } catch (IllegalStateException e) {
             throw new NotStartedException(e);
         }

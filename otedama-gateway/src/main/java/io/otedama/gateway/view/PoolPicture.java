@@ -14,10 +14,12 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,6 +32,7 @@ public final class PoolPicture {
     private final List<BlockBook.Entry> blocks;
     private final int height;
     private final long takenMillis;
+    private final EvictedWorkers evicted;
     private final Map<String, PoolPicture> coins = new ConcurrentHashMap<>();
     private final Map<WorkerOrder, List<WorkerSnapshot>> sorted = new EnumMap<>(WorkerOrder.class);
     private @Nullable Map<String, WorkerSnapshot> byName;
@@ -43,17 +46,23 @@ public final class PoolPicture {
     record Counts(int accounts, int connectedAccounts, int connectedWorkers) {}
 
     public PoolPicture(PoolSnapshot snapshot, long takenMillis) {
-        this(snapshot, takenMillis, snapshot.workers(), snapshot.blocks(), jobHeight(snapshot.job()));
+        this(snapshot, takenMillis, EvictedWorkers.NONE);
+    }
+
+    PoolPicture(PoolSnapshot snapshot, long takenMillis, EvictedWorkers evicted) {
+        this(snapshot, takenMillis, evicted, snapshot.workers(), snapshot.blocks(), jobHeight(snapshot.job()));
     }
 
     private PoolPicture(
             PoolSnapshot snapshot,
             long takenMillis,
+            EvictedWorkers evicted,
             List<WorkerSnapshot> workers,
             List<BlockBook.Entry> blocks,
             int height) {
         this.snapshot = snapshot;
         this.takenMillis = takenMillis;
+        this.evicted = evicted;
         this.workers = workers;
         this.blocks = blocks;
         this.height = height;
@@ -77,6 +86,7 @@ public final class PoolPicture {
             return new PoolPicture(
                     snapshot,
                     takenMillis,
+                    evicted.onChain(t),
                     workers.stream()
                             .flatMap(worker -> worker.onChain(t).stream())
                             .toList(),
@@ -126,7 +136,12 @@ public final class PoolPicture {
                 .count();
     }
 
-    public synchronized Optional<WorkerSnapshot> worker(String name) {
+    /** Returns the worker with this name, even if the pool has evicted its statistics. */
+    public Optional<WorkerSnapshot> worker(String name) {
+        return listedWorker(name).or(() -> evicted.named(name));
+    }
+
+    private synchronized Optional<WorkerSnapshot> listedWorker(String name) {
         if (byName == null) {
             byName = index(WorkerSnapshot::name);
         }
@@ -182,9 +197,21 @@ public final class PoolPicture {
         return counts;
     }
 
-    /** Returns an account's totals, with an empty worker list if it has no workers. */
+    /** Returns an account's totals, including its evicted workers; with an empty worker list if it has none. */
     public MinerTotals miner(String account) {
-        return miners().getOrDefault(account, MinerTotals.of(account, List.of()));
+        MinerTotals listed = miners().getOrDefault(account, MinerTotals.of(account, List.of()));
+        List<WorkerSnapshot> others = evicted.of(account);
+        if (others.isEmpty()) {
+            return listed;
+        }
+        Set<String> names = listed.workers().stream().map(WorkerSnapshot::name).collect(Collectors.toSet());
+        return MinerTotals.of(
+                account,
+                Stream.concat(
+                                listed.workers().stream(),
+                                others.stream().filter(worker -> !names.contains(worker.name())))
+                        .sorted(WorkerOrder.NAME.comparatorAt(takenMillis))
+                        .toList());
     }
 
     /** Returns all workers as one unnamed account with the pool's hashrate. */

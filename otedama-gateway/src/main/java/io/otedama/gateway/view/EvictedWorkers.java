@@ -1,0 +1,50 @@
+package io.otedama.gateway.view;
+
+import io.otedama.Pool;
+import io.otedama.WorkerSnapshot;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Looks up the idle workers that a snapshot omits, one account or name at a time. Thread-safe.
+ *
+ * @param pool null for a pool on another host, whose reports omit them
+ * @param ticker the merge-mined coin whose accounts are meant; null for the pool's own coin
+ */
+record EvictedWorkers(@Nullable Pool pool, @Nullable String ticker) {
+    static final EvictedWorkers NONE = new EvictedWorkers(null, null);
+
+    EvictedWorkers onChain(String merged) {
+        return new EvictedWorkers(pool, merged);
+    }
+
+    List<WorkerSnapshot> of(String account) {
+        return ask(engine -> engine.evictedWorkers(account)).stream()
+                .filter(worker -> worker.account().equals(account))
+                .toList();
+    }
+
+    Optional<WorkerSnapshot> named(String name) {
+        return ask(engine -> engine.evictedWorker(name).stream().toList()).stream()
+                .findFirst();
+    }
+
+    private List<WorkerSnapshot> ask(Function<Pool, List<WorkerSnapshot>> query) {
+        if (pool == null) {
+            return List.of();
+        }
+        try {
+            List<WorkerSnapshot> found = query.apply(pool);
+            String coin = ticker;
+            return coin == null
+                    ? found
+                    : found.stream()
+                            .flatMap(worker -> worker.onChain(coin).stream())
+                            .toList();
+        } catch (IllegalStateException closed) {
+            return List.of(); // A picture can outlive its pool.
+        }
+    }
+}
