@@ -519,7 +519,7 @@ public final class PoolBuilder {
         return this;
     }
 
-    /** Sets the maximum number of worker names tracked at once. The default is {@value #DEFAULT_MAX_WORKERS}. */
+    /** Sets the maximum number of workers with statistics; idle ones make way. The default is {@value #DEFAULT_MAX_WORKERS}. */
     public PoolBuilder maxWorkers(int workers) {
         return set(draft -> draft.maxWorkers = workers);
     }
