@@ -72,7 +72,7 @@ public enum HealthCode {
             Area.MEMORY,
             COMPONENTS,
             "the memory for worker names is nearly full",
-            "The memory for worker names is at least 60% full. From 70%, the addresses that have added most names can add no"
+            "The memory for worker names is at least 70% full. From 80%, the addresses that have added most names can add no"
                     + " more. Known names always log in"),
     SIZE_OUTGROWN(Area.MEMORY, COMPONENTS, "the pool has outgrown its size setting"),
 

@@ -6,7 +6,7 @@ package io.otedama.memory;
  */
 public enum Table {
     /** What the ledger keeps for each worker and account, permanently. */
-    NAMES(6),
+    NAMES(8),
 
     /** The statistics of workers that are not connected. */
     IDLE_WORKERS(2),

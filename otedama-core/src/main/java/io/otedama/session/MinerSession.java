@@ -1,5 +1,6 @@
 package io.otedama.session;
 
+import io.otedama.internal.ClientText;
 import io.otedama.account.AccountDirectory;
 import io.otedama.annotation.Internal;
 import io.otedama.chain.Difficulty;
@@ -156,7 +157,7 @@ public final class MinerSession {
                     isExtendedChannel ? terms.firmware().of(userAgent).clientClass() : clientClass();
             largestClass = general.compareTo(clientClass()) > 0 ? general : clientClass();
             difficulty.applyFirmware(detected, userAgent);
-            this.userAgent = userAgent.substring(0, Math.min(userAgent.length(), MAX_KEPT_AGENT_CHARS));
+            this.userAgent = ClientText.head(userAgent, MAX_KEPT_AGENT_CHARS);
             workers.values().forEach(this::recordLogin); // Stratum allows the login to precede the subscription.
         }
     }
@@ -192,8 +193,7 @@ public final class MinerSession {
 
     private boolean reserve(int forLogins, int proxiedNames) {
         return memory == null
-                || memory.resize(
-                        MemoryPrices.SESSION_BYTES + forLogins + (long) MemoryPrices.PROXIED_BYTES * proxiedNames);
+                || memory.resize(MemoryPrices.ofSession(difficulty.targetsKept()) + forLogins + (long) MemoryPrices.PROXIED_BYTES * proxiedNames);
     }
 
     private boolean reserveLogins(int bytes) {
@@ -637,7 +637,12 @@ public final class MinerSession {
             previousBlock = job.previousBlock();
             firstCurrentJob = job.number();
         }
-        return difficulty.assign(job);
+        int targets = difficulty.targetsKept();
+        boolean isChanged = difficulty.assign(job);
+        if (MemoryPrices.ofSession(difficulty.targetsKept()) != MemoryPrices.ofSession(targets) && !reserveLogins(loginBytes)) {
+            difficulty.forgetOldestTarget(); // Only a miner that keeps changing its difficulty has this many.
+        }
+        return isChanged;
     }
 
     /**

@@ -18,9 +18,9 @@ import org.jspecify.annotations.Nullable;
  * Decides who may add a name to the ledger, which keeps it for good in {@link Table#NAMES}. Not thread-safe.
  *
  * <pre>
- *   from 60 %    health warns
- *   from 70 %    an address may have added an eighth of the room that is left, and its subnet a quarter
- *   from 85 %    a name's first share must also be harder, up to 4,096 times the starting difficulty
+ *   from 70 %    health warns
+ *   from 80 %    an address may have added an eighth of the room that is left, and its subnet a quarter
+ *   from 90 %    a name's first share must also be harder, up to 4,096 times the starting difficulty
  *   at  100 %    no new name is admitted
  * </pre>
  *
@@ -33,9 +33,9 @@ final class NameRoom {
 
     static final int MAX_DOUBLINGS = 12;
 
-    private static final double WARNING_FILL = 0.6;
-    private static final double RATIONED_FILL = 0.7;
-    private static final double RESERVE_FILL = 0.85;
+    private static final double WARNING_FILL = 0.7;
+    private static final double RATIONED_FILL = 0.8;
+    private static final double RESERVE_FILL = 0.9;
 
     /** A few names, which an address may add however little room is left. */
     private static final long MIN_ADDRESS_BYTES = 2_048;

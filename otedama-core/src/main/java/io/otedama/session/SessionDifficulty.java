@@ -214,6 +214,15 @@ final class SessionDifficulty {
         entryFloor = entryFloor == null ? wantedFloor : entryFloor.max(wantedFloor);
     }
 
+    int targetsKept() {
+        return history.size();
+    }
+
+    /** Stops crediting the jobs that were sent with the oldest target. */
+    void forgetOldestTarget() {
+        history.changes.remove(0);
+    }
+
     void liftEntryFloor() {
         if (entryFloor != null) {
             entryFloor = null;

@@ -186,7 +186,7 @@ class MemoryBudgetTest {
         farm(1, CAPACITY, 0);
         Lease names = budget.lease(Table.NAMES);
 
-        assertThat(names.resize(6 * MIB)).isTrue();
+        assertThat(names.resize(8 * MIB)).isTrue();
 
         assertThat(budget.lease(Table.NAMES).resize(1)).isFalse();
         assertThat(budget.usedBytes()).isLessThanOrEqualTo(LIMIT);
@@ -194,8 +194,8 @@ class MemoryBudgetTest {
 
     @Test
     void tablesLeaveAQuarterToConnections() {
-        assertThat(budget.lease(Table.NAMES).resize(6 * MIB)).isTrue();
-        assertThat(budget.lease(Table.PEERS).resize(4 * MIB)).isTrue();
+        assertThat(budget.lease(Table.NAMES).resize(8 * MIB)).isTrue();
+        assertThat(budget.lease(Table.PEERS).resize(2 * MIB)).isTrue();
         assertThat(budget.lease(Table.IDLE_WORKERS).resize(2 * MIB)).isTrue();
 
         assertThat(budget.lease(Table.GUARD).resize(1)).isFalse();

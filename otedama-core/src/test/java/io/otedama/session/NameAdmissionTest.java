@@ -106,13 +106,13 @@ class NameAdmissionTest {
 
     @Test
     void oneAddressIsStoppedAfterTheWarningAndOthersAreNot() {
-        assertThat(flood(number -> STRANGER, 0.59)).isGreaterThan(1_000);
+        assertThat(flood(number -> STRANGER, 0.69)).isGreaterThan(1_000);
         assertThat(workers.health()).isNull();
-        flood(number -> STRANGER, 0.69);
+        flood(number -> STRANGER, 0.79);
         assertThat(workers.health()).isNotNull();
         flood(number -> STRANGER, 1);
 
-        assertThat(workers.nameFill()).isBetween(0.69, 0.71);
+        assertThat(workers.nameFill()).isBetween(0.79, 0.81);
         MinerSession refused = connect(STRANGER);
         assertThat(refused.authorize("another.rig", "x")).isNull();
         assertThat(refused.isShortOfRoom()).isTrue();
@@ -163,7 +163,7 @@ class NameAdmissionTest {
         mine(NEWCOMER, "public.plain", 1);
         mine(NEWCOMER, "public.merged" + DOGE, 1);
         flood(number -> STRANGER, 1);
-        flood(NameAdmissionTest::inOwnSubnet, 0.71);
+        flood(NameAdmissionTest::inOwnSubnet, 0.81);
 
         assertThat(mine(STRANGER, "public.new", 1).name()).isEqualTo("public.plain");
         assertThat(mine(STRANGER, "public.new" + DOGE, 1).name()).isEqualTo("public.merged" + DOGE);
@@ -194,6 +194,20 @@ class NameAdmissionTest {
         assertThat(budget.usedBytes()).isZero();
         assertThat(workers.nameFill()).isZero();
         assertThat(workers.knownCount()).isZero();
+    }
+
+    @Test
+    void aDifficultyThatChangesWithEveryJobIsCharged() {
+        MinerSession session = connect(STRANGER);
+        assertThat(session.chargeTo(budget.admit(InetAddress.getLoopbackAddress(), 0, () -> {})))
+                .isTrue();
+
+        for (int i = 1; i <= 200; i++) {
+            session.easiestTarget(Difficulty.of(100 * i).toTarget(1));
+            nextDifficulty(session);
+        }
+
+        assertThat(budget.usedBytes()).isEqualTo(MemoryPrices.ofSession(200)).isGreaterThan(40_000);
     }
 
     @Test

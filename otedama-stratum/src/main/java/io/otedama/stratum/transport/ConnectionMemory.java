@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ConnectionMemory {
     /** The channel, its handlers and its entries in the gate and the guard. */
-    public static final int CONNECTION_BYTES = 3 * 1_024;
+    public static final int CONNECTION_BYTES = 3_584;
 
     /** Why a connection is not admitted, in the form of the gate's verdicts. */
     public static final String NO_ROOM = "MEMORY_FULL";
