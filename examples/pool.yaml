@@ -137,6 +137,9 @@ address: bcrt1qw508d6qejxtdg4y5r3zarvary0c5xw7kygt080
 # small saves memory and CPU time with up to about 100 miners; standard suits any number.
 # size: standard
 
+# The memory that clients may cause. By default it is derived from the heap: 32MiB of 128 MB, or 192MiB of 512 MB.
+# memoryBudget: 32MiB
+
 # Where workers' difficulties and share counts are kept across restarts: file, or chronicle (off-heap).
 # sessionStore: file
 

@@ -10,11 +10,13 @@ import io.otedama.gateway.http.PublicAccess;
 import io.otedama.gateway.http.RequestLimit;
 import io.otedama.gateway.view.PoolCard;
 import io.otedama.gateway.view.PoolSource;
+import io.otedama.memory.MemoryBudget;
 import io.otedama.security.TlsFiles;
 import io.otedama.spi.PoolClock;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -37,6 +39,7 @@ public final class GatewayBuilder {
 
     private @Nullable Logo logo;
     private @Nullable Subscriptions subscriptions;
+    private @Nullable MemoryBudget memory;
 
     GatewayBuilder() {}
 
@@ -149,6 +152,14 @@ public final class GatewayBuilder {
         return this;
     }
 
+    /** Sets the budget to which clients are charged. Default: the pool's, or without an engine one that is derived from the heap. */
+    @Internal
+    @SuppressWarnings("exports") // for Otedama's own modules, to which that package is exported
+    public GatewayBuilder memoryBudget(MemoryBudget budget) {
+        memory = budget;
+        return this;
+    }
+
     /**
      * Validates the settings and creates a gateway that is not started yet.
      *
@@ -160,8 +171,11 @@ public final class GatewayBuilder {
         if (source == null) {
             throw new ConfigurationException("http.pool", "is missing", "Call pool(...) on the builder");
         }
+        MemoryBudget budget = Optional.ofNullable(memory)
+                .or(() -> source.engine().map(Pool::memoryBudget))
+                .orElseGet(() -> MemoryBudget.ofHeap(clock));
         return new Gateway(
-                config, new GatewayParts(source, card, clock, metrics, oneTimeKey, requestLimit, logo, subscriptions));
+                config, new GatewayParts(source, card, clock, metrics, oneTimeKey, requestLimit, logo, subscriptions, budget));
     }
 
     /** The collaborators that a gateway was built with. */
@@ -173,5 +187,6 @@ public final class GatewayBuilder {
             @Nullable Consumer<String> oneTimeKey,
             @Nullable RequestLimit requestLimit,
             @Nullable Logo logo,
-            @Nullable Subscriptions subscriptions) {}
+            @Nullable Subscriptions subscriptions,
+            MemoryBudget memory) {}
 }

@@ -7,6 +7,7 @@ import io.otedama.chain.Network;
 import io.otedama.internal.Libraries;
 import io.otedama.internal.Log;
 import io.otedama.internal.Threads;
+import io.otedama.memory.MemoryBudget;
 import io.otedama.p2p.link.Greeting;
 import io.otedama.p2p.link.Link;
 import io.otedama.p2p.link.LinkListener;
@@ -68,6 +69,7 @@ public final class Federation implements BlockRelay {
     private volatile List<Member> members;
     private final Settings settings;
 
+    private final MemoryBudget memory;
     private final WorkQueue workQueue = new WorkQueue(MAX_QUEUED);
 
     private final Map<Hash256, MergedExchange> merged = new ConcurrentHashMap<>();
@@ -87,7 +89,8 @@ public final class Federation implements BlockRelay {
             boolean watch,
             boolean lookUp) {}
 
-    Federation(TlsIdentity identity, List<Member> members, Settings settings) {
+    Federation(TlsIdentity identity, List<Member> members, Settings settings, MemoryBudget memory) {
+        this.memory = memory;
         this.identity = identity;
         this.members = members;
         this.settings = settings;

@@ -4,10 +4,12 @@ import io.otedama.annotation.Internal;
 import io.otedama.error.ConfigProblem;
 import io.otedama.error.ConfigurationException;
 import io.otedama.internal.ConfigChecks;
+import io.otedama.memory.MemoryBudget;
 import io.otedama.p2p.link.Member;
 import io.otedama.p2p.link.PeerKey;
 import io.otedama.p2p.link.TlsIdentity;
 import io.otedama.p2p.wire.MessageCodec;
+import io.otedama.spi.PoolClock;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
@@ -37,6 +39,7 @@ public final class FederationBuilder {
     private boolean relay = true;
     private boolean watch = true;
     private boolean lookUp = true;
+    private MemoryBudget memory = MemoryBudget.ofHeap(PoolClock.system());
 
     FederationBuilder() {}
 
@@ -109,6 +112,13 @@ public final class FederationBuilder {
         return this;
     }
 
+    /** Sets the pool's budget, to which links and the peers' blocks are charged. Default: one that is derived from the heap. */
+    @SuppressWarnings("exports") // for Otedama's own modules, to which that package is exported
+    public FederationBuilder memoryBudget(MemoryBudget budget) {
+        memory = budget;
+        return this;
+    }
+
     /** Returns all configuration errors except those of the key file, which is not read. */
     public List<ConfigProblem> problems() {
         ConfigChecks checks = new ConfigChecks("federation.");
@@ -137,7 +147,7 @@ public final class FederationBuilder {
             throw new ConfigurationException(problems);
         }
         Federation.Settings settings = new Federation.Settings(listen, name, minerUrls, capacity, relay, watch, lookUp);
-        return new Federation(identity, parseExcludingSelf(identity.key(), members), settings);
+        return new Federation(identity, parseExcludingSelf(identity.key(), members), settings, memory);
     }
 
     /** Parses a member list and removes this pool's own entry, so that all pools can share the same list. */

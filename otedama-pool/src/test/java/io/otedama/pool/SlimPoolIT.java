@@ -92,7 +92,7 @@ class SlimPoolIT {
     /** The top-level keys of which no value needs an optional library. */
     private static final String NEED_NOTHING = """
             accounts address algorithm authorityKey chains coinbaseTag difficulty durability emptyBlocks firmware guard
-            jobDeclaration limits listen listeners login manualPayments metrics minerPassword nodes payments payout pipeline ports
+            jobDeclaration limits listen listeners login manualPayments memoryBudget metrics minerPassword nodes payments payout pipeline ports
             proxies size startTimeout tls trialBlocks upstreamChain upstreamExtranonce walletKey walletPassphrase workTimeout
             """;
 

@@ -518,6 +518,16 @@ public final class OtedamaBuilder implements PoolLauncher {
         return set("size", size);
     }
 
+    /**
+     * Sets the memory that clients may cause, on and off the heap: their connections, buffers and names. The default suits a pool
+     * that has the JVM to itself. Lower it if your application needs much of the heap, or runs several pools.
+     *
+     * @param bytes at least 1 MiB, and at most the heap's limit
+     */
+    public OtedamaBuilder memoryBudget(long bytes) {
+        return set("memoryBudget", bytes);
+    }
+
     /** Sets where per-worker state survives a restart: {@code file}, the default, or {@code chronicle}. */
     public OtedamaBuilder sessionStore(String type) {
         sessionStore = null;

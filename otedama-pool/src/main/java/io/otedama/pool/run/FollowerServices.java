@@ -50,11 +50,11 @@ final class FollowerServices implements AutoCloseable {
      */
     FollowerServices(PoolSettings settings, Path data, ShareJournal journal, Replica replica, FollowerHooks hooks) {
         this.hooks = hooks;
+        http = new GatewayRun(settings, settings.memory().open());
         // With a database server, all nodes share one store, which only the leader writes.
         store = settings.store() == null && RequiredLibraries.hasSqlite()
                 ? new FollowerStore(journal, CoinStore.ofPool(data, null).open())
                 : null;
-        http = new GatewayRun(settings);
         credentials = settings.http() == null
                 ? null
                 : new FollowedCredentials(journal, FileLedgerStore.open(DataDirectory.SNAPSHOTS.in(data)));

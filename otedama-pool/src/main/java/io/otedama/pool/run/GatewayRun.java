@@ -14,13 +14,14 @@ import io.otedama.gateway.view.PoolSite;
 import io.otedama.gateway.view.PoolSource;
 import io.otedama.gateway.view.StratumEndpoint;
 import io.otedama.internal.Log;
-import io.otedama.internal.MemoryBudget;
 import io.otedama.internal.WholeFile;
+import io.otedama.memory.MemoryBudget;
 import io.otedama.payout.PayoutTerms;
 import io.otedama.pool.console.CommandOutput;
 import io.otedama.pool.input.ListenAddress;
 import io.otedama.pool.settings.DataDirectory;
 import io.otedama.pool.settings.HttpPort;
+import io.otedama.pool.settings.MemorySettings;
 import io.otedama.pool.settings.PoolSettings;
 import io.otedama.security.GuardConfig;
 import io.otedama.security.RateLimit;
@@ -56,6 +57,7 @@ public final class GatewayRun implements AutoCloseable {
     private final @Nullable Path data;
     private final @Nullable PayoutTerms payout;
     private final GuardConfig guard;
+    private final MemoryBudget memory;
     private final long startedAt = System.currentTimeMillis();
 
     /** Null if HTTP is off, in which case its libraries may be missing. */
@@ -75,18 +77,20 @@ public final class GatewayRun implements AutoCloseable {
     private volatile int boundPort;
     private boolean closed;
 
-    GatewayRun(PoolSettings settings) {
+    /** @param memory the engine's budget, or a new one while this host runs no engine */
+    GatewayRun(PoolSettings settings, MemoryBudget memory) {
         this(
                 settings.http(),
                 settings.data(),
                 settings.payout(),
                 settings.engine().guard(),
-                settings.plugins().minerPassword() != null);
+                settings.plugins().minerPassword() != null,
+                memory);
     }
 
     /** Creates a gateway for a pool that runs on another host. */
     public GatewayRun(HttpPort port) {
-        this(port, null, null, GuardConfig.defaults(), false);
+        this(port, null, null, GuardConfig.defaults(), false, MemorySettings.DEFAULT.open());
     }
 
     private GatewayRun(
@@ -94,7 +98,9 @@ public final class GatewayRun implements AutoCloseable {
             @Nullable Path data,
             @Nullable PayoutTerms payout,
             GuardConfig guard,
-            boolean hasPassword) {
+            boolean hasPassword,
+            MemoryBudget memory) {
+        this.memory = memory;
         this.hasPassword = hasPassword;
         this.guard = guard;
         this.port = port;
@@ -158,7 +164,8 @@ public final class GatewayRun implements AutoCloseable {
                 .proxies(httpPort.proxies())
                 .metrics(Objects.requireNonNull(exposition)::scrape)
                 .access(httpPort.access())
-                .limits(withTimeoutOfTest(limitsForHeap()))
+                .limits(withTimeoutOfTest(HttpLimits.DEFAULT))
+                .memoryBudget(memory)
                 .requestLimit(requestLimit())
                 .oneTimeKey(key -> deliverAdminKey(key, output));
         if (data != null) {
@@ -181,14 +188,6 @@ public final class GatewayRun implements AutoCloseable {
 
     private static boolean isEmbedded(CommandOutput output) {
         return output.equals(CommandOutput.NONE);
-    }
-
-    /** A connection with the largest headers takes 48 kB, and all of them together get a quarter of the spare heap. */
-    private static HttpLimits limitsForHeap() {
-        HttpLimits usual = HttpLimits.DEFAULT;
-        int total = (int) Math.min(usual.maxConnections(), MemoryBudget.SPARE_BYTES / 4 / 48_000);
-        return usual.withConnections(
-                total, Math.min(usual.maxConnectionsPerAddress(), total), Math.min(usual.maxLiveClients(), total / 2));
     }
 
     /** A test of the largest uploads raises the timeouts, because on a busy host one takes more than a minute. */

@@ -13,6 +13,7 @@ import io.otedama.internal.GuardedErrors;
 import io.otedama.internal.Log;
 import io.otedama.internal.Threads;
 import io.otedama.internal.VertxLibraries;
+import io.otedama.memory.MemoryBudget;
 import io.otedama.node.ChainSearch;
 import io.otedama.pool.backup.BackedUpJournal;
 import io.otedama.pool.backup.ContinuousBackup.Writer;
@@ -133,6 +134,7 @@ public record PoolAssembly(
             // Checked now, because HTTP starts only after miners have connected.
             VertxLibraries.require(PoolAssembly.class);
         }
+        MemoryBudget memory = settings.memory().open();
         WorkFetchErrors errors = new WorkFetchErrors();
         OpenPlugins plugins = opened.add(new OpenPlugins(settings));
         CoinNode custom = settings.custom().node();
@@ -146,13 +148,14 @@ public record PoolAssembly(
         }
         ShareJournal backedUp = journal == null ? null : opened.add(withBackup(journal, settings));
 
-        GatewayRun http = opened.add(new GatewayRun(settings));
+        GatewayRun http = opened.add(new GatewayRun(settings, memory));
         PoolBuilder builder =
                 Pool.builder().config(settings.engine()).node(node).listener(new EventLog(unitOf(node)));
+        builder.sharedMemoryBudget(memory);
         plugins.addTo(builder, http.metrics());
         StratumServer server = opened.add(server(settings));
         configure(builder.frontEnd(server), settings, backedUp, opened);
-        FederationStatusFile federation = federation(settings, server);
+        FederationStatusFile federation = federation(settings, server, memory);
         if (federation != null) {
             builder.relay(opened.add(federation.federation()));
         }
@@ -233,7 +236,7 @@ public record PoolAssembly(
         });
     }
 
-    private static @Nullable FederationStatusFile federation(PoolSettings settings, StratumServer server) {
+    private static @Nullable FederationStatusFile federation(PoolSettings settings, StratumServer server, MemoryBudget memory) {
         FederationSettings federation = settings.federation();
         if (federation == null) {
             if (settings.data() != null) {
@@ -242,7 +245,7 @@ public record PoolAssembly(
             return null;
         }
         return new FederationStatusFile(
-                federation.open(settings, server),
+                federation.open(settings, server, memory),
                 DataDirectory.FEDERATION_NOTES.in(federation.keyFile().resolveSibling("")));
     }
 

@@ -119,7 +119,7 @@ public final class RegionalServer {
         if (await(hasCopy, Collections.min(List.of(QUIET_WAIT, timeout)))) {
             return;
         }
-        try (GatewayRun http = new GatewayRun(settings)) {
+        try (GatewayRun http = new GatewayRun(settings, settings.memory().open())) {
             http.open(Objects.requireNonNull(status), output);
             http.announce(output);
             // A first TLS or SASL handshake can take longer than the quiet wait.

@@ -4,6 +4,7 @@ import static io.otedama.operation.Operation.FEDERATION_KEY;
 
 import io.otedama.error.ConfigurationException;
 import io.otedama.internal.HostPorts;
+import io.otedama.memory.MemoryBudget;
 import io.otedama.p2p.Federation;
 import io.otedama.p2p.FederationBuilder;
 import io.otedama.pool.input.Section;
@@ -85,8 +86,8 @@ public record FederationSettings(
      * @param server this pool's Stratum server
      * @throws io.otedama.error.ConfigurationException listing every error
      */
-    public Federation open(PoolSettings pool, StratumServer server) {
-        FederationBuilder builder = builder();
+    public Federation open(PoolSettings pool, StratumServer server, MemoryBudget memory) {
+        FederationBuilder builder = builder().memoryBudget(memory);
         if (publicHost != null) {
             builder.miners(() -> publicUrls(pool, server), pool.limits().maxConnections());
         }

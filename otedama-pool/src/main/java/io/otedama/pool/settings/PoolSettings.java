@@ -33,6 +33,7 @@ import org.jspecify.annotations.Nullable;
  * @param sv2 the Stratum V2 settings; null to serve only Stratum V1
  * @param http null if HTTP is off
  * @param size how many miners the buffers and threads are dimensioned for
+ * @param memory the memory that clients may cause
  * @param data directory for the journal and raw blocks; null: the journal is in memory, and no blocks are kept
  * @param durability of the journal in {@code data}
  * @param journal the journal's retention
@@ -61,6 +62,7 @@ public record PoolSettings(
 
         ShareDifficulty difficulty,
         PoolSize size,
+        MemorySettings memory,
         @Nullable Path data,
         Durability durability,
         JournalSettings journal,
@@ -98,6 +100,7 @@ public record PoolSettings(
                 /* http= */ null,
                 ShareDifficulty.DEFAULT,
                 PoolSize.STANDARD,
+                MemorySettings.DEFAULT,
                 /* data= */ null,
                 Durability.EVERY_BATCH,
                 JournalSettings.DEFAULT,

@@ -73,6 +73,10 @@ public final class PoolSettingsBuilder {
         return set("size", size);
     }
 
+    public PoolSettingsBuilder memory(MemorySettings memory) {
+        return set("memory", memory);
+    }
+
     public PoolSettingsBuilder sessionStore(SessionStoreType sessionStore) {
         return set("sessionStore", sessionStore);
     }

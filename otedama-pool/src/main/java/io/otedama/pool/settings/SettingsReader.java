@@ -108,6 +108,7 @@ public final class SettingsReader {
         PoolSettingsBuilder builder = PoolSettings.builder()
                 .upstreams(upstreams)
                 .size(size)
+                .memory(MemorySettings.read(root))
                 .engine(engine)
                 .coin(custom.wallet() == null ? coin.readWallet(root) : coin)
                 .custom(custom.read(root))

@@ -75,6 +75,7 @@ class OtedamaBuilderTest {
             new Key("coinbaseTag", "/Mine/", b -> b.coinbaseTag("/Mine/")),
             new Key("emptyBlocks", "false", b -> b.emptyBlocks(false)),
             new Key("startTimeout", "120", b -> b.startTimeout(Duration.ofMinutes(2))),
+            new Key("memoryBudget", "64MiB", b -> b.memoryBudget(64L << 20)),
             new Key("workTimeout", "0", b -> b.workTimeout(Duration.ZERO)),
             new Key("trialBlocks", "3600", b -> b.trialBlocks(Duration.ofHours(1))),
             new Key(
