@@ -4,6 +4,7 @@ import io.netty.channel.Channel;
 import io.netty.channel.ChannelFactory;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.channel.ChannelInitializer;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.ServerChannel;
 import io.netty.util.concurrent.EventExecutor;
@@ -17,6 +18,8 @@ import io.vertx.core.spi.transport.Transport;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -24,6 +27,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -41,9 +46,15 @@ final class AcceptedChannels implements ConnectionChannels, io.vertx.core.transp
 
     private final ThreadLabel label = ThreadLabel.current();
     private final @Nullable BoundPort port;
+    private final Predicate<InetAddress> isAllowed;
+    private volatile BiConsumer<Channel, InetAddress> onAccepted = (channel, peer) -> {};
 
-    /** @param port the socket on which the server listens; null to bind a new one */
-    AcceptedChannels(@Nullable BoundPort port) {
+    /**
+     * @param port the socket on which the server listens; null to bind a new one
+     * @param isAllowed false for an address whose connection is closed at once, before it costs a TLS handshake
+     */
+    AcceptedChannels(@Nullable BoundPort port, Predicate<InetAddress> isAllowed) {
+        this.isAllowed = isAllowed;
         this.port = port;
     }
 
@@ -57,8 +68,13 @@ final class AcceptedChannels implements ConnectionChannels, io.vertx.core.transp
         return open.get(new Endpoints(connection.localAddress(), connection.remoteAddress()));
     }
 
-    /** Call once the server is listening. Vert.x binds before it registers its handler, and drops any client in between. */
-    void startAccepting() {
+    /**
+     * Call once the server is listening. Vert.x binds before it registers its handler, and drops any client in between.
+     *
+     * @param listener gets each new channel and its peer on its event loop, before Vert.x does
+     */
+    void startAccepting(BiConsumer<Channel, InetAddress> listener) {
+        onAccepted = listener;
         servers.forEach(server -> server.config().setAutoRead(true));
     }
 
@@ -133,6 +149,17 @@ final class AcceptedChannels implements ConnectionChannels, io.vertx.core.transp
         @Override
         public void channelRead(ChannelHandlerContext context, Object message) {
             if (message instanceof Channel channel) {
+                if (!(channel.remoteAddress() instanceof InetSocketAddress peer)
+                        || !isAllowed.test(peer.getAddress())) {
+                    channel.unsafe().closeForcibly(); // It has no event loop yet.
+                    return;
+                }
+                channel.pipeline().addLast(new ChannelInitializer<>() {
+                    @Override
+                    protected void initChannel(Channel registered) {
+                        onAccepted.accept(registered, peer.getAddress());
+                    }
+                });
                 Endpoints endpoints =
                         new Endpoints(nio.convert(channel.localAddress()), nio.convert(channel.remoteAddress()));
                 open.put(endpoints, channel);

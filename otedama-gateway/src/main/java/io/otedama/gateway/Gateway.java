@@ -13,6 +13,7 @@ import io.otedama.gateway.http.ConnectionChannels;
 import io.otedama.gateway.http.ConnectionWatch;
 import io.otedama.gateway.http.HostRule;
 import io.otedama.gateway.http.HttpLimits;
+import io.otedama.gateway.http.HttpMemory;
 import io.otedama.gateway.http.ProblemType;
 import io.otedama.gateway.http.ReplyWriter;
 import io.otedama.gateway.view.PoolSource;
@@ -76,6 +77,9 @@ public final class Gateway implements PoolComponent {
 
     /** The time allowed from connecting to the end of the TLS handshake. */
     private static final long HANDSHAKE_TIMEOUT_MS = 5_000;
+
+    /** Without a limit, the kernel keeps megabytes for each client that does not read, and a container is charged for them. */
+    private static final int SEND_BUFFER_BYTES = 64 << 10;
 
     private final GatewayConfig config;
     private final GatewayParts parts;
@@ -181,16 +185,16 @@ public final class Gateway implements PoolComponent {
     }
 
     private void serve(GatewayAssembly services, @Nullable BoundPort port) {
-        AcceptedChannels channels = new AcceptedChannels(port);
-        Vertx ownVertx = channels.newVertx(vertxOptions());
-        vertx = ownVertx;
         GuardedRequests guard = new GuardedRequests(parts.pool());
         Addresses addresses = config.addresses();
-        ConnectionWatch connections =
-                new ConnectionWatch(config.limits(), parts.clock(), guard::admits, addresses::isProxy);
+        AcceptedChannels channels = new AcceptedChannels(port, peer -> addresses.isProxy(peer) || guard.admits(peer));
+        Vertx ownVertx = channels.newVertx(vertxOptions());
+        vertx = ownVertx;
+        HttpMemory memory = new HttpMemory(parts.memory(), addresses, channels);
+        ConnectionWatch connections = new ConnectionWatch(config.limits(), parts.clock(), addresses::isProxy);
         watch = connections;
         Router router = createRouter(ownVertx);
-        services.mountOn(router, ownVertx, channels, connections);
+        services.mountOn(router, ownVertx, channels, memory, connections);
         ownVertx.setPeriodic(ConnectionWatch.SWEEP_MILLIS, id -> connections.sweep());
         HttpServer server = ownVertx.createHttpServer(options(certificate))
                 .connectionHandler(connection -> {
@@ -209,7 +213,7 @@ public final class Gateway implements PoolComponent {
                     router.handle(request);
                 });
         listen(server);
-        channels.startAccepting();
+        channels.startAccepting((channel, peer) -> memory.onAccepted(channel, peer, isTls()));
         var unused = watchdog.scheduleWithFixedDelay(() -> checkAlive(channels), 1, 1, TimeUnit.SECONDS);
     }
 
@@ -267,8 +271,11 @@ public final class Gateway implements PoolComponent {
         HttpServerOptions options = new HttpServerOptions()
                 .setHttp2ClearTextEnabled(false)
                 .setUseAlpn(false)
-                .setCompressionSupported(true)
-                .setCompressionLevel(4)
+                .setSendBufferSize(SEND_BUFFER_BYTES)
+                // A connection would hold a context of 300 kB off the heap. Responses are compressed when they are
+                // rendered.
+                .setPerMessageWebSocketCompressionSupported(false)
+                .setPerFrameWebSocketCompressionSupported(false)
                 .setMaxHeaderSize(HttpLimits.MAX_HEADER_BYTES)
                 .setMaxInitialLineLength(HttpLimits.MAX_LINE_BYTES)
                 .setMaxWebSocketFrameSize(HttpLimits.MAX_LIVE_BYTES)
@@ -386,7 +393,9 @@ public final class Gateway implements PoolComponent {
         GatewayAssembly newAssembly = new GatewayAssembly(config, parts);
         assembly = newAssembly;
         List<Route> existingRoutes = router.getRoutes();
-        newAssembly.mountOn(router, hostVertx, ConnectionChannels.ofApplicationServer(), null);
+        ConnectionChannels channels = ConnectionChannels.ofApplicationServer();
+        newAssembly.mountOn(
+                router, hostVertx, channels, new HttpMemory(parts.memory(), config.addresses(), channels), null);
         mounted = router.getRoutes().stream()
                 .filter(route -> !existingRoutes.contains(route))
                 .toList();

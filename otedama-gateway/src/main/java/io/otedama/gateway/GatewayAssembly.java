@@ -15,6 +15,7 @@ import io.otedama.gateway.http.ApiRoute;
 import io.otedama.gateway.http.ApiRouter;
 import io.otedama.gateway.http.ConnectionChannels;
 import io.otedama.gateway.http.ConnectionWatch;
+import io.otedama.gateway.http.HttpMemory;
 import io.otedama.gateway.http.Logo;
 import io.otedama.gateway.http.OpenApi;
 import io.otedama.gateway.http.OriginRule;
@@ -109,7 +110,7 @@ final class GatewayAssembly implements AutoCloseable {
     private final AtomicBoolean ticking = new AtomicBoolean();
     private volatile List<ApiRoute> mountedRoutes = List.of();
     private Runnable cancelTimer = () -> {};
-    private @Nullable String openApiDocument;
+    private @Nullable Reply openApiDocument;
 
     // Accessed only by the periodic task.
     private Set<PoolControl.Alarm> alarmsSeen = Set.of();
@@ -249,9 +250,9 @@ final class GatewayAssembly implements AutoCloseable {
         return new PoolSource.About(about.card(), about.startedAt(), address, authenticator.published());
     }
 
-    private synchronized String openApiDocument() {
+    private synchronized Reply openApiDocument() {
         if (openApiDocument == null) {
-            openApiDocument = OpenApi.document(routes());
+            openApiDocument = Reply.permanent(OpenApi.document(routes()));
         }
         return openApiDocument;
     }
@@ -332,12 +333,17 @@ final class GatewayAssembly implements AutoCloseable {
      *
      * @param watch enforces the connection limits; null if the application's server does that
      */
-    void mountOn(Router router, Vertx vertx, ConnectionChannels channels, @Nullable ConnectionWatch watch) {
-        ApiRouter api = new ApiRouter(createRoutes(), context);
+    void mountOn(
+            Router router,
+            Vertx vertx,
+            ConnectionChannels channels,
+            HttpMemory memory,
+            @Nullable ConnectionWatch watch) {
+        ApiRouter api = new ApiRouter(createRoutes(), context, memory);
         mountedRoutes = api.routes();
-        new LiveRoute(hub, context, parts.clock(), channels, watch).mountOn(router);
+        new LiveRoute(hub, context, parts.clock(), channels, memory, watch).mountOn(router);
         api.mountOn(router);
-        new StaticPages(logo).mountOn(router);
+        new StaticPages(logo, memory).mountOn(router);
         api.mountFallback(router);
         long timer = vertx.setPeriodic(TICK_MILLIS, id -> tick());
         cancelTimer = () -> vertx.cancelTimer(timer);

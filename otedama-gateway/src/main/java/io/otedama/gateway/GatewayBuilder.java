@@ -175,7 +175,8 @@ public final class GatewayBuilder {
                 .or(() -> source.engine().map(Pool::memoryBudget))
                 .orElseGet(() -> MemoryBudget.ofHeap(clock));
         return new Gateway(
-                config, new GatewayParts(source, card, clock, metrics, oneTimeKey, requestLimit, logo, subscriptions, budget));
+                config,
+                new GatewayParts(source, card, clock, metrics, oneTimeKey, requestLimit, logo, subscriptions, budget));
     }
 
     /** The collaborators that a gateway was built with. */

@@ -69,6 +69,12 @@ public record ApiContext(
         return Watchers.isWatcher(caller) ? watchers.isStillValid(caller) : authenticator.isStillValid(caller);
     }
 
+    /** Returns whether a request names a key or token that exists. It is cheap, because the secret is not verified. */
+    boolean hasListedCredential(HttpServerRequest request) {
+        String credential = ApiDispatcher.credential(request, true);
+        return credential != null && authenticator.isListed(credential);
+    }
+
     /** Counts a request of this client. Returns 0 if it is allowed, otherwise the nanoseconds to wait. */
     public long waitNs(HttpServerRequest request, InetAddress client) {
         return addresses.isFromUnlistedProxy(request) ? limit.forwardedWaitNs(client) : limit.waitNs(client);

@@ -5,6 +5,7 @@ import io.otedama.error.BackupPendingException;
 import io.otedama.error.PoolException;
 import io.otedama.error.StoreException;
 import io.otedama.gateway.auth.Caller;
+import io.otedama.gateway.auth.Scope;
 import io.otedama.gateway.auth.Watchers;
 import io.otedama.gateway.view.HistoryViews.BusyException;
 import io.otedama.gateway.view.PictureCache.NotStartedException;
@@ -71,6 +72,7 @@ final class ApiDispatcher {
             List<Map.Entry<String, String>> query = context.queryParams().entries();
             ClientRequest clientRequest = new ClientRequest(
                     request,
+                    Objects.requireNonNull(HttpMemory.of(context)),
                     address,
                     credential,
                     rateLimitError,
@@ -80,14 +82,26 @@ final class ApiDispatcher {
             boolean hasOwnThreads = credential != null && !Watchers.isWatcher(credential);
             // The response follows the release of the body's memory, so that the client's next upload finds room.
             AtomicReference<ReplyWriter.Rendered> rendered = new AtomicReference<>();
-            boolean queued = Uploads.leaseOf(context)
-                    .offer(
-                            work -> apiContext.pools().offer(route, hasOwnThreads, () -> {
-                                work.run();
-                                loop.runOnContext(
-                                        ignored -> ReplyWriter.write(context, Objects.requireNonNull(rendered.get())));
-                            }),
-                            () -> rendered.set(process(clientRequest, route, path, query, body)));
+            if (route.isRead() && !RequestMemory.hold(context, 0) && !probe) {
+                throw HttpMemory.full();
+            }
+            // A change has been made by the time that its response is known, so that must not turn into a 503.
+            boolean mustRespond = probe || !route.isRead();
+            boolean queued = RequestMemory.offer(
+                    context,
+                    work -> apiContext.pools().offer(route, hasOwnThreads, () -> {
+                        work.run();
+                        ReplyWriter.Rendered response = rendered.get();
+                        if (response != null) {
+                            loop.runOnContext(ignored -> ReplyWriter.write(context, response));
+                        }
+                    }),
+                    () -> {
+                        if (!route.isRead() || !clientRequest.memory.isClosed()) { // Nobody would read the response.
+                            rendered.set(ReplyWriter.charge(
+                                    context, process(clientRequest, route, path, query, body), mustRespond));
+                        }
+                    });
             if (!queued) {
                 throw new ProblemException(
                         ProblemType.UNAVAILABLE,
@@ -110,6 +124,7 @@ final class ApiDispatcher {
      */
     private record ClientRequest(
             HttpServerRequest request,
+            ConnectionMemory memory,
             InetAddress address,
             @Nullable String credential,
             @Nullable ProblemException rateLimitError,
@@ -174,6 +189,9 @@ final class ApiDispatcher {
         String requestPath = clientRequest.request.path();
         try {
             Caller caller = authenticate(clientRequest, route);
+            if (!caller.has(Scope.READ) && !caller.has(Scope.ADMIN_READ) && !caller.has(Scope.ACCOUNTS_WRITE)) {
+                clientRequest.memory.distrust();
+            }
             NAME_PARAMETERS.forEach(name -> path.computeIfPresent(
                     name, (n, spelling) -> apiContext.access().canonicalName(restoreDots(spelling))));
             clientRequest.access.require(route.permission(), caller, path.get("account"));
@@ -191,7 +209,7 @@ final class ApiDispatcher {
             if (!route.isRead() && route.permission() != Permission.OWNER) {
                 audit(clientRequest.request, json, caller, reply);
             }
-            return ReplyWriter.render(route, reply, caller);
+            return ReplyWriter.render(clientRequest.request, route, reply, caller);
         } catch (ProblemException e) {
             return ReplyWriter.render(e, requestPath);
         } catch (RuntimeException | Error e) {

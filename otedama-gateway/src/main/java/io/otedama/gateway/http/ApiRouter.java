@@ -18,8 +18,10 @@ public final class ApiRouter {
 
     private final List<ApiRoute> routes;
     private final ApiContext apiContext;
+    private final HttpMemory memory;
 
-    public ApiRouter(List<ApiRoute> routes, ApiContext apiContext) {
+    public ApiRouter(List<ApiRoute> routes, ApiContext apiContext, HttpMemory memory) {
+        this.memory = memory;
         this.routes = List.copyOf(routes);
         this.apiContext = apiContext;
     }
@@ -43,21 +45,32 @@ public final class ApiRouter {
                 }
             });
         }
-        Uploads uploads = new Uploads(apiContext);
+        Uploads uploads = new Uploads(apiContext, memory.budget());
         for (ApiRoute route : routes) {
             boolean takesFile = route.keys().contains(ApiRoute.FILE);
             if (!route.isRead()) {
                 router.route(HttpMethod.valueOf(route.method()), route.routerPath())
+                        .handler(context -> admit(context, route))
                         .handler(context -> uploads.admit(context, route));
             }
             Route mounted = router.route(HttpMethod.valueOf(route.method()), route.routerPath());
             if (route.isRead()) {
-                mounted.method(HttpMethod.HEAD).handler(ApiRouter::requireNoBody);
+                mounted.method(HttpMethod.HEAD)
+                        .handler(context -> admit(context, route))
+                        .handler(ApiRouter::requireNoBody);
             } else {
                 mounted.handler(BodyHandler.create(false)
                         .setBodyLimit(takesFile ? Uploads.MAX_BODY_BYTES : HttpLimits.MAX_BODY_BYTES));
             }
             mounted.handler(context -> dispatcher.handle(context, route)).failureHandler(ApiRouter::handleFailure);
+        }
+    }
+
+    private void admit(RoutingContext context, ApiRoute route) {
+        if (route.permission() == Permission.OPEN) {
+            memory.admitProbe(context);
+        } else {
+            memory.admit(context, apiContext.hasListedCredential(context.request()));
         }
     }
 
@@ -119,6 +132,9 @@ public final class ApiRouter {
 
     /** Sends the error and closes the connection, without reading the rest of the request. */
     private static void rejectAndClose(RoutingContext context, ProblemException problem) {
+        if (context.response().headWritten()) { // Reading the body has failed again after the first response.
+            return;
+        }
         context.response().putHeader("Connection", "close");
         context.addEndHandler(ended -> context.request().connection().close());
         ReplyWriter.sendProblem(context, problem);

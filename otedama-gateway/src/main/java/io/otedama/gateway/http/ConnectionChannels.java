@@ -1,6 +1,8 @@
 package io.otedama.gateway.http;
 
 import io.netty.channel.Channel;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelOption;
 import io.otedama.internal.Log;
 import io.vertx.core.http.HttpConnection;
 import io.vertx.core.net.impl.ConnectionBase;
@@ -11,6 +13,20 @@ public interface ConnectionChannels {
     /** Returns null if the connection is closed or its channel is inaccessible. */
     @Nullable
     Channel of(HttpConnection connection);
+
+    /**
+     * Closes a connection with a TCP reset and discards unsent data. A graceful close would queue behind earlier writes,
+     * forever if the peer does not read. Call on its event loop.
+     */
+    static void reset(Channel channel) {
+        ChannelHandlerContext first = channel.pipeline().firstContext();
+        if (first != null && channel.isOpen()) {
+            channel.config().setOption(ChannelOption.SO_LINGER, 0);
+            // Closing from the first handler bypasses the Vert.x and TLS handlers, which would attempt a close
+            // handshake.
+            var unused = first.close();
+        }
+    }
 
     /**
      * Returns the channels of a server that the application has created. They are only reachable through a package that

@@ -24,7 +24,6 @@ public final class ConnectionWatch {
 
     private final HttpLimits limits;
     private final PoolClock clock;
-    private final Predicate<InetAddress> isAllowed;
     private final Predicate<InetAddress> isProxy;
     private final AddressCounter counter;
     private final AddressCounter proxyCounter;
@@ -34,14 +33,9 @@ public final class ConnectionWatch {
 
     private record Watched(InetAddress address, boolean exempt, long deadlineNs) {}
 
-    /**
-     * @param isAllowed false for an address that is banned or connects too often
-     * @param isProxy whether an address is a trusted reverse proxy, which is always admitted and has no per-address limit
-     */
-    public ConnectionWatch(
-            HttpLimits limits, PoolClock clock, Predicate<InetAddress> isAllowed, Predicate<InetAddress> isProxy) {
+    /** @param isProxy whether an address is a trusted reverse proxy, which has no per-address limit */
+    public ConnectionWatch(HttpLimits limits, PoolClock clock, Predicate<InetAddress> isProxy) {
         this.limits = limits;
-        this.isAllowed = isAllowed;
         this.isProxy = isProxy;
         this.clock = clock;
         this.counter = new AddressCounter(limits.maxConnectionsPerAddress(), limits.maxConnections());
@@ -51,10 +45,6 @@ public final class ConnectionWatch {
     /** Admits and counts a new connection, or closes it. */
     public void onConnection(HttpConnection connection) {
         InetAddress address = Addresses.of(connection.remoteAddress());
-        if (!isProxy.test(address) && !isAllowed.test(address)) {
-            connection.close();
-            return;
-        }
         List<HttpConnection> evicted = new ArrayList<>();
         boolean admitted = admit(connection, address, evicted);
         evicted.forEach(HttpConnection::close);

@@ -7,8 +7,7 @@ import java.nio.charset.StandardCharsets;
  *
  * @param auditNote a description of what a change did, for the audit log; may be empty
  */
-@SuppressWarnings("ArrayRecordComponent") // The array is never compared.
-public record Reply(int status, byte[] body, String contentType, String auditNote) {
+public record Reply(int status, Body body, String contentType, String auditNote) {
     private static final String JSON = "application/json";
 
     public static Reply ok(Object json) {
@@ -26,15 +25,20 @@ public record Reply(int status, byte[] body, String contentType, String auditNot
 
     /** Creates a 204 response without a body. */
     public static Reply noContent() {
-        return new Reply(204, new byte[0], JSON, "");
+        return new Reply(204, Body.of(new byte[0]), JSON, "");
     }
 
     public static Reply withStatus(int status, Object json) {
-        return new Reply(status, Json.bytes(json), JSON, "");
+        return new Reply(status, Body.of(Json.bytes(json)), JSON, "");
     }
 
     public static Reply text(String text, String contentType) {
-        return new Reply(200, text.getBytes(StandardCharsets.UTF_8), contentType, "");
+        return new Reply(200, Body.of(text.getBytes(StandardCharsets.UTF_8)), contentType, "");
+    }
+
+    /** Creates a JSON response that the caller keeps for as long as the gateway runs, and that all clients share. */
+    public static Reply permanent(String json) {
+        return new Reply(200, Body.permanent(json.getBytes(StandardCharsets.UTF_8)), JSON, "");
     }
 
     /** Returns a copy with a description for the audit log. */

@@ -11,13 +11,16 @@ import java.util.concurrent.ExecutorService;
 public final class RequestPools implements AutoCloseable {
     private static final String METRICS = "/metrics";
     private static final String ACCOUNT = "/api/v1/admin/accounts/{name}";
-    private static final int MAX_WAITING_PROBES = 256;
+    private static final int MAX_WAITING_SCRAPES = 256;
+
+    /** Probes have no rate limit, and each connection has one request at a time. So other clients cannot fill this queue. */
+    private static final int MAX_WAITING_PROBES = HttpLimits.DEFAULT.maxConnections() + 256;
 
     private static final long CLOSE_WAIT_MS = 5_000;
     private static final String NAME = "otedama-gateway";
 
     private final ExecutorService probes = Threads.pool(NAME, 1, MAX_WAITING_PROBES);
-    private final ExecutorService metrics = Threads.pool(NAME, 1, MAX_WAITING_PROBES);
+    private final ExecutorService metrics = Threads.pool(NAME, 1, MAX_WAITING_SCRAPES);
     private final ExecutorService authenticated;
     private final ExecutorService anonymous;
 

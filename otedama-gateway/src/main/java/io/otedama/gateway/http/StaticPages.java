@@ -1,11 +1,9 @@
 package io.otedama.gateway.http;
 
-import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpMethod;
-import io.vertx.core.http.HttpServerResponse;
+import io.vertx.ext.web.Route;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -13,7 +11,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
-import java.util.zip.GZIPOutputStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -45,58 +42,55 @@ public final class StaticPages {
             "woff2", "font/woff2",
             "txt", "text/plain; charset=utf-8");
 
-    private final Map<String, StaticFile> files = new ConcurrentHashMap<>();
-
-    @SuppressWarnings("ArrayRecordComponent") // never compared
-    private record StaticFile(byte[] plain, byte[] compressed, String type, String etag) {
-        static StaticFile of(byte[] plain, String type) {
-            ByteArrayOutputStream out = new ByteArrayOutputStream();
-            try (GZIPOutputStream gzip = new GZIPOutputStream(out)) {
-                gzip.write(plain);
-            } catch (IOException e) {
-                throw new IllegalStateException("Failed to compress a dashboard file in memory", e);
-            }
-            return new StaticFile(plain, out.toByteArray(), type, ReplyWriter.etag(plain));
-        }
-    }
+    private final Map<String, Reply> files = new ConcurrentHashMap<>();
+    private final HttpMemory memory;
 
     /**
      * @param logo served as {@code /assets/logo}; null for Otedama's icon
      */
-    public StaticPages(@Nullable Logo logo) {
+    public StaticPages(@Nullable Logo logo, HttpMemory memory) {
+        this.memory = memory;
         if (logo != null) {
-            files.put(LOGO, StaticFile.of(logo.bytes(), logo.type()));
+            files.put(LOGO, fileOf(logo.bytes(), logo.type()));
         }
     }
 
+    private static Reply fileOf(byte[] bytes, String type) {
+        return new Reply(200, Body.permanent(bytes), type, "");
+    }
+
     public void mountOn(Router router) {
-        router.get(LOGO)
-                .method(HttpMethod.HEAD)
+        route(router, LOGO)
                 .handler(context ->
                         serve(context, "icon.svg", files.containsKey(LOGO) ? LOGO : ROOT + "assets/icon.svg"));
-        router.get("/").method(HttpMethod.HEAD).handler(context -> serve(context, "index.html", ROOT + "index.html"));
-        router.get("/assets/:file").method(HttpMethod.HEAD).handler(context -> {
+        route(router, "/").handler(context -> serve(context, "index.html", ROOT + "index.html"));
+        route(router, "/assets/:file").handler(context -> {
             String name = context.pathParam("file");
             serve(context, name, LIBRARIES.getOrDefault(name, ROOT + "assets/" + name));
         });
     }
 
+    private Route route(Router router, String path) {
+        return router.get(path).method(HttpMethod.HEAD).handler(context -> memory.admit(context, false));
+    }
+
     private void serve(RoutingContext context, String name, String resource) {
-        StaticFile file = files.computeIfAbsent(resource, first -> load(name, resource));
+        Reply file = files.computeIfAbsent(resource, first -> load(name, resource));
         if (file == null) {
             ReplyWriter.sendProblem(context, ApiRequest.notFound("There is no such file"));
         } else {
-            send(context, file);
+            ReplyWriter.Rendered rendered = ReplyWriter.render(context.request(), file, "no-cache", true);
+            ReplyWriter.write(context, ReplyWriter.charge(context, rendered, false), "Accept-Encoding");
         }
     }
 
-    private @Nullable StaticFile load(String name, String resource) {
+    private @Nullable Reply load(String name, String resource) {
         String type = TYPES.get(name.substring(name.lastIndexOf('.') + 1));
         if (!NAME.matcher(name).matches() || type == null || files.size() >= MAX_FILES) {
             return null;
         }
         byte[] bytes = read(resource);
-        return bytes == null ? null : StaticFile.of(bytes, type);
+        return bytes == null ? null : fileOf(bytes, type);
     }
 
     /** A file that the jar has to have. */
@@ -112,19 +106,5 @@ public final class StaticPages {
         } catch (IOException e) {
             return null;
         }
-    }
-
-    private static void send(RoutingContext context, StaticFile file) {
-        HttpServerResponse response = context.response();
-        if (!ReplyWriter.writeCommonHeaders(context, "no-cache", "Accept-Encoding", file.etag)) {
-            return;
-        }
-        response.putHeader("Content-Type", file.type);
-        String encodings = context.request().getHeader("Accept-Encoding");
-        boolean gzip = encodings != null && encodings.contains("gzip");
-        if (gzip) {
-            response.putHeader("Content-Encoding", "gzip");
-        }
-        response.end(Buffer.buffer(gzip ? file.compressed : file.plain));
     }
 }

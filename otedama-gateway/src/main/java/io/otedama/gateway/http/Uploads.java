@@ -5,16 +5,18 @@ import static io.otedama.operation.Operation.LEDGER_RECONCILE;
 import io.otedama.gateway.csv.CsvFile;
 import io.otedama.internal.BoundedFile;
 import io.otedama.internal.Calls;
-import io.otedama.internal.MemoryBudget;
+import io.otedama.memory.Lease;
+import io.otedama.memory.MemoryBudget;
 import io.vertx.core.Context;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.ext.web.RoutingContext;
 import java.net.InetAddress;
+import java.util.concurrent.Semaphore;
 
 /**
- * Admits request bodies while the heap has room for them. A file also needs a valid credential first; other bodies are read
- * before theirs is verified. Thread-safe.
+ * Admits request bodies. A file needs a valid credential first, and is then limited by count. Other bodies are read before
+ * their credential is verified, and need room in the budget. Thread-safe.
  */
 final class Uploads {
     static final int MAX_FILE_BYTES = CsvFile.MAX_BYTES;
@@ -31,20 +33,16 @@ final class Uploads {
             + " on the pool's host, fill them in, and give that file to --edits";
 
     /** A file takes twice the size of its body, so a small heap has room for one. */
-    private static final int MAX_CONCURRENT = MemoryBudget.SPARE_BYTES < 8L * MAX_BODY_BYTES ? 1 : 2;
-
-    private static final long SMALL_BODIES_BYTES = MemoryBudget.partOfHeap(32, 64L * BoundedFile.MIB);
-    private static final String LEASE = Uploads.class.getName();
+    private static final int MAX_CONCURRENT =
+            io.otedama.internal.MemoryBudget.SPARE_BYTES < 8L * MAX_BODY_BYTES ? 1 : 2;
 
     private final ApiContext apiContext;
-    private final MemoryBudget files = new MemoryBudget((long) MAX_CONCURRENT * MAX_BODY_BYTES);
-    private final MemoryBudget smallBodies = new MemoryBudget(SMALL_BODIES_BYTES);
+    private final MemoryBudget budget;
+    private final Semaphore files = new Semaphore(MAX_CONCURRENT);
 
-    /** Keeps visitors from locking the operator out. */
-    private final MemoryBudget reservedForKeys = new MemoryBudget(SMALL_BODIES_BYTES);
-
-    Uploads(ApiContext apiContext) {
+    Uploads(ApiContext apiContext, MemoryBudget budget) {
         this.apiContext = apiContext;
+        this.budget = budget;
     }
 
     /** Passes a request on to the route that reads its body, or rejects it. Runs on the event loop. */
@@ -54,7 +52,7 @@ final class Uploads {
                 .orElse(0L);
         if (length > HttpLimits.MAX_BODY_BYTES
                 && route.keys().contains(ApiRoute.EDITS)
-                && hasListedCredential(request)) {
+                && apiContext.hasListedCredential(request)) {
             reject(context, new ProblemException(ProblemType.BODY_TOO_LARGE, TOO_MANY_EDITS));
             return;
         }
@@ -88,52 +86,37 @@ final class Uploads {
         }
     }
 
-    private void admitSmall(RoutingContext context, long bytes) {
-        if (reserve(context, smallBodies, bytes)
-                || (hasListedCredential(context.request()) && reserve(context, reservedForKeys, bytes))) {
+    private static void admitSmall(RoutingContext context, long bytes) {
+        if (RequestMemory.hold(context, Math.max(bytes, 0))) {
             context.next();
         } else {
-            reject(context, busy());
+            reject(context, HttpMemory.full());
         }
     }
 
-    private boolean hasListedCredential(HttpServerRequest request) {
-        String credential = ApiDispatcher.credential(request, true);
-        return credential != null && apiContext.authenticator().isListed(credential);
-    }
-
-    private static boolean reserve(RoutingContext context, MemoryBudget budget, long bytes) {
-        MemoryBudget.Lease lease = budget.lease();
-        if (context.response().closed() || !lease.resize(bytes)) {
-            return false;
-        }
-        context.put(LEASE, lease).addEndHandler(ended -> lease.release());
-        return true;
-    }
-
-    /** Returns the memory of a request's body, which is none on a route that reads. */
-    static MemoryBudget.Lease leaseOf(RoutingContext context) {
-        MemoryBudget.Lease lease = context.get(LEASE);
-        return lease == null ? new MemoryBudget(0).lease() : lease;
-    }
-
+    /** @param length 0 if the request does not state it */
     private void proceed(RoutingContext context, long length) {
         if (context.response().closed()) {
             return;
         }
         if (length > MAX_BODY_BYTES) {
             reject(context, new ProblemException(ProblemType.BODY_TOO_LARGE, TOO_LARGE));
-        } else if (reserve(context, files, MAX_BODY_BYTES)) {
-            context.next();
+        } else if (files.tryAcquire()) {
+            Lease lease = budget.trustedLease();
+            lease.force(2 * (length > 0 ? length : MAX_BODY_BYTES));
+            if (RequestMemory.hold(context, () -> {
+                lease.release();
+                files.release();
+            })) {
+                context.next();
+            }
         } else {
             reject(context, busy());
         }
     }
 
-    /** The body is discarded as it arrives, because a client that is still sending would take a closed connection for a network error. */
     private static void reject(RoutingContext context, ProblemException problem) {
-        context.request().resume();
-        ReplyWriter.sendProblem(context, problem);
+        ReplyWriter.sendProblemAndDiscardBody(context, problem);
     }
 
     private static ProblemException busy() {

@@ -39,7 +39,7 @@ public final class MetaRoutes {
     }
 
     /** @param openApiDocument is first called once all routes exist */
-    public List<ApiRoute> routes(Supplier<String> openApiDocument) {
+    public List<ApiRoute> routes(Supplier<Reply> openApiDocument) {
         return List.of(
                 ApiRoute.get("/api/v1/events", Permission.POOL_OR_LINK, this::events)
                         .withSummary("Recent events.")
@@ -57,10 +57,7 @@ public final class MetaRoutes {
                                         .withDefault(true))
                         .withCoins()
                         .returning("Events"),
-                ApiRoute.read(
-                                "/api/v1/openapi.json",
-                                Permission.POOL_OR_LINK,
-                                request -> Reply.text(openApiDocument.get(), "application/json"))
+                ApiRoute.read("/api/v1/openapi.json", Permission.POOL_OR_LINK, request -> openApiDocument.get())
                         .withSummary("The OpenAPI document.")
                         .returning(new Response(
                                 200,

@@ -2,11 +2,13 @@ package io.otedama.gateway.route;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.otedama.WorkerSnapshot;
+import io.otedama.gateway.http.ApiRequest;
 import io.otedama.gateway.http.ApiRoute;
 import io.otedama.gateway.http.Permission;
 import io.otedama.gateway.http.Reply;
 import io.otedama.gateway.http.Response;
 import io.otedama.gateway.view.MinerTotals;
+import io.otedama.gateway.view.PoolPicture;
 import io.otedama.gateway.view.PoolViews;
 import io.otedama.metrics.HashrateSnapshot;
 import io.otedama.spi.PoolClock;
@@ -16,6 +18,8 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
@@ -27,11 +31,15 @@ public final class OtherPoolsRoutes {
     private static final String UNITS = "KMGTPEZY";
     private static final int DIGITS = 3;
 
+    /** The workers from which an account's response is shared between requests. */
+    private static final int MANY_WORKERS = 100;
+
     /** Expected hashes of a SHA-256 share of difficulty 1, whose target is {@code 0xffff << 208}. */
     private static final double HASHES_AT_DIFFICULTY_ONE = 0x1p48 / 0xffff;
 
     private final PoolViews views;
     private final PoolClock clock;
+    private final SharedReplies shared = new SharedReplies();
 
     public OtherPoolsRoutes(PoolViews views, PoolClock clock) {
         this.views = views;
@@ -43,25 +51,41 @@ public final class OtherPoolsRoutes {
                 ApiRoute.read(
                                 "/pool/pool.status",
                                 Permission.POOL,
-                                request -> Reply.text(
-                                        new CkpoolStatus(views).text(clock.epochMillis()), "text/plain; charset=utf-8"))
+                                request -> shared.get(views.coin().picture(), "status", this::status))
                         .withSummary("The pool's status in ckpool's format: three lines of JSON.")
                         .withDescription(
                                 "Where Otedama lacks one of ckpool's averaging periods, it reports the next shorter"
                                         + " one.")
                         .withOperationId("getCkpoolStatus")
                         .returning(Response.text("text/plain; charset=utf-8")),
-                ApiRoute.get("/users/{account}", Permission.ACCOUNT, request -> ckpool(request.param("account")))
+                ApiRoute.read(
+                                "/users/{account}",
+                                Permission.ACCOUNT,
+                                request -> ofAccount(request, "users/", this::ckpool))
                         .withSummary("One account in ckpool's format.")
                         .withOperationId("getCkpoolUser")
                         .returning("CkpoolUser"),
-                ApiRoute.get(
+                ApiRoute.read(
                                 "/api/client/{account}",
                                 Permission.ACCOUNT,
-                                request -> publicPool(request.param("account")))
+                                request -> ofAccount(request, "client/", this::publicPool))
                         .withSummary("One account in public-pool's format.")
                         .withOperationId("getPublicPoolClient")
                         .returning("PublicPoolClient"));
+    }
+
+    private Reply status() {
+        return Reply.text(new CkpoolStatus(views).text(clock.epochMillis()), "text/plain; charset=utf-8");
+    }
+
+    /** These formats have no pages, so they list every worker of the account. */
+    private Reply ofAccount(ApiRequest request, String format, Function<String, Object> view) {
+        String account = request.param("account");
+        PoolPicture picture = views.coin().picture();
+        Supplier<Reply> build = () -> Reply.ok(view.apply(account));
+        return picture.miner(account).workers().size() < MANY_WORKERS
+                ? build.get()
+                : shared.get(picture, format + account, build);
     }
 
     /** An account in ckpool's format. Times are epoch seconds. */
@@ -97,18 +121,21 @@ public final class OtherPoolsRoutes {
     }
 
     private User ckpool(String account) {
-        MinerTotals miner = views.coin().picture().miners().get(account);
+        PoolPicture picture = views.coin().picture();
+        MinerTotals miner = picture.miners().get(account);
         if (miner == null) {
             throw MinerRoutes.unknownAccount();
         }
 
-        List<UserWorker> workers = miner.workers().stream().map(this::worker).toList();
+        long multiplier = PoolViews.multiplier(picture.snapshot().algorithm());
+        List<UserWorker> workers =
+                miner.workers().stream().map(one -> worker(one, multiplier)).toList();
         double best = miner.bestShares().ever();
         return new User(
                 Rates.of(miner.hashrate()),
                 workers.stream().mapToLong(UserWorker::lastshare).max().orElse(0),
                 miner.connected(),
-                difficultySum(miner.workers()),
+                difficultySum(miner.workers(), multiplier),
                 (long) best,
                 (long) best,
                 firstLoginSeconds(miner.workers()),
@@ -118,11 +145,10 @@ public final class OtherPoolsRoutes {
     /**
      * Returns ckpool's {@code shares} value, which is the sum of the difficulties of accepted shares, not their count.
      */
-    private long difficultySum(List<WorkerSnapshot> workers) {
+    private static long difficultySum(List<WorkerSnapshot> workers, long multiplier) {
         double hashes = workers.stream()
                 .mapToDouble(worker -> worker.activity().creditedHashes())
                 .sum();
-        long multiplier = PoolViews.multiplier(views.coin().picture().snapshot().algorithm());
         return Math.round(hashes * multiplier / HASHES_AT_DIFFICULTY_ONE);
     }
 
@@ -139,12 +165,12 @@ public final class OtherPoolsRoutes {
                 .orElse(0);
     }
 
-    private UserWorker worker(WorkerSnapshot worker) {
+    private static UserWorker worker(WorkerSnapshot worker, long multiplier) {
         return new UserWorker(
                 worker.name(),
                 Rates.of(worker.hashrate()),
                 TimeUnit.MILLISECONDS.toSeconds(worker.lastShareMillis()),
-                difficultySum(List.of(worker)),
+                difficultySum(List.of(worker), multiplier),
                 (long) worker.bestShares().ever(),
                 (long) worker.bestShares().ever());
     }

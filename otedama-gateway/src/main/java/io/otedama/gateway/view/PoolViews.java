@@ -17,14 +17,19 @@ import io.otedama.traits.FamilyTraits;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Builds the API views of the pool and its workers. Thread-safe; may block on the query store. */
 public final class PoolViews {
+    /** By algorithm. Looking one up scans the class path for plug-ins. */
+    private static final Map<String, Long> MULTIPLIERS = new ConcurrentHashMap<>();
+
     private final CoinList coins;
     private final CoinViews coin;
     private final EventTimes eventTimes;
@@ -152,6 +157,10 @@ public final class PoolViews {
 
     /** Returns the algorithm's share multiplier: roughly the number of difficulty-1 shares per 2^32 hashes. */
     public static long multiplier(String algorithm) {
+        return MULTIPLIERS.computeIfAbsent(algorithm, PoolViews::lookUpMultiplier);
+    }
+
+    private static long lookUpMultiplier(String algorithm) {
         try {
             return ProofOfWorks.byName(algorithm).shareMultiplier();
         } catch (ConfigurationException e) {

@@ -10,6 +10,7 @@ import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.BiPredicate;
 import java.util.function.Predicate;
@@ -81,8 +82,17 @@ final class LiveClient {
         if (!topics.containsKey(topic) && topics.size() >= MAX_TOPICS) {
             return false;
         }
-        topics.put(topic, "");
+        var unused = keepState(topic, "");
         return true;
+    }
+
+    /** Returns false if the topic had the same state. A queued state is the same string, so it is not charged again. */
+    private boolean keepState(String topic, String text) {
+        String previous = Objects.requireNonNullElse(topics.put(topic, text), "");
+        if (text.length() != previous.length()) {
+            socket.charge((long) text.length() - previous.length());
+        }
+        return !text.equals(previous);
     }
 
     /** Starts delivery with the next event, without replaying earlier ones. */
@@ -100,6 +110,7 @@ final class LiveClient {
     }
 
     synchronized void unsubscribe(String topic) {
+        var unused = keepState(topic, "");
         topics.remove(topic);
         pendingStates.remove(topic);
         droppedByTopic.remove(topic);
@@ -113,7 +124,7 @@ final class LiveClient {
      * Unchanged and empty states are not sent.
      */
     synchronized void offerState(String topic, String text) {
-        if (text.isEmpty() || !topics.containsKey(topic) || text.equals(topics.put(topic, text))) {
+        if (text.isEmpty() || !topics.containsKey(topic) || !keepState(topic, text)) {
             return;
         }
         if (canSendNow()) {

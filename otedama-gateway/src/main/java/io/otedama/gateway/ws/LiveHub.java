@@ -51,6 +51,11 @@ public final class LiveHub {
     static final int GOING_AWAY = 1001;
 
     private static final String NO_SCOPE = "this topic needs a token with the required scope";
+    private static final String TOO_MANY_TOPICS = "a client has at most " + LiveClient.MAX_TOPICS + " topics";
+
+    /** The topics of one message that are checked. Each can cost an address lookup and an error message. */
+    private static final int MAX_CHECKED_TOPICS = 2 * LiveClient.MAX_TOPICS;
+
     private static final Log LOG = Log.of(LiveHub.class);
 
     private final ApiContext apiContext;
@@ -254,19 +259,23 @@ public final class LiveHub {
     }
 
     private void subscribe(LiveClient client, JsonNode message) {
-        List<String> requested = topics(message, "subscribe");
+        List<String> requested =
+                topics(message, "subscribe").stream().distinct().toList();
         Caller caller = client.caller();
         List<String> subscribed = new ArrayList<>();
-        for (String topic : requested) {
+        for (String topic : requested.subList(0, Math.min(requested.size(), MAX_CHECKED_TOPICS))) {
             if (!LiveTopic.exists(topic)) {
                 client.respond(LiveMessage.error("there is no such topic"));
             } else if (!maySubscribe(caller, topic)) {
                 client.respond(LiveMessage.error(NO_SCOPE));
             } else if (!client.subscribe(topic)) {
-                client.respond(LiveMessage.error("a client has at most " + LiveClient.MAX_TOPICS + " topics"));
+                client.respond(LiveMessage.error(TOO_MANY_TOPICS));
             } else {
                 subscribed.add(topic);
             }
+        }
+        if (requested.size() > MAX_CHECKED_TOPICS) {
+            client.respond(LiveMessage.error(TOO_MANY_TOPICS));
         }
         boolean blocks = subscribed.contains(LiveTopic.BLOCKS);
         JsonNode after = message.get("after");

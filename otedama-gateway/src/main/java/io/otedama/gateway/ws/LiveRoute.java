@@ -7,6 +7,7 @@ import io.otedama.gateway.http.ApiContext;
 import io.otedama.gateway.http.ApiRequest;
 import io.otedama.gateway.http.ConnectionChannels;
 import io.otedama.gateway.http.ConnectionWatch;
+import io.otedama.gateway.http.HttpMemory;
 import io.otedama.gateway.http.ProblemException;
 import io.otedama.gateway.http.ProblemType;
 import io.otedama.gateway.http.ReplyWriter;
@@ -36,6 +37,7 @@ public final class LiveRoute {
     private final ApiContext apiContext;
     private final PoolClock clock;
     private final ConnectionChannels channels;
+    private final HttpMemory memory;
     private final @Nullable ConnectionWatch connectionWatch;
 
     /**
@@ -46,11 +48,13 @@ public final class LiveRoute {
             ApiContext apiContext,
             PoolClock clock,
             ConnectionChannels channels,
+            HttpMemory memory,
             @Nullable ConnectionWatch connectionWatch) {
         this.hub = hub;
         this.apiContext = apiContext;
         this.clock = clock;
         this.channels = channels;
+        this.memory = memory;
         this.connectionWatch = connectionWatch;
     }
 
@@ -94,7 +98,7 @@ public final class LiveRoute {
     private void serve(ServerWebSocket socket, HttpConnection connection, InetAddress address, AccessRule access) {
         VertxSocket vertxSocket;
         try {
-            vertxSocket = VertxSocket.guarded(socket, channels.of(connection), clock);
+            vertxSocket = VertxSocket.guarded(socket, channels.of(connection), memory, address, clock);
         } catch (IllegalStateException e) {
             hub.releaseSlot();
             connection.close();
@@ -107,7 +111,7 @@ public final class LiveRoute {
         try {
             socket.setWriteQueueMaxSize(WRITE_QUEUE_BYTES);
             socket.closeHandler(closed -> removeClient(client, connection));
-            installHandlers(socket, client, address);
+            installHandlers(socket, vertxSocket, client, address);
         } catch (IllegalStateException e) { // The client closed the socket before the handlers were installed.
             removeClient(client, connection);
             vertxSocket.abort();
@@ -121,7 +125,7 @@ public final class LiveRoute {
         }
     }
 
-    private void installHandlers(ServerWebSocket socket, LiveClient client, InetAddress address) {
+    private void installHandlers(ServerWebSocket socket, VertxSocket guarded, LiveClient client, InetAddress address) {
         TokenBucket bucket = new TokenBucket(MESSAGE_BURST, MESSAGES_PER_SECOND, clock.nanoTime());
         AtomicBoolean busy = new AtomicBoolean();
         socket.exceptionHandler(e -> {}); // The close handler does the cleanup.
@@ -138,6 +142,7 @@ public final class LiveRoute {
                         try {
                             hub.onMessage(client, address, text);
                         } finally {
+                            guarded.onHandled(text);
                             busy.set(false);
                             socket.resume();
                         }

@@ -7,6 +7,9 @@ interface LiveSocket {
 
     void send(String text);
 
+    /** Adds or subtracts bytes that are kept for this client. It is disconnected if the memory budget has no room for them. */
+    void charge(long bytes);
+
     /**
      * Closes the WebSocket.
      *

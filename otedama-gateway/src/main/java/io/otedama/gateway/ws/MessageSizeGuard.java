@@ -39,7 +39,7 @@ final class MessageSizeGuard extends ChannelInboundHandlerAdapter {
         context.fireChannelRead(message);
     }
 
-    private static boolean isData(WebSocketFrame frame) {
+    static boolean isData(WebSocketFrame frame) {
         return frame instanceof TextWebSocketFrame
                 || frame instanceof BinaryWebSocketFrame
                 || frame instanceof ContinuationWebSocketFrame;

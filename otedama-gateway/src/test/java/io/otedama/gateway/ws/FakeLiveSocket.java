@@ -30,6 +30,9 @@ final class FakeLiveSocket implements LiveSocket {
     }
 
     @Override
+    public void charge(long bytes) {}
+
+    @Override
     public void close(int code, String reason) {
         closeCode = code;
         failIfBroken();

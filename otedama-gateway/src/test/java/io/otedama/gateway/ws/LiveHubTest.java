@@ -32,6 +32,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -72,6 +74,16 @@ class LiveHubTest {
     @AfterEach
     void close() {
         pools.close();
+    }
+
+    @Test
+    void aMessageWithManyTopicsCostsNoMoreThanOneWithFew() {
+        FakeLiveSocket socket = new FakeLiveSocket();
+        String topics = IntStream.range(0, 500).mapToObj(i -> "\"x" + i + "\"").collect(Collectors.joining(","));
+
+        var unused = join(socket, "{\"subscribe\":[" + topics + "]}");
+
+        assertThat(socket.sent).hasSize(2 * LiveClient.MAX_TOPICS + 1);
     }
 
     private LiveClient join(FakeLiveSocket socket, String json) {
