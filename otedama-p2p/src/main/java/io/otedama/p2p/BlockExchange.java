@@ -7,7 +7,6 @@ import io.otedama.chain.Sha256d;
 import io.otedama.chain.Target;
 import io.otedama.chain.TemplateTransaction;
 import io.otedama.internal.Log;
-import io.otedama.internal.MemoryBudget;
 import io.otedama.internal.RecentMap;
 import io.otedama.p2p.OwnNodes.SubmitResponse;
 import io.otedama.p2p.link.Link;
@@ -72,12 +71,9 @@ final class BlockExchange {
      */
     static final long REBUILD_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(10);
 
-    /**
-     * The limits, by count and by size, of the cache of blocks that peers can request. The newest block is always kept.
-     */
+    /** The limit of the cache of blocks that peers can request. The newest block is kept whatever its size. */
     private static final int MAX_CACHED_BLOCKS = 64;
 
-    private static final long MAX_CACHED_BYTES = MemoryBudget.partOfHeap(8, 64L * 1024 * 1024);
     private static final int BLOCKS_PER_SECOND = 4;
     private static final int MAX_UNDELIVERED = 16;
     private static final int MAX_TEMPLATES = 4;
@@ -113,6 +109,8 @@ final class BlockExchange {
     private final RepeatLog verdictLog = new RepeatLog(LOG);
     private Forwarder forwarder = (block, from) -> {};
     private @Nullable Tip tip;
+    private long cachedBytes;
+    private long chargedBytes;
 
     /** Forwards blocks beyond the directly connected peer pools. */
     interface Forwarder {
@@ -365,11 +363,25 @@ final class BlockExchange {
         if (!tryAcquire(from, 1)) {
             from.send(new WholeBlock(request.hash(), new byte[0]));
         } else if (block != null) {
-            from.send(WholeBlock.of(request.hash(), block.toBytes()));
+            boolean isServed = undelivered.containsKey(request.hash()) || hasRoomFor(block.sizeBytes());
+            from.send(WholeBlock.of(request.hash(), isServed ? block.toBytes() : new byte[0]));
         } else {
             // The block is compressed on the thread that read it.
-            context.nodes().fetch(request.hash(), raw -> from.sendPacked(WholeBlock.of(request.hash(), raw)));
+            context.nodes()
+                    .fetch(
+                            request.hash(),
+                            raw -> from.sendPacked(
+                                    WholeBlock.of(request.hash(), hasRoomFor(raw.length) ? raw : new byte[0])));
         }
+    }
+
+    /** The link charges a block while it is being sent. A peer that gets an empty response asks again later. Thread-safe. */
+    private boolean hasRoomFor(long blockBytes) {
+        boolean hasRoom = context.memory().tryAdd(blockBytes);
+        if (hasRoom) {
+            context.memory().add(-blockBytes);
+        }
+        return hasRoom;
     }
 
     private boolean tryAcquire(Link from, int cost) {
@@ -425,12 +437,24 @@ final class BlockExchange {
             fetch.request(rebuild.from(), rebuild.hash());
         });
         fetch.tick();
+        chargeBlocks();
+    }
+
+    /** Charges the blocks that are cached or have been downloaded. Their own limits bound them, so this cannot fail. */
+    private void chargeBlocks() {
+        long bytes = cachedBytes + fetch.heldBytes() + context.knownHeaders().rejectedBytes();
+        context.memory().add(bytes - chargedBytes);
+        chargedBytes = bytes;
     }
 
     /** Caches a block for peers' requests. Call after relaying it, because summing the cached sizes takes time. */
     private void cacheBlock(FoundBlock block) {
         recentBlocks.put(block.hash(), block);
-        RecentMap.trimBytes(recentBlocks.values(), FoundBlock::sizeBytes, MAX_CACHED_BYTES);
+        RecentMap.trimBytes(
+                recentBlocks.values(), FoundBlock::sizeBytes, context.memory().maxRetainedBytes());
+        cachedBytes =
+                recentBlocks.values().stream().mapToLong(FoundBlock::sizeBytes).sum();
+        chargeBlocks();
     }
 
     /**

@@ -141,6 +141,13 @@ final class BlockFetch {
         return Optional.ofNullable(branches.get(peer)).map(branch -> branch.catchup);
     }
 
+    /** Returns the size of the downloaded blocks that wait for their turn. */
+    long heldBytes() {
+        return branches.values().stream()
+                .mapToLong(branch -> branch.catchup == null ? 0 : branch.catchup.heldBytes())
+                .sum();
+    }
+
     private boolean needsAnotherSource(Hash256 block) {
         return branches.values().stream()
                         .filter(branch -> branch.catchup != null

@@ -34,7 +34,7 @@ import java.util.function.Consumer;
  * <p>Not thread-safe.
  */
 final class Catchup {
-    /** The number of blocks requested at a time, once our daemons have accepted the first. */
+    /** The number of blocks requested at a time, once our daemons have accepted the first. It is lower for large blocks. */
     static final int BATCH_SIZE = 4;
 
     /** The timeout for the first headers. A peer that has them responds immediately. */
@@ -66,6 +66,7 @@ final class Catchup {
     private boolean submitPending;
     private boolean finished;
     private int maxInFlight = 1;
+    private boolean isLastAccepted;
     private int nextRequestIndex;
     private int nextSubmitIndex;
     private long lastProgressNs;
@@ -231,7 +232,7 @@ final class Catchup {
         }
         byte[] raw = response.rawBlock();
         if (raw.length < BlockHeader.BYTES) {
-            if (maxInFlight == 1) {
+            if (!isLastAccepted) {
                 finish(Outcome.STUCK); // The peer does not have the block.
             } else {
                 deferred.add(block); // The peer has served other blocks, so it is probably rate limiting us.
@@ -244,6 +245,10 @@ final class Catchup {
             received.put(block, raw);
             submitNext();
         }
+    }
+
+    long heldBytes() {
+        return received.values().stream().mapToLong(raw -> raw.length).sum();
     }
 
     private void submitNext() {
@@ -264,11 +269,13 @@ final class Catchup {
         if (!(response instanceof SubmitResponse.Evaluated judged)) {
             finish(Outcome.STUCK);
         } else if (judged.result().outcome() == SubmitResult.Outcome.REJECTED) {
+            isLastAccepted = false;
             maxInFlight = 1;
             context.knownHeaders().onRejected(block, raw);
             onRejected(block);
         } else {
-            maxInFlight = BATCH_SIZE;
+            isLastAccepted = true;
+            maxInFlight = (int) Math.min(BATCH_SIZE, 1 + context.memory().maxRetainedBytes() / raw.length);
             done.add(block);
             advance();
         }

@@ -13,6 +13,7 @@ import io.otedama.p2p.link.Link;
 import io.otedama.p2p.link.LinkListener;
 import io.otedama.p2p.link.Links;
 import io.otedama.p2p.link.Member;
+import io.otedama.p2p.link.PeerMemory;
 import io.otedama.p2p.link.PeerProbe;
 import io.otedama.p2p.link.TlsIdentity;
 import io.otedama.p2p.service.OfferBook;
@@ -69,8 +70,8 @@ public final class Federation implements BlockRelay {
     private volatile List<Member> members;
     private final Settings settings;
 
-    private final MemoryBudget memory;
-    private final WorkQueue workQueue = new WorkQueue(MAX_QUEUED);
+    private final PeerMemory memory;
+    private final WorkQueue workQueue;
 
     private final Map<Hash256, MergedExchange> merged = new ConcurrentHashMap<>();
 
@@ -89,8 +90,9 @@ public final class Federation implements BlockRelay {
             boolean watch,
             boolean lookUp) {}
 
-    Federation(TlsIdentity identity, List<Member> members, Settings settings, MemoryBudget memory) {
-        this.memory = memory;
+    Federation(TlsIdentity identity, List<Member> members, Settings settings, MemoryBudget budget) {
+        this.memory = new PeerMemory(budget);
+        this.workQueue = new WorkQueue(MAX_QUEUED, memory);
         this.identity = identity;
         this.members = members;
         this.settings = settings;
@@ -168,7 +170,7 @@ public final class Federation implements BlockRelay {
     @Override
     public void attachMerged(MergedNode node, Network network) {
         if (settings.relay) {
-            merged.put(network.id(), new MergedExchange(node, network, workQueue));
+            merged.put(network.id(), new MergedExchange(node, network, workQueue, memory));
         }
     }
 
@@ -282,6 +284,7 @@ public final class Federation implements BlockRelay {
         workQueue.close();
         ifAttached(pool -> pool.daemons.close());
         merged.values().forEach(MergedExchange::close);
+        memory.close();
     }
 
     /**
@@ -298,11 +301,12 @@ public final class Federation implements BlockRelay {
         private final PeerMessages peerMessages;
 
         Attachment(CoinNode node, Network network) {
-            daemons = OwnDaemons.of(node);
-            FetchContext context = new FetchContext(daemons, workQueue, new ProofCheck(network), settings.watch);
+            daemons = OwnDaemons.of(node, memory);
+            FetchContext context =
+                    new FetchContext(daemons, workQueue, new ProofCheck(network), settings.watch, memory);
             tips = context.tips();
             blocks = new BlockExchange(context, settings.relay);
-            links = new Links(identity, members, new Greeting(network, settings.name, software()), this);
+            links = new Links(identity, members, new Greeting(network, settings.name, software()), this, memory);
             Hash256 scope = ServiceOffer.scope(network.genesis(), settings.name);
             offers = new OfferBook(links.keys(), scope, System::currentTimeMillis);
             OwnOffer ownOffer = new OwnOffer(

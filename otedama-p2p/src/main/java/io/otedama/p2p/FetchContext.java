@@ -4,6 +4,7 @@ import io.otedama.chain.BlockHeader;
 import io.otedama.chain.Hash256;
 import io.otedama.p2p.OwnNodes.BlockStatus;
 import io.otedama.p2p.OwnNodes.SubmitResponse;
+import io.otedama.p2p.link.PeerMemory;
 import java.math.BigInteger;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
@@ -20,6 +21,7 @@ final class FetchContext {
     private final ProofCheck proof;
     private final KnownHeaders knownHeaders;
     private final TipWatch tips;
+    private final PeerMemory memory;
 
     /**
      * @param executor the executor of the federation's thread
@@ -32,7 +34,9 @@ final class FetchContext {
             LongSupplier clock,
             ProofCheck proof,
             KnownHeaders knownHeaders,
-            TipWatch tips) {
+            TipWatch tips,
+            PeerMemory memory) {
+        this.memory = memory;
         this.nodes = nodes;
         this.executor = executor;
         this.clock = clock;
@@ -57,6 +61,10 @@ final class FetchContext {
         return knownHeaders;
     }
 
+    PeerMemory memory() {
+        return memory;
+    }
+
     TipWatch tips() {
         return tips;
     }
@@ -66,14 +74,15 @@ final class FetchContext {
      *
      * @param watch whether to report peers that are on a different chain
      */
-    FetchContext(OwnNodes nodes, Executor executor, ProofCheck proof, boolean watch) {
+    FetchContext(OwnNodes nodes, Executor executor, ProofCheck proof, boolean watch, PeerMemory memory) {
         this(
                 nodes,
                 executor,
                 System::nanoTime,
                 proof,
                 new KnownHeaders(),
-                new TipWatch(System::nanoTime, watch, proof.isConclusive()));
+                new TipWatch(System::nanoTime, watch, proof.isConclusive()),
+                memory);
     }
 
     long nowNs() {

@@ -27,6 +27,10 @@ final class KnownHeaders {
         return headers.get(hash);
     }
 
+    int rejectedBytes() {
+        return rawRejectedBlock.length;
+    }
+
     void onRejected(Hash256 hash, byte[] rawBlock) {
         rejectedBlock = hash;
         rawRejectedBlock = rawBlock;

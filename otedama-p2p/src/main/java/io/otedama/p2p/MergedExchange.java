@@ -7,6 +7,7 @@ import io.otedama.chain.Target;
 import io.otedama.merged.AuxPowRules;
 import io.otedama.p2p.link.Link;
 import io.otedama.p2p.link.PeerKey;
+import io.otedama.p2p.link.PeerMemory;
 import io.otedama.p2p.wire.LinkMessage;
 import io.otedama.p2p.wire.LinkMessage.Merged;
 import io.otedama.p2p.wire.LinkMessage.Tip;
@@ -26,12 +27,12 @@ final class MergedExchange implements AutoCloseable {
     private final BlockExchange blocks;
 
     /** @param executor the executor of the federation's thread */
-    MergedExchange(MergedNode node, Network network, Executor executor) {
+    MergedExchange(MergedNode node, Network network, Executor executor, PeerMemory memory) {
         this.chain = network.id();
 
         // No refresh is needed, because the pool polls for work every second.
-        this.daemons = new OwnDaemons(node::submitters, node.chain(), () -> {});
-        this.context = new FetchContext(daemons, executor, new ProofCheck(network), false);
+        this.daemons = new OwnDaemons(node::submitters, node.chain(), () -> {}, memory);
+        this.context = new FetchContext(daemons, executor, new ProofCheck(network), false, memory);
         this.blocks = new BlockExchange(context, true);
     }
 

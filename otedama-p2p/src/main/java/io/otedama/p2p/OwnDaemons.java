@@ -4,9 +4,9 @@ import io.otedama.block.NodeSubmitter;
 import io.otedama.chain.Hash256;
 import io.otedama.error.NodeException;
 import io.otedama.internal.Log;
-import io.otedama.internal.MemoryBudget;
 import io.otedama.internal.Threads;
 import io.otedama.p2p.OwnNodes.SubmitResponse;
+import io.otedama.p2p.link.PeerMemory;
 import io.otedama.spi.BlockHolding;
 import io.otedama.spi.BlockHolding.Part;
 import io.otedama.spi.BlockSubmitter;
@@ -38,9 +38,6 @@ final class OwnDaemons implements OwnNodes, AutoCloseable {
     /** The maximum number of queued blocks, and of queued lookups. */
     static final int MAX_QUEUED = 64;
 
-    /** The maximum total size of the queued blocks. */
-    static final long MAX_QUEUED_BYTES = MemoryBudget.partOfHeap(8, 64L * 1024 * 1024);
-
     /**
      * The maximum number of queued reads for peers. They have their own queue, so that they neither delay nor displace
      * a new block.
@@ -59,6 +56,7 @@ final class OwnDaemons implements OwnNodes, AutoCloseable {
     private final Supplier<List<BlockSubmitter>> submitters;
     private final ChainView chain;
     private final Runnable onAccepted;
+    private final PeerMemory memory;
     private final ExecutorService submitExecutor = Threads.prestarted("otedama-federation-node", MAX_QUEUED);
     private final ExecutorService readExecutor = Threads.pool("otedama-federation-read", 1, MAX_QUEUED_READS);
     private final AtomicLong queuedBytes = new AtomicLong();
@@ -70,16 +68,17 @@ final class OwnDaemons implements OwnNodes, AutoCloseable {
      * @param submitters supplies the daemons' submitters; called on each use
      * @param onAccepted run for each block that a daemon has accepted
      */
-    OwnDaemons(Supplier<List<BlockSubmitter>> submitters, ChainView chain, Runnable onAccepted) {
+    OwnDaemons(Supplier<List<BlockSubmitter>> submitters, ChainView chain, Runnable onAccepted, PeerMemory memory) {
+        this.memory = memory;
         this.submitters = submitters;
         this.chain = chain;
         this.onAccepted = onAccepted;
     }
 
     /** Creates the instance for the pool's main chain. */
-    static OwnDaemons of(CoinNode node) {
+    static OwnDaemons of(CoinNode node, PeerMemory memory) {
         return new OwnDaemons(
-                node::submitters, node.chain(), () -> node.templates().refresh());
+                node::submitters, node.chain(), () -> node.templates().refresh(), memory);
     }
 
     private List<OwnDaemon> daemons() {
@@ -94,13 +93,32 @@ final class OwnDaemons implements OwnNodes, AutoCloseable {
             try {
                 callback.accept(submitToAll(rawBlock, hash, parent));
             } finally {
-                queuedBytes.addAndGet(-rawBlock.length);
+                release(rawBlock);
             }
         };
-        if (queuedBytes.addAndGet(rawBlock.length) > MAX_QUEUED_BYTES || !Threads.offer(submitExecutor, task)) {
-            queuedBytes.addAndGet(-rawBlock.length);
-            callback.accept(new SubmitResponse.Unreachable("too many blocks are queued for the nodes"));
+        if (reserve(rawBlock)) {
+            if (Threads.offer(submitExecutor, task)) {
+                return;
+            }
+            release(rawBlock);
         }
+        callback.accept(new SubmitResponse.Unreachable("too many blocks are queued for the nodes"));
+    }
+
+    /** One block is submitted whatever its size, and whatever else fills the memory. */
+    private boolean reserve(byte[] rawBlock) {
+        if (queuedBytes.getAndAdd(rawBlock.length) == 0) {
+            memory.add(rawBlock.length);
+        } else if (!memory.tryAdd(rawBlock.length)) {
+            queuedBytes.addAndGet(-rawBlock.length);
+            return false;
+        }
+        return true;
+    }
+
+    private void release(byte[] rawBlock) {
+        queuedBytes.addAndGet(-rawBlock.length);
+        memory.add(-rawBlock.length);
     }
 
     private SubmitResponse submitToAll(byte[] rawBlock, Hash256 hash, Hash256 parent) {

@@ -1,8 +1,8 @@
 package io.otedama.p2p;
 
 import io.otedama.internal.Log;
-import io.otedama.internal.MemoryBudget;
 import io.otedama.internal.Threads;
+import io.otedama.p2p.link.PeerMemory;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.Executor;
@@ -16,11 +16,11 @@ import java.util.concurrent.ThreadPoolExecutor;
 final class WorkQueue implements Executor, AutoCloseable {
     private static final Log LOG = Log.of(Federation.class);
 
-    /** The memory limit for queued peer messages. */
-    static final long MAX_BYTES = MemoryBudget.partOfHeap(8, 64L * 1024 * 1024);
+    /** The bytes that each peer may queue even if the memory is full. Its next message may have any size. */
+    private static final long GUARANTEED_BYTES = 64 << 10;
 
     /**
-     * Each peer is guaranteed the limits divided by this number, whatever the others send, so that a flooding peer
+     * Each peer is guaranteed the task limit divided by this number, whatever the others send, so that a flooding peer
      * cannot starve them.
      */
     private static final int FAIR_SHARES = FederationBuilder.MAX_MEMBERS;
@@ -39,7 +39,8 @@ final class WorkQueue implements Executor, AutoCloseable {
     private final int maxTasks;
     private final ThreadPoolExecutor executor;
     private final LinkedBlockingQueue<Runnable> urgent = new LinkedBlockingQueue<>(URGENT_CAPACITY);
-    private final Backlog total = new Backlog();
+    private final PeerMemory memory;
+    private int totalTasks;
 
     /** The backlog of each sender that has queued tasks. */
     private final Map<Object, Backlog> backlogBySender = new HashMap<>();
@@ -56,7 +57,8 @@ final class WorkQueue implements Executor, AutoCloseable {
     }
 
     /** @param maxTasks the number of queued tasks at which peers' messages are rejected */
-    WorkQueue(int maxTasks) {
+    WorkQueue(int maxTasks, PeerMemory memory) {
+        this.memory = memory;
         this.maxTasks = maxTasks;
         this.executor = Threads.pool("otedama-federation", 1, 2 * maxTasks + RESERVED_CAPACITY);
     }
@@ -109,18 +111,23 @@ final class WorkQueue implements Executor, AutoCloseable {
 
     private synchronized boolean reserve(Object sender, int bytes) {
         Backlog senderBacklog = backlogBySender.computeIfAbsent(sender, key -> new Backlog());
-        boolean tooMany = total.tasks >= maxTasks && senderBacklog.tasks >= Math.max(1, maxTasks / FAIR_SHARES);
-        boolean tooLarge = total.bytes >= MAX_BYTES && senderBacklog.bytes >= MAX_BYTES / FAIR_SHARES;
-        if (tooMany || tooLarge) {
+        boolean tooMany = totalTasks >= maxTasks && senderBacklog.tasks >= Math.max(1, maxTasks / FAIR_SHARES);
+        if (tooMany) {
+            return false;
+        }
+        if (senderBacklog.bytes < GUARANTEED_BYTES) {
+            memory.add(bytes);
+        } else if (!memory.tryAdd(bytes)) {
             return false;
         }
         senderBacklog.add(1, bytes);
-        total.add(1, bytes);
+        totalTasks++;
         return true;
     }
 
     private synchronized void release(Object sender, int bytes) {
-        total.add(-1, -bytes);
+        totalTasks--;
+        memory.add(-bytes);
         Backlog senderBacklog = backlogBySender.get(sender);
         if (senderBacklog != null) {
             senderBacklog.add(-1, -bytes);

@@ -7,7 +7,10 @@ import io.otedama.chain.BlockHeader;
 import io.otedama.chain.Hash256;
 import io.otedama.chain.Network;
 import io.otedama.chain.Sha256d;
+import io.otedama.memory.MemoryBudget;
+import io.otedama.memory.Table;
 import io.otedama.spi.FoundBlock;
+import io.otedama.spi.PoolClock;
 import io.otedama.testkit.FakeNode;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -121,6 +124,28 @@ class FederationRelayIT {
         hub.buildOn(2, relayed.hash());
         closed.awaitPeer(hub, FederationRelayIT::isAhead);
         assertThat(closed.node.submitted).isEmpty();
+    }
+
+    @Test
+    void aFullBlockIsRelayedWhileOtherTablesFillASmallBudget() throws IOException {
+        MemoryBudget budget = new MemoryBudget(MemoryBudget.defaultBytes(128L << 20), PoolClock.system());
+        budget.lease(Table.NAMES).force(budget.limitBytes());
+        Site hub = open(Federation.builder()
+                .memoryBudget(budget)
+                .keyFile(key("hub"))
+                .listen(new InetSocketAddress("127.0.0.1", 0))
+                .member(Federation.keyOf(key("finder"))));
+        Site finder = connectToHub(hub, "finder", true);
+        FoundBlock empty = block(4);
+        FoundBlock full = new FoundBlock(
+                1, empty.hash(), empty.header(), empty.coinbase(), false, List.of(), new byte[4_000_000]);
+
+        finder.federation.onFound(full);
+
+        await().atMost(TIMEOUT).until(() -> budget.usedBytes(Table.PEERS) > 4_000_000 && !hub.node.submitted.isEmpty());
+        assertThat(hub.node.submittedHashes()).containsExactly(full.hash());
+        hub.federation.close();
+        assertThat(budget.usedBytes(Table.PEERS)).isZero();
     }
 
     @Test

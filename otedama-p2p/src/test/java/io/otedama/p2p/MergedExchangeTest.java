@@ -10,6 +10,7 @@ import io.otedama.chain.Network;
 import io.otedama.chain.Vectors;
 import io.otedama.p2p.link.Link;
 import io.otedama.p2p.link.PeerKey;
+import io.otedama.p2p.link.TestMemory;
 import io.otedama.p2p.wire.LinkMessage;
 import io.otedama.p2p.wire.LinkMessage.CompactBlock;
 import io.otedama.p2p.wire.LinkMessage.Merged;
@@ -36,11 +37,11 @@ class MergedExchangeTest {
     private static final Vectors BLOCK = Vectors.of("merged_block.txt");
     private static final Hash256 HASH = Hash256.ofInternal(BLOCK.bytes("hash"));
 
-    private final WorkQueue work = new WorkQueue(100);
+    private final WorkQueue work = new WorkQueue(100, TestMemory.standard());
     private final Daemon finderDaemon = new Daemon();
     private final Daemon peerDaemon = new Daemon();
-    private final MergedExchange finder = new MergedExchange(finderDaemon, PEPECOIN, work);
-    private final MergedExchange member = new MergedExchange(peerDaemon, PEPECOIN, work);
+    private final MergedExchange finder = new MergedExchange(finderDaemon, PEPECOIN, work, TestMemory.standard());
+    private final MergedExchange member = new MergedExchange(peerDaemon, PEPECOIN, work, TestMemory.standard());
 
     /** A fake daemon that stores every submitted block. */
     private static final class Daemon implements MergedNode, BlockSubmitter {

@@ -6,6 +6,8 @@ import io.otedama.chain.Hash256;
 import io.otedama.chain.Network;
 import io.otedama.error.NodeException;
 import io.otedama.p2p.OwnNodes.SubmitResponse;
+import io.otedama.p2p.link.PeerMemory;
+import io.otedama.p2p.link.TestMemory;
 import io.otedama.spi.BlockSubmitter;
 import io.otedama.spi.ChainView;
 import io.otedama.spi.CoinNode;
@@ -25,6 +27,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class OwnDaemonsTest {
+    private final PeerMemory memory = TestMemory.standard();
+
     private final FakeNode healthyDaemon = new FakeNode(FakeNode.EASY_BITS);
 
     /** A node with two daemons, the first of which hangs. */
@@ -95,7 +99,7 @@ class OwnDaemonsTest {
     @Test
     void hangingDaemonDoesNotDelaySubmissionToOthers() throws Exception {
         HalfHangingNode node = new HalfHangingNode();
-        try (OwnDaemons daemons = OwnDaemons.of(node)) {
+        try (OwnDaemons daemons = OwnDaemons.of(node, memory)) {
             BlockingQueue<SubmitResponse> responses = new LinkedBlockingQueue<>();
             for (int block = 0; block < 20; block++) {
                 daemons.submit(new byte[80], Hash256.ZERO, Hash256.ZERO, responses::add);
@@ -122,7 +126,7 @@ class OwnDaemonsTest {
                 return List.of(this);
             }
         };
-        try (OwnDaemons daemons = OwnDaemons.of(node)) {
+        try (OwnDaemons daemons = OwnDaemons.of(node, memory)) {
             BlockingQueue<SubmitResponse> responses = new LinkedBlockingQueue<>();
             daemons.submit(new byte[80], Hash256.ZERO, Hash256.ZERO, responses::add);
             assertThat(responses.poll(60, TimeUnit.SECONDS)).isEqualTo(new SubmitResponse.Unreachable("gone"));
@@ -151,7 +155,7 @@ class OwnDaemonsTest {
                 return block -> ChainView.BlockPosition.inChain(1);
             }
         };
-        try (OwnDaemons daemons = OwnDaemons.of(node)) {
+        try (OwnDaemons daemons = OwnDaemons.of(node, memory)) {
             BlockingQueue<SubmitResponse> responses = new LinkedBlockingQueue<>();
 
             daemons.submit(new byte[80], Hash256.ZERO, Hash256.ZERO, responses::add);
@@ -181,7 +185,7 @@ class OwnDaemonsTest {
                 };
             }
         };
-        try (OwnDaemons daemons = OwnDaemons.of(node)) {
+        try (OwnDaemons daemons = OwnDaemons.of(node, memory)) {
             BlockingQueue<SubmitResponse> responses = new LinkedBlockingQueue<>();
             daemons.submit(new byte[80], Hash256.ZERO, Hash256.ZERO, responses::add);
             assertThat(responses.poll(60, TimeUnit.SECONDS)).isEqualTo(new SubmitResponse.ParentMissing());
@@ -192,7 +196,7 @@ class OwnDaemonsTest {
     @Test
     void pendingFetchesDoNotBlockNewSubmissions() throws Exception {
         HalfHangingNode node = new HalfHangingNode();
-        try (OwnDaemons daemons = OwnDaemons.of(node)) {
+        try (OwnDaemons daemons = OwnDaemons.of(node, memory)) {
             BlockingQueue<SubmitResponse> responses = new LinkedBlockingQueue<>();
             for (int request = 0; request < 2 * OwnDaemons.MAX_QUEUED; request++) {
                 daemons.fetch(Hash256.ZERO, raw -> {});
@@ -205,7 +209,7 @@ class OwnDaemonsTest {
 
     @Test
     void fetchBeyondQueueLimitGetsEmptyResponseAtOnce() {
-        try (OwnDaemons daemons = OwnDaemons.of(new HalfHangingNode())) {
+        try (OwnDaemons daemons = OwnDaemons.of(new HalfHangingNode(), memory)) {
             BlockingQueue<byte[]> responses = new LinkedBlockingQueue<>();
             for (int request = 0; request < 1 + OwnDaemons.MAX_QUEUED_READS; request++) {
                 daemons.fetch(Hash256.ZERO, responses::add); // The first fetch hangs.
@@ -226,10 +230,10 @@ class OwnDaemonsTest {
                 return List.of(this);
             }
         };
-        try (OwnDaemons daemons = OwnDaemons.of(node)) {
+        try (OwnDaemons daemons = OwnDaemons.of(node, memory)) {
             BlockingQueue<SubmitResponse> responses = new LinkedBlockingQueue<>();
             daemons.submit(new byte[0], Hash256.ZERO, Hash256.ZERO, answer -> {}); // This submission hangs.
-            byte[] large = new byte[(int) (OwnDaemons.MAX_QUEUED_BYTES / 8)];
+            byte[] large = new byte[(int) (memory.limitBytes() / 8)];
             for (int block = 0; block < 20; block++) {
                 daemons.submit(large, Hash256.ZERO, Hash256.ZERO, responses::add);
             }

@@ -11,6 +11,7 @@ import io.otedama.p2p.link.LinkListener;
 import io.otedama.p2p.link.Links;
 import io.otedama.p2p.link.Member;
 import io.otedama.p2p.link.PeerKey;
+import io.otedama.p2p.link.TestMemory;
 import io.otedama.p2p.link.TlsIdentity;
 import io.otedama.p2p.wire.LinkMessage;
 import io.otedama.testkit.Tags;
@@ -38,12 +39,12 @@ class PeerFinderIT {
     /** The peer discovery parts of a federation, without block relay. */
     private final class Pool implements LinkListener {
         private final TlsIdentity identity;
-        private final WorkQueue work = new WorkQueue(Federation.MAX_QUEUED);
+        private final WorkQueue work = new WorkQueue(Federation.MAX_QUEUED, TestMemory.standard());
         private final Links links;
 
         private Pool(TlsIdentity identity, List<Member> members) {
             this.identity = identity;
-            this.links = new Links(identity, members, REGTEST, this);
+            this.links = new Links(identity, members, REGTEST, this, TestMemory.standard());
             links.start(new InetSocketAddress("127.0.0.1", 0));
             PeerFinder.start(links, work, identity, () -> members);
             pools.add(this);

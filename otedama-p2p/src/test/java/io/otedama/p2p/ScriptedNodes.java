@@ -3,6 +3,7 @@ package io.otedama.p2p;
 import io.otedama.chain.BlockHeader;
 import io.otedama.chain.Hash256;
 import io.otedama.chain.Network;
+import io.otedama.p2p.link.TestMemory;
 import io.otedama.spi.SubmitResult;
 import java.math.BigInteger;
 import java.util.ArrayList;
@@ -34,7 +35,8 @@ class ScriptedNodes implements OwnNodes {
     }
 
     FetchContext context(Network network, Executor executor, LongSupplier clock, TipWatch tips) {
-        return new FetchContext(this, executor, clock, new ProofCheck(network), new KnownHeaders(), tips);
+        return new FetchContext(
+                this, executor, clock, new ProofCheck(network), new KnownHeaders(), tips, TestMemory.standard());
     }
 
     @Override

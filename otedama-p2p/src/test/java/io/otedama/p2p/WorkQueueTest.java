@@ -2,6 +2,8 @@ package io.otedama.p2p;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.otedama.p2p.link.PeerMemory;
+import io.otedama.p2p.link.TestMemory;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
@@ -15,7 +17,8 @@ class WorkQueueTest {
     private static final int BOUND = 10;
 
     private final CountDownLatch busy = new CountDownLatch(1);
-    private final WorkQueue queue = new WorkQueue(BOUND);
+    private final PeerMemory memory = TestMemory.standard();
+    private final WorkQueue queue = new WorkQueue(BOUND, memory);
     private final List<String> done = new CopyOnWriteArrayList<>();
 
     @BeforeEach
@@ -78,7 +81,7 @@ class WorkQueueTest {
 
     @Test
     void largeMessagesAreBoundedByTotalBytes() {
-        int large = (int) (WorkQueue.MAX_BYTES / 4);
+        int large = (int) (memory.limitBytes() / 4);
         assertThat(fill("a", large)).isEqualTo(4);
         assertThat(fill("b", large)).isEqualTo(1);
     }

@@ -212,8 +212,10 @@ public final class Dht {
             announceSoon();
         }
         List<AddressRecord> returned = new ArrayList<>();
+        // Only the responder's record and this pool's own are verified here, so one for each key bounds that work.
+        Set<String> keys = new HashSet<>();
         for (SignedRecord signed : found.records()) {
-            AddressRecord record = addresses.parseIfUsable(signed);
+            AddressRecord record = keys.add(signed.key()) ? addresses.parseIfUsable(signed) : null;
             if (record != null && record.key().equals(from.key())) {
                 onResponderRecord(record);
             } else if (record != null) {

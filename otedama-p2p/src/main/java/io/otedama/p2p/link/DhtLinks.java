@@ -178,11 +178,15 @@ public final class DhtLinks {
         /** The write buffer limit for a slow reader, enough for about ten responses. */
         private static final int MAX_BUFFERED_BYTES = 64 * 1024;
 
+        /** The most messages on one connection, including those that are ignored. */
+        private static final int MAX_MESSAGES = 256;
+
         private final PeerKey key;
         private final Channel channel;
         private final boolean outbound;
         private boolean handshakeDone;
         private int unanswered;
+        private int messages;
 
         private DhtLinkHandler(PeerKey key, Channel channel, boolean outbound) {
             this.key = key;
@@ -219,6 +223,10 @@ public final class DhtLinks {
 
         @Override
         protected void channelRead0(ChannelHandlerContext context, ByteBuf frame) {
+            if (++messages > MAX_MESSAGES) {
+                close();
+                return;
+            }
             LinkMessage message = channel.isActive() ? MessageCodec.read(frame) : null;
             if (message != null) {
                 onMessage(message);

@@ -127,7 +127,7 @@ final class LinkHandler extends SimpleChannelInboundHandler<ByteBuf> implements 
         } else {
             key = authenticatedKey;
             links.onAuthenticated(channel);
-            LinkPipeline.allowLargeFrames(channel.pipeline());
+            LinkPipeline.trust(channel.pipeline());
             links.handshakes.trust(channel.remoteAddress().getAddress(), System.nanoTime());
             send(links.greeting.hello(links.nonce));
         }

@@ -18,7 +18,10 @@ import io.netty.handler.timeout.IdleStateHandler;
 import io.otedama.p2p.wire.LinkMessage;
 import io.otedama.p2p.wire.LinkMessage.CompactBlock;
 import io.otedama.p2p.wire.MessageCodec;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.nio.ByteOrder;
+import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
 
 /** Sets up the Netty pipeline of a peer connection: TLS, length-prefixed frames and the message codec. */
@@ -28,6 +31,9 @@ final class LinkPipeline extends ChannelInitializer<SocketChannel> {
 
     private static final int HANDSHAKE_TIMEOUT_MS = 10_000;
     private static final int PING_INTERVAL_SECONDS = 10;
+
+    /** The address under which all outbound DHT connections are charged, because they have none before they connect. */
+    private static final InetAddress DIALLED = new InetSocketAddress(0).getAddress();
 
     private static final MessageSizeEstimator.Handle DEFAULT_ESTIMATOR =
             DefaultMessageSizeEstimator.DEFAULT.newHandle();
@@ -50,7 +56,8 @@ final class LinkPipeline extends ChannelInitializer<SocketChannel> {
 
     @Override
     protected void initChannel(SocketChannel channel) {
-        if (!links.admits(channel, expectedKey != null)) {
+        LinkMemory memory = new LinkMemory(links.memory, channel);
+        if (!links.admits(channel, expectedKey != null) || !charge(channel, memory)) {
             var unused = channel.close();
             return;
         }
@@ -62,20 +69,38 @@ final class LinkPipeline extends ChannelInitializer<SocketChannel> {
                         new WriteBufferWaterMark(LinkHandler.MAX_BUFFERED_BYTES / 2, LinkHandler.MAX_BUFFERED_BYTES));
         SslHandler tls = new SslHandler(links.identity.engine(expectedKey != null));
         tls.setHandshakeTimeoutMillis(HANDSHAKE_TIMEOUT_MS);
-        channel.pipeline().addLast(tls);
-        addFraming(channel.pipeline());
+        channel.pipeline().addLast(memory, new StrangerQuota(), tls);
+        addFraming(channel.pipeline(), memory::holdFrame);
         channel.pipeline().addLast(new LinkHandler(links, channel, expectedKey));
+    }
+
+    /** The handshake of a probable peer is charged like its link, so that it succeeds even while clients fill the budget. */
+    private boolean charge(SocketChannel channel, LinkMemory memory) {
+        if (expectedKey == null ? links.isOnlyHandshakeFromPeer(channel) : links.isMember(expectedKey)) {
+            memory.trust();
+            return true;
+        }
+        return memory.admit(expectedKey == null ? channel.remoteAddress().getAddress() : DIALLED);
     }
 
     /**
      * Adds the framing handlers. Idleness is measured in bytes rather than messages, because on a slow link a block can
      * take longer than the read timeout.
+     *
+     * @param memory gets the size of each frame before it arrives and 0 afterwards, and returns whether there is room for it
      */
-    static void addFraming(ChannelPipeline pipeline) {
+    static void addFraming(ChannelPipeline pipeline, LongPredicate memory) {
         pipeline.addLast(new IdleStateHandler(READ_TIMEOUT_SECONDS, PING_INTERVAL_SECONDS, 0))
-                .addLast(new FrameDecoder())
+                .addLast(new FrameDecoder(memory))
                 .addLast(new FrameEncoder())
                 .addLast(new SharedFlush());
+    }
+
+    /** Lifts the limits of a stranger from a connection whose peer has authenticated. */
+    static void trust(ChannelPipeline pipeline) {
+        pipeline.get(LinkMemory.class).trust();
+        pipeline.remove(StrangerQuota.class);
+        allowLargeFrames(pipeline);
     }
 
     /** Raises the frame size limit for an authenticated peer, so that it can send full blocks. */
@@ -85,10 +110,21 @@ final class LinkPipeline extends ChannelInitializer<SocketChannel> {
 
     /** Splits the stream into frames, with a small size limit until the peer is known. */
     private static final class FrameDecoder extends LengthFieldBasedFrameDecoder {
+        private final LongPredicate memory;
         private int maxFrameBytes = DhtLinks.MAX_FRAME_BYTES;
 
-        private FrameDecoder() {
+        private FrameDecoder(LongPredicate memory) {
             super(MessageCodec.MAX_FRAME_BYTES + 4, 0, 4, 0, 4); // Netty's limit includes the length prefix.
+            this.memory = memory;
+        }
+
+        @Override
+        protected @Nullable Object decode(ChannelHandlerContext context, ByteBuf in) throws Exception {
+            Object frame = super.decode(context, in);
+            if (frame != null) {
+                var unused = memory.test(0);
+            }
+            return frame;
         }
 
         @Override
@@ -97,6 +133,9 @@ final class LinkPipeline extends ChannelInitializer<SocketChannel> {
             if (frame > maxFrameBytes) {
                 throw new TooLongFrameException(
                         "a message of " + frame + " bytes exceeds the limit of " + maxFrameBytes);
+            }
+            if (!memory.test(frame)) {
+                throw new TooLongFrameException("the memory budget has no room for a message of " + frame + " bytes");
             }
             return frame;
         }

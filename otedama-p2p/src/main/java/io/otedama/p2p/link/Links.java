@@ -56,6 +56,7 @@ public final class Links implements AutoCloseable {
     final TlsIdentity identity;
     final Greeting greeting;
     final LinkListener listener;
+    final PeerMemory memory;
     final HandshakeBudget handshakes = new HandshakeBudget(System.nanoTime());
 
     /** Rate-limited log for events that non-members cause or that peers cause repeatedly. */
@@ -102,8 +103,9 @@ public final class Links implements AutoCloseable {
     private volatile @Nullable InetSocketAddress address;
     private volatile boolean closed;
 
-    public Links(TlsIdentity identity, List<Member> members, Greeting greeting, LinkListener listener) {
-        this(identity, members, greeting, listener, Member::resolve);
+    public Links(
+            TlsIdentity identity, List<Member> members, Greeting greeting, LinkListener listener, PeerMemory memory) {
+        this(identity, members, greeting, listener, memory, Member::resolve);
     }
 
     /** @param resolver resolves a peer's address; may block */
@@ -112,12 +114,14 @@ public final class Links implements AutoCloseable {
             List<Member> members,
             Greeting greeting,
             LinkListener listener,
+            PeerMemory memory,
             Function<Member, InetSocketAddress> resolver) {
         this.resolver = resolver;
         this.identity = identity;
         members.forEach(member -> this.members.put(member.key(), member));
         this.greeting = greeting;
         this.listener = listener;
+        this.memory = memory;
     }
 
     /**
@@ -321,6 +325,17 @@ public final class Links implements AutoCloseable {
 
     private boolean isFromMember(Channel channel) {
         return channel.remoteAddress() instanceof InetSocketAddress from && handshakes.isTrusted(from.getAddress());
+    }
+
+    /** Returns whether an inbound connection comes from a peer's address, and is the only unauthenticated one from there. */
+    boolean isOnlyHandshakeFromPeer(SocketChannel inbound) {
+        InetAddress from = inbound.remoteAddress().getAddress();
+        return handshakes.isTrusted(from)
+                && unauthenticated.stream()
+                                .filter(other -> other.remoteAddress() instanceof InetSocketAddress at
+                                        && at.getAddress().equals(from))
+                                .count()
+                        == 1;
     }
 
     /** Stops tracking a connection that has authenticated. */

@@ -72,7 +72,7 @@ class LinksIT {
         }
 
         private int listen(Greeting greeting, Member... members) {
-            links = new Links(identity, List.of(members), greeting, this, resolver);
+            links = new Links(identity, List.of(members), greeting, this, TestMemory.standard(), resolver);
             allLinks.add(links);
             links.start(new InetSocketAddress("127.0.0.1", 0));
             return Objects.requireNonNull(links.address()).getPort();
@@ -166,7 +166,7 @@ class LinksIT {
         List<Object> events = new ArrayList<>();
         EmbeddedChannel channel = new EmbeddedChannel();
         channel.freezeTime();
-        LinkPipeline.addFraming(channel.pipeline());
+        LinkPipeline.addFraming(channel.pipeline(), bytes -> true);
         LinkPipeline.allowLargeFrames(channel.pipeline());
         channel.pipeline().addLast(new ChannelInboundHandlerAdapter() {
             @Override
@@ -247,7 +247,7 @@ class LinksIT {
     @Test
     void portInUseErrorNamesSetting() {
         int busy = new Endpoint().listen(REGTEST);
-        Links second = new Links(TlsIdentity.create(), List.of(), REGTEST, new Endpoint());
+        Links second = new Links(TlsIdentity.create(), List.of(), REGTEST, new Endpoint(), TestMemory.standard());
         allLinks.add(second);
         assertThatThrownBy(() -> second.start(new InetSocketAddress("127.0.0.1", busy)))
                 .isInstanceOf(ConfigurationException.class)

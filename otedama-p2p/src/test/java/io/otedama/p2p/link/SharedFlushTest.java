@@ -25,8 +25,8 @@ class SharedFlushTest {
 
     @BeforeEach
     void handshake() {
-        LinkPipeline.addFraming(from.pipeline());
-        LinkPipeline.addFraming(to.pipeline());
+        LinkPipeline.addFraming(from.pipeline(), bytes -> true);
+        LinkPipeline.addFraming(to.pipeline(), bytes -> true);
         LinkPipeline.allowLargeFrames(to.pipeline());
         boolean more = true;
         while (more) {

@@ -45,7 +45,12 @@ class StrangerLinksIT {
         private final Links links;
 
         private Pool(Network chain, Member... members) {
-            links = new Links(identity, List.of(members), new Greeting(chain, "", "test"), NO_PEERS_EXPECTED);
+            links = new Links(
+                    identity,
+                    List.of(members),
+                    new Greeting(chain, "", "test"),
+                    NO_PEERS_EXPECTED,
+                    TestMemory.standard());
             allLinks.add(links);
             links.dhtLinks().listen((from, message) -> {
                 if (message instanceof Find find) {

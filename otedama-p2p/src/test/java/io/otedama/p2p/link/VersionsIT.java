@@ -64,7 +64,10 @@ class VersionsIT {
 
     private Links linksWith(Member... members) {
         return new Links(
-                identity, List.of(members), new Greeting(Network.BITCOIN_REGTEST, "ours", "new"), new LinkListener() {
+                identity,
+                List.of(members),
+                new Greeting(Network.BITCOIN_REGTEST, "ours", "new"),
+                new LinkListener() {
                     @Override
                     public void onOpen(Link link) {
                         opened.add(link);
@@ -77,7 +80,8 @@ class VersionsIT {
 
                     @Override
                     public void onClosed(Link link) {}
-                });
+                },
+                TestMemory.standard());
     }
 
     @AfterEach
