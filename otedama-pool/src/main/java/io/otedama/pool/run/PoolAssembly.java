@@ -236,7 +236,8 @@ public record PoolAssembly(
         });
     }
 
-    private static @Nullable FederationStatusFile federation(PoolSettings settings, StratumServer server, MemoryBudget memory) {
+    private static @Nullable FederationStatusFile federation(
+            PoolSettings settings, StratumServer server, MemoryBudget memory) {
         FederationSettings federation = settings.federation();
         if (federation == null) {
             if (settings.data() != null) {
