@@ -113,6 +113,7 @@ public final class FederationBuilder {
     }
 
     /** Sets the pool's budget, to which links and the peers' blocks are charged. Default: one that is derived from the heap. */
+    @Internal
     @SuppressWarnings("exports") // for Otedama's own modules, to which that package is exported
     public FederationBuilder memoryBudget(MemoryBudget budget) {
         memory = budget;

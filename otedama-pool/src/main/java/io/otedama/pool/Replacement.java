@@ -1,5 +1,6 @@
 package io.otedama.pool;
 
+import io.otedama.stratum.transport.ConnectionMemory;
 import io.otedama.error.ConfigurationException;
 import io.otedama.error.PoolException;
 import io.otedama.internal.Log;
@@ -115,7 +116,7 @@ final class Replacement implements AutoCloseable {
         if (isReplacing && FileJournal.isInUse(journal)) {
             // A cluster node starts as a follower, and its open port would attract the miners of the next leader.
             if (loaded.settings().replica() == null) {
-                ports = new ServerPorts(PoolAssembly.stratum(loaded.settings()).build(), spareFiles());
+                ports = new ServerPorts(PoolAssembly.stratum(loaded.settings()).build(), maxWaiting(loaded.settings()));
                 unheld.addAll(fixedAddresses(loaded.settings()));
             }
             Timeouts.after(maxWait.toMillis()).execute(Threads.of("otedama-replacement", this::onTimeout)::start);
@@ -166,6 +167,11 @@ final class Replacement implements AutoCloseable {
                 oldPool.ifPresent(ProcessHandle::destroy); // After this signal, a drain that hangs is cut short.
             }
         }
+    }
+
+    /** Waiting connections are charged to no budget yet, so no more may wait than it could admit. */
+    private static int maxWaiting(PoolSettings settings) {
+        return (int) Math.min(spareFiles(), settings.memory().bytes() / ConnectionMemory.CONNECTION_BYTES);
     }
 
     /** Returns how many connections may wait without taking the file descriptors that the pool needs to start. */

@@ -7,7 +7,7 @@ import io.otedama.error.ConfigurationException;
 import io.otedama.error.MemoryShortage;
 import io.otedama.gateway.csv.CsvFile.Column;
 import io.otedama.gateway.csv.CsvFile.Row;
-import io.otedama.internal.MemoryBudget;
+import io.otedama.internal.SpareHeap;
 import io.otedama.operator.AccountEdit;
 import io.otedama.operator.AccountEdit.OwnValue;
 import io.otedama.operator.ImportAccountsAction;
@@ -37,7 +37,7 @@ public final class AccountImport {
     /** The most accounts in one file. */
     public static final int MAX_ROWS = 100_000;
 
-    private static final int ROWS_THAT_FIT = (int) Math.min(MAX_ROWS, MemoryBudget.MAX_LISTED_ACCOUNTS);
+    private static final int ROWS_THAT_FIT = (int) Math.min(MAX_ROWS, SpareHeap.MAX_LISTED_ACCOUNTS);
 
     /** The most changes that a report lists. It counts all of them. */
     public static final int MAX_LISTED = 10_000;

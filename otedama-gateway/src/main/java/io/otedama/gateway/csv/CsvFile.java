@@ -11,7 +11,7 @@ import io.otedama.error.MemoryShortage;
 import io.otedama.error.NearestKey;
 import io.otedama.gateway.csv.RowKinds.Kind;
 import io.otedama.internal.BoundedFile;
-import io.otedama.internal.MemoryBudget;
+import io.otedama.internal.SpareHeap;
 import io.otedama.security.RepeatLog;
 import java.io.IOException;
 import java.math.BigDecimal;
@@ -168,7 +168,7 @@ public final class CsvFile {
 
     /** Like {@link #read(Path, TableLayout, int)}, for a file that may be larger than an upload. */
     static CsvFile read(Path file, TableLayout layout, int maxBytes, int maxRows, String sizeRemedy) {
-        return read(file.toString(), content(file, maxBytes), layout, maxRows, sizeRemedy, MemoryBudget.SPARE_BYTES);
+        return read(file.toString(), content(file, maxBytes), layout, maxRows, sizeRemedy, SpareHeap.BYTES);
     }
 
     /**
@@ -178,7 +178,7 @@ public final class CsvFile {
      * @param sizeRemedy what to do about more than {@code maxRows} rows
      */
     public static CsvFile read(String file, byte[] content, TableLayout layout, int maxRows, String sizeRemedy) {
-        return read(file, content, layout, maxRows, sizeRemedy, MemoryBudget.SPARE_BYTES / 4);
+        return read(file, content, layout, maxRows, sizeRemedy, SpareHeap.BYTES / 4);
     }
 
     private static CsvFile read(

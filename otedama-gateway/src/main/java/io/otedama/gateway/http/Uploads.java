@@ -2,6 +2,7 @@ package io.otedama.gateway.http;
 
 import static io.otedama.operation.Operation.LEDGER_RECONCILE;
 
+import io.otedama.internal.SpareHeap;
 import io.otedama.gateway.csv.CsvFile;
 import io.otedama.internal.BoundedFile;
 import io.otedama.internal.Calls;
@@ -34,7 +35,7 @@ final class Uploads {
 
     /** A file takes twice the size of its body, so a small heap has room for one. */
     private static final int MAX_CONCURRENT =
-            io.otedama.internal.MemoryBudget.SPARE_BYTES < 8L * MAX_BODY_BYTES ? 1 : 2;
+            SpareHeap.BYTES < 8L * MAX_BODY_BYTES ? 1 : 2;
 
     private final ApiContext apiContext;
     private final MemoryBudget budget;

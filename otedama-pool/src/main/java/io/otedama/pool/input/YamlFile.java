@@ -5,7 +5,7 @@ import io.otedama.error.ConfigurationException;
 import io.otedama.error.MemoryShortage;
 import io.otedama.internal.BoundedFile;
 import io.otedama.internal.Log;
-import io.otedama.internal.MemoryBudget;
+import io.otedama.internal.SpareHeap;
 import java.io.IOException;
 import java.io.StringReader;
 import java.nio.file.AccessDeniedException;
@@ -44,7 +44,7 @@ public final class YamlFile {
     public static final int MAX_BYTES = BoundedFile.MAX_CONFIG_BYTES;
 
     /** A parsed value takes hundreds of bytes, however short it is. */
-    private static final long MAX_VALUES = MemoryBudget.SPARE_BYTES / 512;
+    private static final long MAX_VALUES = SpareHeap.BYTES / 512;
 
     private static final Log LOG = Log.of(YamlFile.class);
     private static final int MAX_DEPTH = 10;

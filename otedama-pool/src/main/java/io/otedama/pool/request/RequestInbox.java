@@ -8,7 +8,7 @@ import io.otedama.error.PoolException;
 import io.otedama.internal.BoundedFile;
 import io.otedama.internal.Directories;
 import io.otedama.internal.Log;
-import io.otedama.internal.MemoryBudget;
+import io.otedama.internal.SpareHeap;
 import io.otedama.internal.PoolClosedException;
 import io.otedama.internal.Threads;
 import io.otedama.operator.RunPayoutsAction;
@@ -32,7 +32,7 @@ public final class RequestInbox implements AutoCloseable {
     private static final Log LOG = Log.of(RequestInbox.class);
 
     /** A request takes several times its size while it is parsed. */
-    private static final int MAX_REQUEST_BYTES = (int) Math.min(RequestCodec.MAX_BYTES, MemoryBudget.SPARE_BYTES / 6);
+    private static final int MAX_REQUEST_BYTES = (int) Math.min(RequestCodec.MAX_BYTES, SpareHeap.BYTES / 6);
 
     private static final long POLL_MS = 500;
     private static final long CLOSE_MS = 5_000;
@@ -148,7 +148,7 @@ public final class RequestInbox implements AutoCloseable {
     private static Message read(Path file) {
         try {
             byte[] bytes = BoundedFile.read(file, MAX_REQUEST_BYTES);
-            if (RequestCodec.hasListAbove(bytes, MemoryBudget.MAX_LISTED_ACCOUNTS)) {
+            if (RequestCodec.hasListAbove(bytes, SpareHeap.MAX_LISTED_ACCOUNTS)) {
                 throw new PoolException(tooLarge());
             }
             return RequestCodec.decodeRequest(bytes);

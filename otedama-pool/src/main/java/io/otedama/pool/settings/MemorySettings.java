@@ -31,22 +31,24 @@ public record MemorySettings(@Nullable Long budgetBytes) {
         return new MemorySettings(bytes);
     }
 
+    /** Returns the size of the budget in this JVM. */
+    public long bytes() {
+        return budgetBytes == null ? MemoryBudget.defaultBytes(Runtime.getRuntime().maxMemory()) : budgetBytes;
+    }
+
     /**
      * Creates the budget. Only now is it compared with the heap, because other commands read the same file with a smaller one.
      *
      * @throws ConfigurationException if it exceeds this JVM's heap
      */
     public MemoryBudget open() {
-        if (budgetBytes == null) {
-            return MemoryBudget.ofHeap(PoolClock.system());
-        }
         long heapBytes = Runtime.getRuntime().maxMemory();
-        if (budgetBytes > heapBytes) {
+        if (bytes() > heapBytes) {
             throw new ConfigurationException(
                     KEY,
-                    "is " + (budgetBytes >> 20) + " MiB, more than the heap of " + (heapBytes >> 20) + " MiB",
+                    "is " + (bytes() >> 20) + " MiB, more than the heap of " + (heapBytes >> 20) + " MiB",
                     "Lower it, remove it to derive it from the heap, or raise the heap with -Xmx");
         }
-        return new MemoryBudget(budgetBytes, PoolClock.system());
+        return new MemoryBudget(bytes(), PoolClock.system());
     }
 }

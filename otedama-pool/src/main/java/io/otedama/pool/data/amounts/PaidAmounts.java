@@ -10,7 +10,7 @@ import io.otedama.error.ConfigurationException;
 import io.otedama.error.MemoryShortage;
 import io.otedama.gateway.csv.ColumnSum;
 import io.otedama.internal.BoundedFile;
-import io.otedama.internal.MemoryBudget;
+import io.otedama.internal.SpareHeap;
 import io.otedama.internal.WrittenDecimals;
 import io.otedama.node.rpc.BoundedParser;
 import io.otedama.pool.data.amounts.PaymentTable.InvalidLine;
@@ -41,7 +41,7 @@ public final class PaidAmounts {
     private static final int MAX_LIST_BYTES = 16 * BoundedFile.MIB;
 
     /** Bounds the memory of a parsed plan. */
-    private static final long MAX_PLAN_TOKENS = MemoryBudget.SPARE_BYTES / 96;
+    private static final long MAX_PLAN_TOKENS = SpareHeap.BYTES / 96;
 
     private static final Pattern PAYEE = Pattern.compile("([^\\s=,;]+)\\s*[=,;\\s]\\s*([0-9.]+)");
     static final String FORMAT_HINT =

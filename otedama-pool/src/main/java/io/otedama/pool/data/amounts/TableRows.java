@@ -5,7 +5,7 @@ import de.siegmar.fastcsv.reader.CsvReader;
 import de.siegmar.fastcsv.reader.CsvRecord;
 import de.siegmar.fastcsv.reader.CsvRecordHandler;
 import de.siegmar.fastcsv.reader.FieldModifier;
-import io.otedama.internal.MemoryBudget;
+import io.otedama.internal.SpareHeap;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.Iterator;
@@ -20,7 +20,7 @@ import java.util.regex.Pattern;
  */
 final class TableRows {
     /** Bounds the memory that a file of very short lines takes. */
-    static final int MAX_ROWS = (int) Math.min(500_000, MemoryBudget.SPARE_BYTES / 512);
+    static final int MAX_ROWS = (int) Math.min(500_000, SpareHeap.BYTES / 512);
 
     /** Bounds the memory that one row takes. Excel has at most this many columns. */
     static final int MAX_CELLS = 16_384;
