@@ -374,7 +374,7 @@ for step in "${steps[@]}"; do
       java "${flags[@]}" -jar "$bench" block --json "$out/block.json" $($quick && echo --blocks 5 --warm-up 2 --transactions 200)
       java "${flags[@]}" -jar "$bench" relay --json "$out/relay.json" $($quick && echo --blocks 5 --warm-up 2 --transactions 200)
       java "${flags[@]}" -jar "$bench" split --json "$out/split.json" $($quick && echo --miners 2000 --blocks 1 --warm-up 0)
-      java -Xmx1g -jar "$bench" sessions --json "$out/sessions.json" $($quick && echo --sessions 500)
+      java -Xmx2g -jar "$bench" sessions --json "$out/sessions.json" $($quick && echo --sessions 500)
       java "${flags[@]}" -jar "$bench" allocation --json "$out/allocation.json" --seconds "$(seconds 10)"
       java "${flags[@]}" -jar "$bench" restart --json "$out/restart.json" $($quick && echo --shares 100000)
       java "${light_flags[@]}" -jar "$bench" restart --json "$out/restart-miners.json" --shares 0 --pool "$script" \

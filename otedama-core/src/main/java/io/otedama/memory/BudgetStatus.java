@@ -41,7 +41,8 @@ public final class BudgetStatus implements AutoCloseable {
                             COMPONENT, "clients were closed or rejected for lack of memory" + largest + "; " + use)
                     .dueTo(
                             HealthCode.MEMORY_FULL,
-                            Shortages.REMEDY + ". Otherwise ban their address, or wait until they leave.");
+                            "If these are your miners, raise the heap with -Xmx, or memoryBudget if you have set it."
+                                    + " Otherwise ban their address, or wait until they leave.");
         }
         return budget.stayingBytes() < budget.warningBytes()
                 ? null

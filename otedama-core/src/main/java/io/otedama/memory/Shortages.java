@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Logs and counts what a budget has denied its clients. Thread-safe. */
 final class Shortages {
-    static final String REMEDY =
+    private static final String REMEDY =
             "If these are your miners, raise the heap with -Xmx, or memoryBudget if you have set it";
 
     private final RepeatLog log = new RepeatLog(Log.of(MemoryBudget.class));

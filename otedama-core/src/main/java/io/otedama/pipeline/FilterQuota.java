@@ -4,7 +4,7 @@ import io.otedama.chain.Work;
 import java.util.Arrays;
 
 /**
- * Divides the last quarter of the duplicate filter's memory, so that a flood of cheap shares cannot fill it and stop all miners
+ * Divides the last eighth of the duplicate filter's memory, so that a flood of cheap shares cannot fill it and stop all miners
  * until the next block. Confined to the pipeline thread; allocates nothing.
  *
  * <p>An address may have a sixteenth of the room that is left, so the addresses with the most shares are rejected first, and the
@@ -33,7 +33,7 @@ final class FilterQuota {
      */
     boolean admits(int addressHash, Work work, long size, long capacity) {
         long room = capacity - size;
-        if (room > capacity / 4) {
+        if (room > capacity / 8) {
             return true;
         }
         double weight = shares == 0 ? 1 : Math.min(1, hashes / shares / hashesOf(work));

@@ -1,12 +1,12 @@
 package io.otedama.session;
 
-import io.otedama.internal.ClientText;
 import io.otedama.account.AccountDirectory;
 import io.otedama.annotation.Internal;
 import io.otedama.chain.Difficulty;
 import io.otedama.chain.Hash256;
 import io.otedama.chain.ShareTarget;
 import io.otedama.chain.Target;
+import io.otedama.internal.ClientText;
 import io.otedama.job.Job;
 import io.otedama.memory.Client;
 import io.otedama.memory.Lease;
@@ -193,7 +193,9 @@ public final class MinerSession {
 
     private boolean reserve(int forLogins, int proxiedNames) {
         return memory == null
-                || memory.resize(MemoryPrices.ofSession(difficulty.targetsKept()) + forLogins + (long) MemoryPrices.PROXIED_BYTES * proxiedNames);
+                || memory.resize(MemoryPrices.ofSession(difficulty.targetsKept())
+                        + forLogins
+                        + (long) MemoryPrices.PROXIED_BYTES * proxiedNames);
     }
 
     private boolean reserveLogins(int bytes) {
@@ -639,7 +641,8 @@ public final class MinerSession {
         }
         int targets = difficulty.targetsKept();
         boolean isChanged = difficulty.assign(job);
-        if (MemoryPrices.ofSession(difficulty.targetsKept()) != MemoryPrices.ofSession(targets) && !reserveLogins(loginBytes)) {
+        if (MemoryPrices.ofSession(difficulty.targetsKept()) != MemoryPrices.ofSession(targets)
+                && !reserveLogins(loginBytes)) {
             difficulty.forgetOldestTarget(); // Only a miner that keeps changing its difficulty has this many.
         }
         return isChanged;

@@ -90,7 +90,7 @@ public final class DuplicateFilter {
         onGrowth = listener;
     }
 
-    /** Returns how many shares of one previous block fit into the memory. The initial capacity is at most three quarters of it. */
+    /** Returns how many shares of one previous block fit into the memory. That is well above the initial capacity. */
     public long capacity() {
         return Math.max(HashSegments.capacityOf(initialBytes + maxGrowthBytes), initialCapacity / 3 * 4L + 4);
     }

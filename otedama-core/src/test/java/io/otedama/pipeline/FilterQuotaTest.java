@@ -23,12 +23,12 @@ class FilterQuotaTest {
     }
 
     @Test
-    void oneAddressMayTakeThreeQuarters() {
+    void oneAddressMayTakeSevenEighths() {
         while (submit(1, CHEAP)) {
             assertThat(size).isLessThan(CAPACITY);
         }
 
-        assertThat(size).isEqualTo(CAPACITY * 3 / 4);
+        assertThat(size).isEqualTo(CAPACITY * 7 / 8);
         assertThat(submit(2, CHEAP)).isTrue();
     }
 

@@ -1,6 +1,5 @@
 package io.otedama.pool;
 
-import io.otedama.stratum.transport.ConnectionMemory;
 import io.otedama.error.ConfigurationException;
 import io.otedama.error.PoolException;
 import io.otedama.internal.Log;
@@ -18,6 +17,7 @@ import io.otedama.pool.settings.PoolSettings;
 import io.otedama.storage.journal.FileJournal;
 import io.otedama.stratum.ServerPorts;
 import io.otedama.stratum.StratumPort;
+import io.otedama.stratum.transport.ConnectionMemory;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;

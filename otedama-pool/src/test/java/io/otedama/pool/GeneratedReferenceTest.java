@@ -2,15 +2,15 @@ package io.otedama.pool;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.stream.Collectors;
-import java.util.TreeSet;
-import java.util.List;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.otedama.health.HealthCode;
 import io.otedama.testkit.Tags;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;

@@ -3,13 +3,13 @@ package io.otedama.pool;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.otedama.pool.testkit.CommandThread;
 import io.otedama.internal.Directories;
 import io.otedama.node.regtest.RegtestServer;
 import io.otedama.pool.console.ExitCode;
 import io.otedama.pool.settings.DataDirectory;
 import io.otedama.pool.testkit.ApiClient;
 import io.otedama.pool.testkit.CommandRun;
+import io.otedama.pool.testkit.CommandThread;
 import io.otedama.pool.testkit.PoolProcess;
 import io.otedama.testkit.FreePort;
 import io.otedama.testkit.Tags;
@@ -89,9 +89,10 @@ class ReloadIT extends HandoverTest {
         }
         writeSettings(cluster.formatted("a"));
         start(leaderData, "--listen=127.0.0.1:0").awaitPort();
-        // Without a third vote, suspending the follower would cost the leader its quorum, and the follower could be elected.
-        try (CommandThread witness =
-                CommandThread.start("replica", "witness", "w@127.0.0.1:" + FreePort.find(), witnessData, "--ask", leader)) {
+        // Without a third vote, suspending the follower would cost the leader its quorum, and the follower could be
+        // elected.
+        try (CommandThread witness = CommandThread.start(
+                "replica", "witness", "w@127.0.0.1:" + FreePort.find(), witnessData, "--ask", leader)) {
             witness.awaitLine("replica: w votes");
             writeSettings(cluster.formatted("b"));
             PoolProcess follower = start(http);

@@ -3,11 +3,6 @@ package io.otedama.stratum;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.otedama.spi.Admission;
-import io.otedama.session.LoginQueue;
-import java.util.concurrent.CountDownLatch;
-import io.otedama.stratum.v2.message.MiningMessages.SetCustomMiningJobError;
-import io.otedama.stratum.v2.message.ErrorCodes;
 import io.otedama.chain.BlockTemplate;
 import io.otedama.chain.CompactSize;
 import io.otedama.chain.Hash256;
@@ -21,16 +16,20 @@ import io.otedama.job.JobFactory;
 import io.otedama.job.JobTable;
 import io.otedama.memory.BudgetStatus;
 import io.otedama.memory.MemoryBudget;
+import io.otedama.session.LoginQueue;
 import io.otedama.share.ShareVerdict;
+import io.otedama.spi.Admission;
 import io.otedama.spi.CoinbaseSplitSource.CoinbaseSplit;
 import io.otedama.spi.MiningJob.Purpose;
 import io.otedama.stratum.v2.message.CommonMessages.SetupConnectionSuccess;
 import io.otedama.stratum.v2.message.DeclarationMessages.AllocateMiningJobToken;
 import io.otedama.stratum.v2.message.DeclarationMessages.AllocateMiningJobTokenSuccess;
+import io.otedama.stratum.v2.message.ErrorCodes;
 import io.otedama.stratum.v2.message.MessageType;
 import io.otedama.stratum.v2.message.MiningMessages.CloseChannel;
 import io.otedama.stratum.v2.message.MiningMessages.OpenExtendedMiningChannel;
 import io.otedama.stratum.v2.message.MiningMessages.SetCustomMiningJob;
+import io.otedama.stratum.v2.message.MiningMessages.SetCustomMiningJobError;
 import io.otedama.stratum.v2.message.MiningMessages.SetCustomMiningJobSuccess;
 import io.otedama.stratum.v2.message.MiningMessages.SubmitSharesExtended;
 import io.otedama.stratum.v2.message.MiningMessages.SubmitSharesSuccess;
@@ -42,6 +41,7 @@ import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -186,7 +186,9 @@ class MemoryBudgetIT extends TlsServerTest {
 
         flood(15, () -> peer.send(customJob(channel, token, 65_000)).read());
 
-        assertThat(peer.send(customJob(channel, token, 65_000)).expect(SetCustomMiningJobError.class).errorCode())
+        assertThat(peer.send(customJob(channel, token, 65_000))
+                        .expect(SetCustomMiningJobError.class)
+                        .errorCode())
                 .isEqualTo(ErrorCodes.STALE_CHAIN_TIP);
     }
 

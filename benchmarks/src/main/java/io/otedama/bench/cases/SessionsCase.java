@@ -53,7 +53,7 @@ import picocli.CommandLine.Option;
 @Command(
         name = "sessions",
         description = "Memory of many Stratum V1 sessions in one process, over Netty's local transport.",
-        footer = {"", "Set the heap size explicitly: java -Xmx1g -jar benchmarks/target/otedama-bench.jar sessions"})
+        footer = {"", "Set the heap size explicitly: java -Xmx2g -jar benchmarks/target/otedama-bench.jar sessions"})
 public final class SessionsCase extends CaseCommand {
     private static final int MAX_SESSIONS = 1_000_000;
     private static final int MAX_SHARES = 9;

@@ -2,10 +2,10 @@ package io.otedama.gateway.http;
 
 import static io.otedama.operation.Operation.LEDGER_RECONCILE;
 
-import io.otedama.internal.SpareHeap;
 import io.otedama.gateway.csv.CsvFile;
 import io.otedama.internal.BoundedFile;
 import io.otedama.internal.Calls;
+import io.otedama.internal.SpareHeap;
 import io.otedama.memory.Lease;
 import io.otedama.memory.MemoryBudget;
 import io.vertx.core.Context;
@@ -34,8 +34,7 @@ final class Uploads {
             + " on the pool's host, fill them in, and give that file to --edits";
 
     /** A file takes twice the size of its body, so a small heap has room for one. */
-    private static final int MAX_CONCURRENT =
-            SpareHeap.BYTES < 8L * MAX_BODY_BYTES ? 1 : 2;
+    private static final int MAX_CONCURRENT = SpareHeap.BYTES < 8L * MAX_BODY_BYTES ? 1 : 2;
 
     private final ApiContext apiContext;
     private final MemoryBudget budget;

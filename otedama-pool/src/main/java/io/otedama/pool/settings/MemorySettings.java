@@ -33,7 +33,9 @@ public record MemorySettings(@Nullable Long budgetBytes) {
 
     /** Returns the size of the budget in this JVM. */
     public long bytes() {
-        return budgetBytes == null ? MemoryBudget.defaultBytes(Runtime.getRuntime().maxMemory()) : budgetBytes;
+        return budgetBytes == null
+                ? MemoryBudget.defaultBytes(Runtime.getRuntime().maxMemory())
+                : budgetBytes;
     }
 
     /**

@@ -2,8 +2,6 @@ package io.otedama.pool.flood;
 
 import static io.otedama.pool.flood.Stranger.V1Peer.request;
 
-import java.nio.charset.StandardCharsets;
-import java.net.Socket;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.otedama.chain.BlockTemplate;
 import io.otedama.chain.CoinbaseHeight;
@@ -17,14 +15,16 @@ import io.otedama.stratum.V2Peer;
 import io.otedama.stratum.v2.message.DeclarationMessages.AllocateMiningJobToken;
 import io.otedama.stratum.v2.message.DeclarationMessages.AllocateMiningJobTokenSuccess;
 import io.otedama.stratum.v2.message.DeclarationMessages.DeclareMiningJob;
+import io.otedama.stratum.v2.message.MessageType;
 import io.otedama.stratum.v2.message.MiningMessages.OpenExtendedMiningChannel;
 import io.otedama.stratum.v2.message.MiningMessages.OpenExtendedMiningChannelSuccess;
 import io.otedama.stratum.v2.message.MiningMessages.OpenStandardMiningChannel;
 import io.otedama.stratum.v2.message.MiningMessages.SetCustomMiningJob;
-import io.otedama.stratum.v2.message.MessageType;
 import io.otedama.stratum.v2.message.Protocol;
 import io.otedama.stratum.v2.message.SetupFlags;
 import java.io.IOException;
+import java.net.Socket;
+import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
@@ -67,16 +67,22 @@ enum Abuse {
     }
 
     private static void unfinishedFrame(Stranger stranger) throws IOException {
-        stranger.v2(Protocol.MINING, 0).sendAllButLastByte(customJob(stranger.template(), 3, new byte[32], new byte[0]));
+        stranger.v2(Protocol.MINING, 0)
+                .sendAllButLastByte(customJob(stranger.template(), 3, new byte[32], new byte[0]));
     }
 
     private static void unfinishedTlsHandshake(Stranger stranger) throws IOException {
-        stranger.stratum().getOutputStream().write(ByteArrays.concat(Hex.decode("160303400001003ffc0303"), new byte[16_000]));
+        stranger.stratum()
+                .getOutputStream()
+                .write(ByteArrays.concat(Hex.decode("160303400001003ffc0303"), new byte[16_000]));
     }
 
     private static void unreadResponses(Stranger stranger) throws IOException {
-        String extensions = IntStream.range(0, 16).mapToObj("\"%064d\""::formatted).collect(Collectors.joining(","));
-        stranger.v1(false).send(("{\"id\":1,\"method\":\"mining.configure\",\"params\":[[" + extensions + "],{}]}\n").repeat(150));
+        String extensions =
+                IntStream.range(0, 16).mapToObj("\"%064d\""::formatted).collect(Collectors.joining(","));
+        stranger.v1(false)
+                .send(("{\"id\":1,\"method\":\"mining.configure\",\"params\":[[" + extensions + "],{}]}\n")
+                        .repeat(150));
     }
 
     private static void requestsBehindLogin(Stranger stranger) throws IOException {
@@ -88,16 +94,22 @@ enum Abuse {
     private static void longPassword(Stranger stranger) throws IOException {
         stranger.v1(true)
                 .send(request(1, "subscribe", "x".repeat(16_000))
-                        + request(2, "authorize", stranger.newPayoutAddress(), "abcdefghijkmnopqrstuvwxyz,".repeat(620)))
+                        + request(
+                                2, "authorize", stranger.newPayoutAddress(), "abcdefghijkmnopqrstuvwxyz,".repeat(620)))
                 .await("\"id\":2");
     }
 
     private static List<String> newUsers(Stranger stranger, int count) {
-        return IntStream.range(0, count).mapToObj(i -> stranger.newPayoutAddress() + ".rig").toList();
+        return IntStream.range(0, count)
+                .mapToObj(i -> stranger.newPayoutAddress() + ".rig")
+                .toList();
     }
 
     private static V1Peer logIn(Stranger stranger, List<String> users) throws IOException {
-        return stranger.v1(true).send(users.stream().map(user -> request(1, "authorize", user, "x")).collect(Collectors.joining()));
+        return stranger.v1(true)
+                .send(users.stream()
+                        .map(user -> request(1, "authorize", user, "x"))
+                        .collect(Collectors.joining()));
     }
 
     private static void mine(Stranger stranger, List<String> users, int sharesEach) throws IOException {
@@ -105,7 +117,12 @@ enum Abuse {
         if (!peer.await("\"id\":1").path("result").asBoolean()) {
             return;
         }
-        int extranonceDigits = 2 * peer.send(request(2, "subscribe", "stranger")).await("\"id\":2").path("result").path(2).asInt();
+        int extranonceDigits = 2
+                * peer.send(request(2, "subscribe", "stranger"))
+                        .await("\"id\":2")
+                        .path("result")
+                        .path(2)
+                        .asInt();
         if (extranonceDigits == 0) {
             return;
         }
@@ -139,7 +156,9 @@ enum Abuse {
     private static void customJobs(Stranger stranger) throws IOException {
         AllocateMiningJobTokenSuccess token = allocateToken(stranger.v2(Protocol.JOB_DECLARATION, 0));
         V2Peer peer = stranger.v2(Protocol.MINING, SetupFlags.REQUIRES_WORK_SELECTION);
-        V2Peer.Frame opened = peer.send(new OpenExtendedMiningChannel(1, stranger.newPayoutAddress(), 1e6f, Target.MAX, 4)).read();
+        V2Peer.Frame opened = peer.send(
+                        new OpenExtendedMiningChannel(1, stranger.newPayoutAddress(), 1e6f, Target.MAX, 4))
+                .read();
         if (opened != null && opened.type() == MessageType.OPEN_EXTENDED_MINING_CHANNEL_SUCCESS) {
             byte[] outputs = token.coinbaseTxOutputs();
             SetCustomMiningJob job = customJob(
@@ -194,7 +213,8 @@ enum Abuse {
     }
 
     private static void unfinishedBody(Stranger stranger) throws IOException {
-        stranger.http("POST /api/v1/admin/keys HTTP/1.1\r\nHost: 127.0.0.1\r\nContent-Length: 65536\r\n\r\n" + " ".repeat(65_535));
+        stranger.http("POST /api/v1/admin/keys HTTP/1.1\r\nHost: 127.0.0.1\r\nContent-Length: 65536\r\n\r\n"
+                + " ".repeat(65_535));
     }
 
     private static void unreadWebSocket(Stranger stranger) throws IOException {

@@ -29,7 +29,9 @@ final class Flood implements AutoCloseable {
 
     Flood(FloodedPool pool, Random random) {
         this.random = random;
-        this.strangers = Stream.generate(() -> new Stranger(pool, random.nextLong())).limit(STRANGERS).toList();
+        this.strangers = Stream.generate(() -> new Stranger(pool, random.nextLong()))
+                .limit(STRANGERS)
+                .toList();
     }
 
     /** Starts to ask for this multiple of the pool's budget. The connections of earlier waves stay open. */

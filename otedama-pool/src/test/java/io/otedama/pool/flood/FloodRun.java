@@ -57,7 +57,8 @@ final class FloodRun {
         try (HonestMiners miners = new HonestMiners(pool, 0, MINERS);
                 Flood flood = new Flood(pool, random)) {
             List<Future<?>> tasks = List.of(
-                    timers.scheduleWithFixedDelay(miners::mineOneShareEach, 0, SHARE_INTERVAL_MS, TimeUnit.MILLISECONDS),
+                    timers.scheduleWithFixedDelay(
+                            miners::mineOneShareEach, 0, SHARE_INTERVAL_MS, TimeUnit.MILLISECONDS),
                     timers.scheduleWithFixedDelay(this::probe, 0, PROBE_INTERVAL_MS, TimeUnit.MILLISECONDS));
             for (int i = 0; i < waves; i++) {
                 Flood.Wave wave = flood.start(2);
@@ -101,7 +102,9 @@ final class FloodRun {
 
     private void assertMinersAreCredited(int firstAccount) {
         try (HonestMiners miners = new HonestMiners(pool, firstAccount, 3)) {
-            assertThat(miners.accepted).as("accepted beside %s", miners.rejections).hasValue(3);
+            assertThat(miners.accepted)
+                    .as("accepted beside %s", miners.rejections)
+                    .hasValue(3);
         }
     }
 

@@ -1,15 +1,15 @@
 package io.otedama.pool.flood;
 
-import io.otedama.plugin.LoginPlugin;
-import java.io.File;
 import io.otedama.node.regtest.RegtestChain;
 import io.otedama.node.regtest.RegtestServer;
+import io.otedama.plugin.LoginPlugin;
 import io.otedama.pool.PoolMain;
 import io.otedama.pool.testkit.PoolProcess;
 import io.otedama.security.TlsFiles;
 import io.otedama.testkit.FreePort;
 import io.otedama.testkit.QuickJvm;
 import io.otedama.testkit.TestCertificate;
+import java.io.File;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -22,14 +22,15 @@ import java.util.List;
 final class FloodedPool implements AutoCloseable {
     static final long HEAP_BYTES = 128L << 20;
 
-    /** A block takes about a million hashes, so that a miner can find one and a flood of shares rarely does. */
-    private static final int BITS = 0x1e0fffff;
+    /** A block takes a quarter of a million hashes, so that a miner can find one and a flood of shares rarely does. */
+    private static final int BITS = 0x1e3fffff;
 
     final InetSocketAddress stratum = new InetSocketAddress(InetAddress.getLoopbackAddress(), FreePort.find());
     final InetSocketAddress http = new InetSocketAddress(InetAddress.getLoopbackAddress(), FreePort.find());
     final TestCertificate certificate = TestCertificate.of("EC", "localhost", Duration.ofDays(1));
     final Setup setup;
-    private final RegtestServer node = RegtestServer.start(RegtestChain.builder().bits(BITS).build());
+    private final RegtestServer node =
+            RegtestServer.start(RegtestChain.builder().bits(BITS).build());
     private final Path settings;
     private PoolProcess process;
 
@@ -49,7 +50,9 @@ final class FloodedPool implements AutoCloseable {
         Path services = Files.createDirectories(directory.resolve("META-INF/services"));
         Files.writeString(services.resolve(LoginPlugin.class.getName()), SlowLogins.class.getName());
         TlsFiles tls = certificate.write(directory);
-        this.settings = Files.writeString(directory.resolve("pool.yaml"), """
+        this.settings = Files.writeString(
+                directory.resolve("pool.yaml"),
+                """
                 nodes: %s
                 address: bcrt1qw508d6qejxtdg4y5r3zarvary0c5xw7kygt080
                 payout: pplns
@@ -61,11 +64,12 @@ final class FloodedPool implements AutoCloseable {
                 guard: {exempt: []}
                 data: %s
                 """.formatted(node.url(), stratum.getPort(), http.getPort(), directory.resolve("data"))
-                + switch (setup) {
-                    case PLAIN -> "";
-                    case ENCRYPTED -> "tls: {certificate: %s, key: %s}\n".formatted(tls.certificates(), tls.key());
-                    case LOGIN_PLUGIN -> "login: " + SlowLogins.NAME + "\n";
-                });
+                        + switch (setup) {
+                            case PLAIN -> "";
+                            case ENCRYPTED ->
+                                "tls: {certificate: %s, key: %s}\n".formatted(tls.certificates(), tls.key());
+                            case LOGIN_PLUGIN -> "login: " + SlowLogins.NAME + "\n";
+                        });
         this.process = start();
     }
 

@@ -39,7 +39,8 @@ final class HonestMiners implements AutoCloseable {
     private final PowHasher hasher = new Sha256dProofOfWork().newHasher();
     private long extranonce;
 
-    private record Miner(Supplier<MinerJob> job, Function<WorkUnit, CompletableFuture<SubmitReply>> submit, Runnable close) {}
+    private record Miner(
+            Supplier<MinerJob> job, Function<WorkUnit, CompletableFuture<SubmitReply>> submit, Runnable close) {}
 
     /** Returns when each miner has had a share accepted. They come from five addresses, and have an account each. */
     HonestMiners(FloodedPool pool, int firstAccount, int count) {
@@ -55,9 +56,13 @@ final class HonestMiners implements AutoCloseable {
     }
 
     private Miner v1(String user, InetSocketAddress from) {
-        StratumClientBuilder builder =
-                StratumClient.builder().server("localhost", pool.stratum.getPort()).localAddress(from).user(user).reconnect(ReconnectPolicy.OFF);
-        StratumClient client = (pool.setup == Setup.ENCRYPTED ? builder.tls(pool.certificate.clientContext()) : builder).build();
+        StratumClientBuilder builder = StratumClient.builder()
+                .server("localhost", pool.stratum.getPort())
+                .localAddress(from)
+                .user(user)
+                .reconnect(ReconnectPolicy.OFF);
+        StratumClient client =
+                (pool.setup == Setup.ENCRYPTED ? builder.tls(pool.certificate.clientContext()) : builder).build();
         client.start().join();
         return new Miner(
                 client::currentJob,
@@ -66,13 +71,18 @@ final class HonestMiners implements AutoCloseable {
     }
 
     private Miner v2(String user, InetSocketAddress from) {
-        Sv2ClientBuilder builder =
-                Sv2Client.builder().server(pool.stratum).localAddress(from).user(user).extended(4).reconnect(ReconnectPolicy.OFF);
+        Sv2ClientBuilder builder = Sv2Client.builder()
+                .server(pool.stratum)
+                .localAddress(from)
+                .user(user)
+                .extended(4)
+                .reconnect(ReconnectPolicy.OFF);
         Sv2Client client = (pool.setup == Setup.ENCRYPTED ? builder.anyAuthority() : builder.plaintext()).build();
         client.start().join();
         return new Miner(
                 client::currentJob,
-                unit -> client.submit((Sv2Job) unit.job(), unit.extranonce2(), unit.time(), unit.nonce(), unit.versionBits()),
+                unit -> client.submit(
+                        (Sv2Job) unit.job(), unit.extranonce2(), unit.time(), unit.nonce(), unit.versionBits()),
                 client::close);
     }
 
@@ -114,14 +124,18 @@ final class HonestMiners implements AutoCloseable {
 
     /** A share that a block has made stale is no fault of the pool, as long as {@link #awaitWorkOn} sees the new job arrive. */
     private boolean isOvertakenByBlock(WorkUnit unit, SubmitReply reply) {
-        return reply.message().contains("stale") && !unit.job().previousBlock().equals(pool.chain().tip().hash());
+        return reply.message().contains("stale")
+                && !unit.job().previousBlock().equals(pool.chain().tip().hash());
     }
 
     /** Waits until every miner works on this block, or on one that a stranger's share has added to it. */
     void awaitWorkOn(Hash256 block) {
         await().pollInterval(Duration.ofMillis(5))
-                .until(() -> miners.stream().map(miner -> miner.job.get()).allMatch(job -> job != null
-                        && pool.chain().confirmations(job.previousBlock()) <= pool.chain().confirmations(block)));
+                .until(() -> miners.stream()
+                        .map(miner -> miner.job.get())
+                        .allMatch(job -> job != null
+                                && pool.chain().confirmations(job.previousBlock())
+                                        <= pool.chain().confirmations(block)));
     }
 
     void awaitResponses() {

@@ -48,7 +48,11 @@ final class Stranger implements AutoCloseable {
     }
 
     static String payoutAddress(long number) {
-        byte[] script = ByteBuffer.allocate(22).put((byte) 0).put((byte) 20).putLong(number).array();
+        byte[] script = ByteBuffer.allocate(22)
+                .put((byte) 0)
+                .put((byte) 20)
+                .putLong(number)
+                .array();
         return Address.ofScript(script, Network.BITCOIN_REGTEST).orElseThrow().canonical();
     }
 
@@ -67,7 +71,8 @@ final class Stranger implements AutoCloseable {
             case 1 -> 256 * random.nextInt(100);
             default -> random.nextInt(1 << 22);
         };
-        return new InetSocketAddress("127." + (64 + (number >> 16)) + "." + (number >> 8 & 0xff) + "." + (1 + (number & 0x7f)), 0);
+        return new InetSocketAddress(
+                "127." + (64 + (number >> 16)) + "." + (number >> 8 & 0xff) + "." + (1 + (number & 0x7f)), 0);
     }
 
     private Socket connect(InetSocketAddress server, boolean reads) throws IOException {
@@ -145,7 +150,8 @@ final class Stranger implements AutoCloseable {
         }
 
         static String request(int id, String method, String... params) {
-            return "{\"id\":" + id + ",\"method\":\"mining." + method + "\",\"params\":" + JSON.valueToTree(params) + "}\n";
+            return "{\"id\":" + id + ",\"method\":\"mining." + method + "\",\"params\":" + JSON.valueToTree(params)
+                    + "}\n";
         }
 
         V1Peer send(String text) throws IOException {

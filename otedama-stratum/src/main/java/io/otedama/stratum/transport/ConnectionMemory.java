@@ -56,8 +56,8 @@ public final class ConnectionMemory {
         if (existing != null) {
             return existing;
         }
-        Client client =
-                budget.admit(address, CONNECTION_BYTES, () -> Threads.offer(channel.eventLoop(), () -> abortIfOpen(channel)));
+        Client client = budget.admit(
+                address, CONNECTION_BYTES, () -> Threads.offer(channel.eventLoop(), () -> abortIfOpen(channel)));
         if (client == null) {
             return null;
         }
