@@ -12,7 +12,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.util.Arrays;
 import java.util.zip.CRC32C;
 import java.util.zip.CheckedInputStream;
 
@@ -113,8 +112,7 @@ public record CheckedFile(String magic, int newestFormat, int minContentBytes) {
 
     private void verify(ByteBuffer header, boolean isIntact) {
         require(
-                Arrays.equals(
-                        header.array(), 0, FORMAT_OFFSET, magic.getBytes(StandardCharsets.US_ASCII), 0, FORMAT_OFFSET),
+                header.slice(0, FORMAT_OFFSET).equals(StandardCharsets.US_ASCII.encode(magic)),
                 "it does not begin with " + magic);
         if (format(header) < 1 || format(header) > newestFormat) {
             String unknown =

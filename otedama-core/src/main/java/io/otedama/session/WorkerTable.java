@@ -129,6 +129,7 @@ public final class WorkerTable implements AutoCloseable {
      * @deprecated eviction uses the table's clock; use {@link #acquire(String, Owner)}
      */
     @Deprecated
+    @SuppressWarnings("InlineMeSuggester") // The annotation would add a dependency.
     public @Nullable Worker acquire(String name, Owner owner, long nowMillis) {
         return acquire(name, owner);
     }
@@ -259,6 +260,7 @@ public final class WorkerTable implements AutoCloseable {
      * @deprecated eviction uses the table's clock; use {@link #acquireRemote(String, Owner, boolean)}
      */
     @Deprecated
+    @SuppressWarnings("InlineMeSuggester") // The annotation would add a dependency.
     public Worker acquireRemote(String name, Owner owner, boolean isRegistered, long nowMillis) {
         return acquireRemote(name, owner, isRegistered);
     }

@@ -203,7 +203,7 @@ class NameAdmissionTest {
                 .isTrue();
 
         for (int i = 1; i <= 200; i++) {
-            session.easiestTarget(Difficulty.of(100 * i).toTarget(1));
+            session.easiestTarget(Difficulty.of(100L * i).toTarget(1));
             nextDifficulty(session);
         }
 

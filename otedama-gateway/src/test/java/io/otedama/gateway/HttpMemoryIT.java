@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.otedama.WorkerSnapshot;
 import io.otedama.chain.Difficulty;
+import io.otedama.chain.Work;
 import io.otedama.memory.Client;
 import io.otedama.memory.Lease;
 import io.otedama.memory.MemoryBudget;
@@ -98,7 +99,7 @@ class HttpMemoryIT {
         for (int i = 0; budget.usedBytes() + 4_096 <= LIMIT; i++) {
             Client miner =
                     budget.admit(InetAddress.getByAddress(new byte[] {10, 0, (byte) (i >> 8), (byte) i}), 0, () -> {});
-            Objects.requireNonNull(miner).onWork(1e12);
+            Objects.requireNonNull(miner).onWork(new Work(0, 1L << 40));
             Lease lease = miner.lease();
             leases.add(lease);
             assertThat(lease.resize(4_096)).isTrue();

@@ -153,11 +153,11 @@ public final class NamesCase extends CaseCommand {
             while (records.next()) {
                 projection.skip(records.record());
             }
+            return Machine.liveHeapBytes() - before;
+        } finally {
+            Reference.reachabilityFence(projection);
+            projection.accounting().close();
         }
-        long bytes = Machine.liveHeapBytes() - before;
-        Reference.reachabilityFence(projection);
-        projection.accounting().close();
-        return bytes;
     }
 
     /** Runs a pool until its query store has caught up, and returns the live heap at that point. */

@@ -133,7 +133,8 @@ public final class ConnectionMemory {
     public boolean holdInput(long bytes) {
         synchronized (payers) {
             inputBytes = bytes;
-            return lease == null && bytes > MAX_RESERVED_INPUT_BYTES ? chargeTo(address) : update(false);
+            boolean outgrewReserve = lease == null && bytes > MAX_RESERVED_INPUT_BYTES;
+            return outgrewReserve ? chargeTo(address) : update(false);
         }
     }
 

@@ -180,7 +180,7 @@ final class Downstream extends ChannelInboundHandlerAdapter implements LineSink 
 
     private void flush() {
         channel.flush();
-        long loginBytes = (uplink == null ? 0 : UPLINK_BYTES) + (pendingLogin == null ? 0 : pendingLogin.length);
+        int loginBytes = (uplink == null ? 0 : UPLINK_BYTES) + (pendingLogin == null ? 0 : pendingLogin.length);
         memory.chargeProtocol(decoder.heldBytes() + shares.heldBytes() + loginBytes);
     }
 
