@@ -312,7 +312,7 @@ public final class Federation implements BlockRelay {
             OwnOffer ownOffer = new OwnOffer(
                     identity, scope, host, settings.minerUrls, settings.capacity, System::currentTimeMillis);
             proofs = new TipProofs(context);
-            peerMessages = new PeerMessages(links.context(workQueue), offers, ownOffer, proofs);
+            peerMessages = new PeerMessages(links.context(workQueue), offers, ownOffer, proofs, memory);
             blocks.setForwarder(peerMessages);
         }
 

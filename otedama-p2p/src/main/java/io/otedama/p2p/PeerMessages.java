@@ -7,6 +7,7 @@ import io.otedama.p2p.gossip.Gossip;
 import io.otedama.p2p.link.Contact;
 import io.otedama.p2p.link.Link;
 import io.otedama.p2p.link.PeerKey;
+import io.otedama.p2p.link.PeerMemory;
 import io.otedama.p2p.link.ProtocolContext;
 import io.otedama.p2p.service.OfferBook;
 import io.otedama.p2p.service.OfferBook.Disposition;
@@ -32,8 +33,8 @@ final class PeerMessages implements BlockExchange.Forwarder {
     private final TipProofs proofs;
     private final RepeatLog log = new RepeatLog(Log.of(PeerMessages.class));
 
-    PeerMessages(ProtocolContext context, OfferBook offers, OwnOffer ownOffer, TipProofs proofs) {
-        this.gossip = new Gossip(context);
+    PeerMessages(ProtocolContext context, OfferBook offers, OwnOffer ownOffer, TipProofs proofs, PeerMemory memory) {
+        this.gossip = new Gossip(context, memory);
         this.offers = offers;
         this.ownOffer = ownOffer;
         this.proofs = proofs;

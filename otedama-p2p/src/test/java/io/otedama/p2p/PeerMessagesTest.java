@@ -8,6 +8,7 @@ import io.otedama.p2p.link.Contact;
 import io.otedama.p2p.link.Link;
 import io.otedama.p2p.link.PeerKey;
 import io.otedama.p2p.link.ProtocolContext;
+import io.otedama.p2p.link.TestMemory;
 import io.otedama.p2p.link.TlsIdentity;
 import io.otedama.p2p.service.OfferBook;
 import io.otedama.p2p.service.OwnOffer;
@@ -99,7 +100,8 @@ class PeerMessagesTest {
                 context,
                 new OfferBook(Set.of(other), scope, System::currentTimeMillis),
                 new OwnOffer(identity, scope, new Host(), () -> List.of(STRATUM_URL), 10, System::currentTimeMillis),
-                new TipProofs(new ScriptedNodes().context(Network.BITCOIN_REGTEST, Runnable::run, () -> 0)));
+                new TipProofs(new ScriptedNodes().context(Network.BITCOIN_REGTEST, Runnable::run, () -> 0)),
+                TestMemory.standard());
         peerMessages.onOpen(link);
         peerMessages.tick();
         assertThat(offered).hasSize(1);

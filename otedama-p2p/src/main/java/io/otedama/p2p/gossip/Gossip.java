@@ -4,6 +4,7 @@ import io.otedama.chain.Hash256;
 import io.otedama.internal.RecentMap;
 import io.otedama.p2p.link.Contact;
 import io.otedama.p2p.link.PeerKey;
+import io.otedama.p2p.link.PeerMemory;
 import io.otedama.p2p.link.ProtocolContext;
 import io.otedama.p2p.wire.GossipMessage;
 import io.otedama.p2p.wire.GossipMessage.Have;
@@ -55,6 +56,9 @@ public final class Gossip {
     /** The maximum total size of the cached items. The newest is always kept. */
     static final long MAX_BYTES = 16L * 1024 * 1024;
 
+    /** The cache takes at most one part in this many of the peers' memory, which must keep room for new blocks. */
+    private static final int MEMORY_PARTS = 6;
+
     static final long ITEM_TTL_MS = 120_000;
 
     /**
@@ -72,13 +76,16 @@ public final class Gossip {
     private static final int ANNOUNCE_FANOUT = 3;
 
     private final ProtocolContext context;
+    private final PeerMemory memory;
     private final Map<PeerKey, Neighbour> neighbours = new LinkedHashMap<>();
     private final Set<Hash256> seen = RecentMap.set(MAX_SEEN);
     private final Map<Hash256, Item> cache = RecentMap.byAge(MAX_ITEMS);
     private final Map<Hash256, PendingFetch> pendingFetches = new HashMap<>();
     private long round;
+    private long chargedBytes;
 
-    public Gossip(ProtocolContext context) {
+    public Gossip(ProtocolContext context, PeerMemory memory) {
+        this.memory = memory;
         this.context = context;
     }
 
@@ -182,7 +189,19 @@ public final class Gossip {
             context.scheduleAfter(ROUND_MS, this::runRound);
         }
         cache.put(id, new Item(content, context.nowMs(), round + ROUNDS, new HashMap<>()));
-        RecentMap.trimBytes(cache.values(), item -> item.content().sizeBytes(), MAX_BYTES);
+        RecentMap.trimBytes(
+                cache.values(),
+                item -> item.content().sizeBytes(),
+                Math.min(MAX_BYTES, memory.limitBytes() / MEMORY_PARTS));
+        chargeCache();
+    }
+
+    private void chargeCache() {
+        long bytes = cache.values().stream()
+                .mapToLong(item -> item.content().sizeBytes())
+                .sum();
+        memory.add(bytes - chargedBytes);
+        chargedBytes = bytes;
     }
 
     private List<Neighbour> shuffledExcept(@Nullable PeerKey excluded) {
@@ -196,6 +215,7 @@ public final class Gossip {
     private void runRound() {
         round++;
         cache.values().removeIf(item -> context.nowMs() - item.cachedAtMs() >= ITEM_TTL_MS);
+        chargeCache();
         List<Hash256> recent = cache.entrySet().stream()
                 .filter(entry -> round <= entry.getValue().lastRound())
                 .map(Map.Entry::getKey)

@@ -9,6 +9,7 @@ import io.otedama.chain.Hash256;
 import io.otedama.chain.SeededRandom;
 import io.otedama.p2p.link.Contact;
 import io.otedama.p2p.link.PeerKey;
+import io.otedama.p2p.link.TestMemory;
 import io.otedama.p2p.sim.SimulatedPool;
 import io.otedama.p2p.sim.Simulation;
 import io.otedama.p2p.wire.GossipMessage;
@@ -65,7 +66,7 @@ class GossipSpreadTest {
         private Site(SimulatedPool pool, Behaviour behaviour) {
             this.pool = pool;
             this.behaviour = behaviour;
-            this.gossip = new Gossip(pool);
+            this.gossip = new Gossip(pool, TestMemory.standard());
             pool.start(this::receive);
         }
 

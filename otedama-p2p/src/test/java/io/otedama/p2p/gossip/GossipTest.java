@@ -3,14 +3,18 @@ package io.otedama.p2p.gossip;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.otedama.chain.Hash256;
+import io.otedama.memory.MemoryBudget;
+import io.otedama.memory.Table;
 import io.otedama.p2p.link.Contact;
 import io.otedama.p2p.link.PeerKey;
+import io.otedama.p2p.link.PeerMemory;
 import io.otedama.p2p.sim.SimulatedPool;
 import io.otedama.p2p.sim.Simulation;
 import io.otedama.p2p.wire.GossipMessage.Have;
 import io.otedama.p2p.wire.GossipMessage.Want;
 import io.otedama.p2p.wire.LinkMessage;
 import io.otedama.p2p.wire.LinkMessage.Ping;
+import io.otedama.spi.PoolClock;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
@@ -23,6 +27,7 @@ class GossipTest {
     /** One pool with peers that record what it sends. */
     private static final class Rig {
         private final Simulation simulation;
+        private final MemoryBudget budget = new MemoryBudget(192L << 20, PoolClock.system());
         private final Gossip gossip;
         private final List<PeerKey> others = new ArrayList<>();
         private final List<LinkMessage> sent = new ArrayList<>();
@@ -31,7 +36,7 @@ class GossipTest {
             this.simulation = simulation;
             SimulatedPool own = simulation.pool();
             own.start((from, message) -> {});
-            gossip = new Gossip(own);
+            gossip = new Gossip(own, new PeerMemory(budget));
             for (int i = 0; i < others; i++) {
                 SimulatedPool other = simulation.pool();
                 other.start((from, message) -> sent.add(message));
@@ -120,10 +125,12 @@ class GossipTest {
             for (int i = 0; i < 10_000; i++) {
                 rig.gossip.spread(id(i), content, null);
             }
-            long kept = Gossip.MAX_BYTES / 100_000;
+            long kept = (8L << 20) / 100_000; // A sixth of the peers' quarter of the budget.
+            assertThat(rig.budget.usedBytes(Table.PEERS)).isEqualTo(kept * content.sizeBytes());
             assertThat(rig.gossip.stateSize()).isEqualTo((int) (2 + Gossip.MAX_SEEN + kept));
             rig.simulation.run(2 * Gossip.ITEM_TTL_MS);
             assertThat(rig.gossip.stateSize()).isEqualTo(2 + Gossip.MAX_SEEN);
+            assertThat(rig.budget.usedBytes(Table.PEERS)).isZero();
         });
     }
 }
