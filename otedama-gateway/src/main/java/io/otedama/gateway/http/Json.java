@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonAutoDetect.Visibility;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.PropertyAccessor;
 import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
@@ -23,13 +24,13 @@ import java.io.IOException;
 public final class Json {
     private static final int MAX_DEPTH = 16;
 
-    private static final ObjectMapper MAPPER = new ObjectMapper(JsonFactory.builder()
-                    .streamReadConstraints(StreamReadConstraints.builder()
-                            .maxNestingDepth(MAX_DEPTH)
-                            .maxStringLength(HttpLimits.MAX_BODY_BYTES)
-                            .maxNumberLength(40)
-                            .build())
-                    .build())
+    private static final StreamReadConstraints LIMITS = StreamReadConstraints.builder()
+            .maxNestingDepth(MAX_DEPTH)
+            .maxStringLength(HttpLimits.MAX_BODY_BYTES)
+            .maxNumberLength(40)
+            .build();
+
+    private static final ObjectMapper MAPPER = new ObjectMapper()
             .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
             .enable(DeserializationFeature.FAIL_ON_READING_DUP_TREE_KEY) // A duplicate key is ambiguous.
             // A view's is-methods are helpers, not JSON fields.
@@ -80,13 +81,24 @@ public final class Json {
     }
 
     /**
+     * Returns a factory for one message. A shared one would keep thousands of the clients' field names, and one without a
+     * name table neither rejects invalid UTF-8 nor reports byte offsets.
+     */
+    static JsonFactory newParsers(StreamReadConstraints limits) {
+        return JsonFactory.builder()
+                .disable(JsonFactory.Feature.INTERN_FIELD_NAMES)
+                .streamReadConstraints(limits)
+                .build();
+    }
+
+    /**
      * Parses a JSON object.
      *
      * @throws ProblemException if the bytes are not one
      */
     public static JsonNode object(byte[] bytes) {
-        try {
-            JsonNode node = MAPPER.readTree(bytes);
+        try (JsonParser parser = newParsers(LIMITS).createParser(bytes)) {
+            JsonNode node = MAPPER.readTree(parser);
             if (node != null && node.isObject()) {
                 return node;
             }

@@ -2,9 +2,9 @@ package io.otedama.gateway.http;
 
 import com.fasterxml.jackson.core.Base64Variant;
 import com.fasterxml.jackson.core.Base64Variants;
-import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
+import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.util.ByteBufferBackedOutputStream;
@@ -19,7 +19,6 @@ import java.nio.ByteBuffer;
  * exceed the usual limit, and it is decoded straight into its bytes.
  */
 final class RequestBody {
-    private static final JsonFactory PARSERS = new JsonFactory();
     private static final Base64Variant BASE64 = Base64Variants.MIME_NO_LINEFEEDS.withPaddingAllowed();
 
     private RequestBody() {}
@@ -51,7 +50,7 @@ final class RequestBody {
     }
 
     private static JsonParser atFile(Buffer body) throws IOException {
-        JsonParser parser = PARSERS.createParser(new BufferStream(body));
+        JsonParser parser = Json.newParsers(StreamReadConstraints.defaults()).createParser(new BufferStream(body));
         for (JsonToken token; (token = parser.nextToken()) != null; ) {
             long offset = parser.currentTokenLocation().getByteOffset();
             if (offset < 0 || offset > HttpLimits.MAX_BODY_BYTES) { // It is negative unless the body is in UTF-8.
