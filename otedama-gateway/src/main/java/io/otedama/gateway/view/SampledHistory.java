@@ -17,6 +17,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,6 +38,9 @@ public final class SampledHistory {
     /** The heap size required per tracked worker, which keeps the history within about 3% of a small heap. */
     private static final long HEAP_BYTES_PER_WORKER = 80_000;
 
+    /** When the history is full, an idle name that had a hashrate for less than this gives up its place. */
+    private static final long SHORT_LIVED_MILLIS = TimeUnit.HOURS.toMillis(6);
+
     private static final long INTERVAL_MILLIS = ChartRange.DAY.bucketMillis();
     private static final List<ChartRange> RANGES = List.of(ChartRange.values());
     private static final int SLOTS =
@@ -46,7 +50,7 @@ public final class SampledHistory {
     private static final int STEPS = 700;
 
     private final @Nullable Path file;
-    private final long capacity = Math.min(MAX_WORKERS, Runtime.getRuntime().maxMemory() / HEAP_BYTES_PER_WORKER);
+    private final long capacity;
     private final Map<String, Rings> byName = new HashMap<>();
 
     /** The time of the newest sample, counted in intervals since the epoch. */
@@ -67,6 +71,11 @@ public final class SampledHistory {
      * @param directory where the history is kept across restarts; null to keep it in memory only
      */
     public SampledHistory(@Nullable Path directory) {
+        this(directory, Math.min(MAX_WORKERS, Runtime.getRuntime().maxMemory() / HEAP_BYTES_PER_WORKER));
+    }
+
+    SampledHistory(@Nullable Path directory, long capacity) {
+        this.capacity = capacity;
         file = directory == null ? null : directory.resolve(FILE);
         if (file != null && Files.exists(file)) {
             load(file);
@@ -93,15 +102,31 @@ public final class SampledHistory {
                 ? nowMillis - ChartRange.ALL.start(nowMillis)
                 : nowMillis - ChartRange.WEEK.start(nowMillis);
         byName.values().removeIf(rings -> nowMillis - rings.lastMillis > retentionMillis);
-        rates.forEach((name, rate) -> {
-            if (rate >= 1 && (byName.size() < capacity || name.equals(POOL)) && !byName.containsKey(name)) {
+        admit(rates, nowMillis);
+        byName.forEach((name, rings) -> add(rings, interval, rates.getOrDefault(name, 0.0)));
+        newestInterval = interval;
+    }
+
+    /** Starts the history of new names, highest hashrate first, so that names with one share cannot keep workers out. */
+    private void admit(Map<String, Double> rates, long nowMillis) {
+        List<String> newNames = rates.entrySet().stream()
+                .filter(entry -> entry.getValue() >= 1 && !byName.containsKey(entry.getKey()))
+                .sorted(Map.Entry.<String, Double>comparingByValue().reversed())
+                .map(Map.Entry::getKey)
+                .toList();
+        if (byName.size() + newNames.size() > capacity) {
+            byName.entrySet()
+                    .removeIf(entry -> !entry.getKey().equals(POOL)
+                            && rates.getOrDefault(entry.getKey(), 0.0) < 1
+                            && entry.getValue().lastMillis - entry.getValue().firstMillis < SHORT_LIVED_MILLIS);
+        }
+        for (String name : newNames) {
+            if (byName.size() < capacity || name.equals(POOL)) {
                 Rings rings = new Rings();
                 rings.firstMillis = nowMillis;
                 byName.put(name, rings);
             }
-        });
-        byName.forEach((name, rings) -> add(rings, interval, rates.getOrDefault(name, 0.0)));
-        newestInterval = interval;
+        }
     }
 
     private void add(Rings rings, long interval, double rate) {

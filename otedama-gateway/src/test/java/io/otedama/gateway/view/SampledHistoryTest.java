@@ -38,6 +38,21 @@ class SampledHistoryTest {
     }
 
     @Test
+    void shortLivedNamesDoNotKeepWorkersOutOfAFullHistory() {
+        SampledHistory history = new SampledHistory(null, 3);
+        history.sample(START, Map.of("old.rig", RATE));
+        history.sample(START + DAY, Map.of("old.rig", RATE, "x", 10.0, "y", 10.0));
+        long now = START + DAY + STEP;
+
+        history.sample(now, Map.of("a.rig", RATE, "p", 10.0, "q", 10.0, "r", 10.0));
+
+        assertThat(series(history, ChartRange.DAY, now).items()).hasSize(1);
+        assertThat(history.series("old", List.of("old.rig"), ChartRange.DAY, now)
+                        .items())
+                .isNotEmpty();
+    }
+
+    @Test
     void eachRangeAveragesItsBucketsAndSurvivesARestart() {
         SampledHistory history = new SampledHistory(directory);
         long now = fill(history);
