@@ -209,7 +209,7 @@ public final class Gateway implements PoolComponent {
                     HttpServerRequest.DEFAULT_INVALID_REQUEST_HANDLER.handle(request);
                 })
                 .requestHandler(request -> {
-                    connections.onRequest(request.connection());
+                    connections.onRequest(request.connection(), addresses.of(request));
                     router.handle(request);
                 });
         listen(server);

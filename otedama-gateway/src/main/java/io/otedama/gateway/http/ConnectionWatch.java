@@ -2,11 +2,13 @@ package io.otedama.gateway.http;
 
 import io.otedama.security.AddressCounter;
 import io.otedama.security.AddressVerdict;
+import io.otedama.security.Source;
 import io.otedama.spi.PoolClock;
 import io.vertx.core.http.HttpConnection;
 import java.net.InetAddress;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -15,12 +17,15 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Limits the number of connections and closes slow ones. Timeouts apply to whole requests, because headers that trickle in
- * (Slowloris) never leave a connection idle. At the limit, the connection that has gone longest without a request is closed,
- * so idle connections cannot lock out other clients or health probes. Thread-safe.
+ * (Slowloris) never leave a connection idle. At the limit, the visitor that has most connections loses the one that has gone
+ * longest without a request, so idle connections cannot lock out other clients or health probes. Thread-safe.
  */
 public final class ConnectionWatch {
     /** The interval between timeout checks. */
     public static final long SWEEP_MILLIS = 500;
+
+    /** Visitors with up to this many connections count as equal, or a flood from many addresses would single out browsers. */
+    private static final int BROWSER_CONNECTIONS = 8;
 
     private final HttpLimits limits;
     private final PoolClock clock;
@@ -31,7 +36,8 @@ public final class ConnectionWatch {
     /** Ordered by the time of the last request, oldest first. */
     private final Map<HttpConnection, Watched> open = new LinkedHashMap<>();
 
-    private record Watched(InetAddress address, boolean exempt, long deadlineNs) {}
+    /** @param visitor who sent the latest request, which differs from the address behind a proxy */
+    private record Watched(InetAddress address, Source visitor, boolean exempt, long deadlineNs) {}
 
     /** @param isProxy whether an address is a trusted reverse proxy, which has no per-address limit */
     public ConnectionWatch(HttpLimits limits, PoolClock clock, Predicate<InetAddress> isProxy) {
@@ -58,15 +64,17 @@ public final class ConnectionWatch {
     private synchronized boolean admit(HttpConnection connection, InetAddress address, List<HttpConnection> evicted) {
         AddressVerdict verdict = counterOf(address).acquire(address);
         while (verdict != AddressVerdict.ADMITTED) {
-            HttpConnection oldest = oldest(address, verdict == AddressVerdict.ADDRESS_FULL);
-            if (oldest == null) {
+            HttpConnection victim = victim(address, verdict == AddressVerdict.ADDRESS_FULL);
+            if (victim == null) {
                 return false;
             }
-            onClosed(oldest);
-            evicted.add(oldest);
+            onClosed(victim);
+            evicted.add(victim);
             verdict = counterOf(address).acquire(address);
         }
-        open.put(connection, new Watched(address, false, deadline(limits.headerTimeout())));
+        open.put(
+                connection,
+                new Watched(address, Source.of(address.getAddress()), false, deadline(limits.headerTimeout())));
         return true;
     }
 
@@ -74,18 +82,25 @@ public final class ConnectionWatch {
         return isProxy.test(address) ? proxyCounter : counter;
     }
 
-    private @Nullable HttpConnection oldest(InetAddress address, boolean sameAddressOnly) {
+    private @Nullable HttpConnection victim(InetAddress address, boolean sameAddressOnly) {
         AddressCounter full = counterOf(address);
+        Map<Source, List<HttpConnection>> byVisitor = new LinkedHashMap<>();
         for (Map.Entry<HttpConnection, Watched> entry : open.entrySet()) {
             Watched watched = entry.getValue();
             boolean competes = sameAddressOnly
                     ? AddressCounter.isSame(watched.address, address)
                     : counterOf(watched.address) == full;
             if (competes && !watched.exempt) {
-                return entry.getKey();
+                byVisitor
+                        .computeIfAbsent(watched.visitor, first -> new ArrayList<>())
+                        .add(entry.getKey());
             }
         }
-        return null;
+        // Among equals the first one wins, which has the oldest connection.
+        return byVisitor.values().stream()
+                .max(Comparator.comparingInt(connections -> Math.max(connections.size(), BROWSER_CONNECTIONS)))
+                .map(connections -> connections.get(0))
+                .orElse(null);
     }
 
     private long deadline(Duration timeout) {
@@ -104,16 +119,22 @@ public final class ConnectionWatch {
      * Restarts the deadline when a request's headers have arrived. It covers the rest of this request and the next
      * request's headers.
      */
-    public synchronized void onRequest(HttpConnection connection) {
+    public synchronized void onRequest(HttpConnection connection, InetAddress visitor) {
         Watched watched = open.remove(connection);
         if (watched != null) {
-            open.put(connection, new Watched(watched.address, false, deadline(limits.requestTimeout())));
+            open.put(
+                    connection,
+                    new Watched(
+                            watched.address,
+                            Source.of(visitor.getAddress()),
+                            false,
+                            deadline(limits.requestTimeout())));
         }
     }
 
     /** Exempts an upgraded WebSocket from the request timeouts. {@link #onClosed} must still be called for it. */
     public synchronized void exemptFromTimeouts(HttpConnection connection) {
-        open.computeIfPresent(connection, (c, w) -> new Watched(w.address, true, 0));
+        open.computeIfPresent(connection, (c, w) -> new Watched(w.address, w.visitor, true, 0));
     }
 
     /** Closes the connections whose deadline has passed. */

@@ -1,8 +1,10 @@
 package io.otedama.gateway.ws;
 
 import io.otedama.gateway.auth.Caller;
+import io.otedama.gateway.auth.Watchers;
 import io.otedama.gateway.view.EventRing;
 import io.otedama.gateway.view.EventView;
+import io.otedama.security.Source;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
@@ -24,6 +26,7 @@ final class LiveClient {
     static final int MAX_QUEUED_EVENTS = 64;
 
     private final LiveSocket socket;
+    private final Source visitor;
     private final long connectedAtNs;
     private final BiPredicate<Caller, String> maySeeName;
 
@@ -43,10 +46,20 @@ final class LiveClient {
      * @param maySeeName whether an event may name a worker of this account. It is evaluated when the event is sent,
      *     because the credential can change while the event is queued
      */
-    LiveClient(LiveSocket socket, long connectedAtNs, BiPredicate<Caller, String> maySeeName) {
+    LiveClient(LiveSocket socket, Source visitor, long connectedAtNs, BiPredicate<Caller, String> maySeeName) {
         this.maySeeName = maySeeName;
         this.socket = socket;
+        this.visitor = visitor;
         this.connectedAtNs = connectedAtNs;
+    }
+
+    Source visitor() {
+        return visitor;
+    }
+
+    /** Returns whether the client has a key or token. Watcher links are handed to every customer, so they do not count. */
+    synchronized boolean isTrusted() {
+        return !caller.isAnonymous() && !Watchers.isWatcher(caller);
     }
 
     long connectedAtNs() {

@@ -15,12 +15,17 @@ import io.otedama.gateway.view.MinerDetailView;
 import io.otedama.gateway.view.PoolViews;
 import io.otedama.internal.Log;
 import io.otedama.security.RepeatLog;
+import io.otedama.security.Source;
+import io.otedama.security.TokenBucket;
 import io.otedama.spi.PoolClock;
 import java.net.InetAddress;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -29,6 +34,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -56,6 +63,9 @@ public final class LiveHub {
     /** The topics of one message that are checked. Each can cost an address lookup and an error message. */
     private static final int MAX_CHECKED_TOPICS = 2 * LiveClient.MAX_TOPICS;
 
+    /** The account states built for visitors per second, unless more clients than that are allowed. */
+    static final int MIN_STATES_PER_SECOND = 512;
+
     private static final Log LOG = Log.of(LiveHub.class);
 
     private final ApiContext apiContext;
@@ -65,6 +75,10 @@ public final class LiveHub {
 
     private final RepeatLog log = new RepeatLog(LOG);
     private final Semaphore slots;
+    private final UpdateTurns<Audience> turns;
+
+    /** The states that visitors get as soon as they subscribe. Beyond it they wait for a tick. Guarded by itself. */
+    private final TokenBucket firstStates;
 
     private final Set<LiveClient> clients = ConcurrentHashMap.newKeySet();
 
@@ -79,14 +93,41 @@ public final class LiveHub {
         this.events = events;
         this.clock = clock;
         this.slots = new Semaphore(maxClients);
+        int statesPerSecond = Math.max(MIN_STATES_PER_SECOND, maxClients);
+        this.turns = new UpdateTurns<>(statesPerSecond);
+        this.firstStates = new TokenBucket(statesPerSecond, statesPerSecond, clock.nanoTime());
 
         this.lastHeartbeatMillis = clock.epochMillis();
         events.attach(this::onEvent);
     }
 
-    /** Reserves a slot for one more client. Returns false if the client limit has been reached. */
-    boolean tryAcquireSlot() {
-        return slots.tryAcquire();
+    /**
+     * Reserves a slot for one more client. If all are taken, the visitor that has most loses its newest one, provided that it
+     * keeps at least as many as this visitor will have. Returns false otherwise.
+     */
+    boolean tryAcquireSlot(InetAddress address) {
+        if (slots.tryAcquire()) {
+            return true;
+        }
+        Map<Source, List<LiveClient>> byVisitor = clients.stream()
+                .filter(client -> !client.isTrusted())
+                .collect(Collectors.groupingBy(LiveClient::visitor));
+        List<LiveClient> most = byVisitor.values().stream()
+                .max(Comparator.comparingInt(List::size))
+                .orElse(List.of());
+        if (most.size()
+                < byVisitor
+                                .getOrDefault(Source.of(address.getAddress()), List.of())
+                                .size()
+                        + 2) {
+            return false;
+        }
+        LiveClient newest = Collections.max(most, Comparator.comparingLong(LiveClient::connectedAtNs));
+        if (!clients.remove(newest)) { // It has just left, or lost its slot to another client.
+            return slots.tryAcquire();
+        }
+        newest.close(TRY_AGAIN_LATER, "too many clients are connected from this address");
+        return true;
     }
 
     /** Releases a slot that was reserved for a client that never connected. */
@@ -94,8 +135,9 @@ public final class LiveHub {
         slots.release();
     }
 
-    LiveClient add(LiveSocket socket, AccessRule access) {
-        LiveClient client = new LiveClient(socket, clock.nanoTime(), access::showsName);
+    LiveClient add(LiveSocket socket, InetAddress address, AccessRule access) {
+        LiveClient client =
+                new LiveClient(socket, Source.of(address.getAddress()), clock.nanoTime(), access::showsName);
         clients.add(client);
         return client;
     }
@@ -139,7 +181,9 @@ public final class LiveHub {
     public void tick() {
         disconnectStalledAndUnauthorized();
         Map<Audience, String> states = new HashMap<>();
-        forEachClient(client -> offerStates(client, client.topics(), states));
+        Set<Audience> due = turns.next(accountTopicsByVisitor());
+        forEachClient(client -> offerStates(
+                client, client.topics(), states, audience -> !audience.isAccount() || due.contains(audience)));
         long time = clock.epochMillis();
         if (time - lastHeartbeatMillis >= HEARTBEAT_MILLIS) {
             lastHeartbeatMillis = time;
@@ -152,22 +196,54 @@ public final class LiveHub {
      *
      * @param hasCredential whether their credential covers the topic's account
      */
-    private record Audience(String topic, boolean hasCredential, boolean isConfined) {}
+    private record Audience(String topic, boolean hasCredential, boolean isConfined) {
+        boolean isAccount() {
+            return LiveTopic.accountOf(topic) != null;
+        }
+    }
+
+    private Audience audience(Caller caller, String topic) {
+        return new Audience(
+                topic, hasCredential(caller, topic), apiContext.access().isConfined(caller));
+    }
+
+    private Map<Source, Set<Audience>> accountTopicsByVisitor() {
+        Map<Source, Set<Audience>> byVisitor = new HashMap<>();
+        forEachClient(client -> {
+            if (!client.isTrusted()) {
+                Caller caller = client.caller();
+                client.topics().stream()
+                        .map(topic -> audience(caller, topic))
+                        .filter(Audience::isAccount)
+                        .forEach(byVisitor.computeIfAbsent(client.visitor(), first -> new HashSet<>())::add);
+            }
+        });
+        return byVisitor;
+    }
+
+    private boolean tryTakeFirstState() {
+        synchronized (firstStates) {
+            return firstStates.tryTake(1, clock.nanoTime());
+        }
+    }
 
     /**
      * Offers a client the current state of each topic.
      *
      * @param states the states already built for other clients; missing ones are added
+     * @param isDue selects the states to offer to a client that is not trusted
      */
-    private void offerStates(LiveClient client, Collection<String> topics, Map<Audience, String> states) {
+    private void offerStates(
+            LiveClient client, Collection<String> topics, Map<Audience, String> states, Predicate<Audience> isDue) {
         Caller caller = client.caller();
         if (!apiContext.isStillValid(caller)) {
             return; // The next tick disconnects it.
         }
         for (String topic : topics) {
-            Audience audience = new Audience(
-                    topic, hasCredential(caller, topic), apiContext.access().isConfined(caller));
-            client.offerState(topic, states.computeIfAbsent(audience, this::state));
+            Audience audience = audience(caller, topic);
+            if (client.isTrusted() || isDue.test(audience)) {
+                client.offerState(topic, states.computeIfAbsent(audience, this::state));
+            }
         }
     }
 
@@ -284,7 +360,7 @@ public final class LiveHub {
         } else if (blocks) {
             client.follow(events);
         }
-        offerStates(client, subscribed, new HashMap<>());
+        offerStates(client, subscribed, new HashMap<>(), audience -> tryTakeFirstState());
     }
 
     private static List<String> topics(JsonNode message, String name) {

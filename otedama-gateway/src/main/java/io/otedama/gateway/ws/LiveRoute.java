@@ -1,7 +1,5 @@
 package io.otedama.gateway.ws;
 
-import io.otedama.gateway.auth.Caller;
-import io.otedama.gateway.auth.Watchers;
 import io.otedama.gateway.http.AccessRule;
 import io.otedama.gateway.http.ApiContext;
 import io.otedama.gateway.http.ApiRequest;
@@ -90,7 +88,7 @@ public final class LiveRoute {
             throw ApiRequest.badRequest("This endpoint requires a WebSocket upgrade");
         }
         apiContext.origins().require(request);
-        if (!hub.tryAcquireSlot()) {
+        if (!hub.tryAcquireSlot(address)) {
             throw new ProblemException(ProblemType.UNAVAILABLE, "Too many clients are connected", 30);
         }
     }
@@ -104,7 +102,7 @@ public final class LiveRoute {
             connection.close();
             return;
         }
-        LiveClient client = hub.add(vertxSocket, access);
+        LiveClient client = hub.add(vertxSocket, address, access);
         if (connectionWatch != null) {
             connectionWatch.exemptFromTimeouts(connection);
         }
@@ -138,7 +136,7 @@ public final class LiveRoute {
             }
             socket.pause();
             boolean accepted = busy.compareAndSet(false, true)
-                    && apiContext.pools().offer(hasOwnThreads(client.caller()), () -> {
+                    && apiContext.pools().offer(client.isTrusted(), () -> {
                         try {
                             hub.onMessage(client, address, text);
                         } finally {
@@ -151,9 +149,5 @@ public final class LiveRoute {
                 client.close(LiveHub.TRY_AGAIN_LATER, "the gateway is busy");
             }
         });
-    }
-
-    private static boolean hasOwnThreads(Caller caller) {
-        return !caller.isAnonymous() && !Watchers.isWatcher(caller);
     }
 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.otedama.chain.Hash256;
 import io.otedama.event.PoolEvent;
 import io.otedama.gateway.view.EventRing;
+import io.otedama.security.Source;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -13,7 +14,7 @@ class LiveClientTest {
     private static final String MINER = "miner:alice";
 
     private final FakeLiveSocket socket = new FakeLiveSocket();
-    private final LiveClient client = new LiveClient(socket, 0, (caller, account) -> true);
+    private final LiveClient client = new LiveClient(socket, new Source(false, 1), 0, (caller, account) -> true);
     private final EventRing ring = new EventRing(1_700_000_000_000L);
 
     @BeforeEach
@@ -73,7 +74,7 @@ class LiveClientTest {
         long seen = ring.lastId();
         publishBlock(2);
         publishBlock(3);
-        LiveClient reconnected = new LiveClient(socket, 0, (caller, account) -> false);
+        LiveClient reconnected = new LiveClient(socket, new Source(false, 1), 0, (caller, account) -> false);
         socket.sent.clear();
         reconnected.subscribe(LiveTopic.BLOCKS);
         reconnected.resume(ring, seen);
@@ -104,7 +105,7 @@ class LiveClientTest {
         publishBlock(1);
         for (long after : new long[] {5, ring.lastId() + 1_000_000}) {
             socket.sent.clear();
-            LiveClient reconnected = new LiveClient(socket, 0, (caller, account) -> false);
+            LiveClient reconnected = new LiveClient(socket, new Source(false, 1), 0, (caller, account) -> false);
             reconnected.subscribe(LiveTopic.BLOCKS);
             reconnected.resume(ring, after);
             ring.attach(reconnected::onEvent);

@@ -27,6 +27,7 @@ import io.otedama.gateway.view.PoolSite;
 import io.otedama.gateway.view.PoolSource;
 import io.otedama.gateway.view.PoolViews;
 import io.otedama.testkit.VirtualClock;
+import io.vertx.core.net.SocketAddress;
 import java.net.InetAddress;
 import java.time.Duration;
 import java.util.List;
@@ -34,6 +35,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -47,18 +49,18 @@ class LiveHubTest {
     private final FailureThrottle throttle = new FailureThrottle(clock, 10);
     private PoolSite site = PoolSite.DEFAULT;
     private final AccessRule rule = rule(PublicAccess.POOL);
-    private final LiveHub hub = hub();
+    private final LiveHub hub = hub(rule);
 
     private AccessRule rule(PublicAccess access) {
         return new AccessRule(access, () -> site, name -> name, () -> AbsentAccounts.EMPTY);
     }
 
-    private LiveHub hub() {
+    private LiveHub hub(AccessRule access) {
         EventTimes eventTimes = new EventTimes();
         CoinList coins = new CoinList(pool, new PictureCache(pool, clock), eventTimes, clock);
         ApiContext context = new ApiContext(
                 coins,
-                rule,
+                access,
                 authenticator,
                 new Watchers(() -> AbsentAccounts.EMPTY),
                 throttle,
@@ -86,9 +88,55 @@ class LiveHubTest {
         assertThat(socket.sent).hasSize(2 * LiveClient.MAX_TOPICS + 1);
     }
 
+    private static InetAddress visitor(int number) {
+        return Addresses.of(SocketAddress.inetSocketAddress(1, "127.0.0." + number));
+    }
+
+    @Test
+    void aFullHubTakesSlotsFromTheVisitorThatHasMostButNotFromAnOperator() {
+        FakeLiveSocket operator = new FakeLiveSocket();
+        List<FakeLiveSocket> greedy =
+                Stream.generate(FakeLiveSocket::new).limit(9).toList();
+        greedy.forEach(socket -> join(socket, "{}"));
+        clock.advance(Duration.ofSeconds(1));
+        join(operator, token(key(Scope.READ)));
+        assertThat(hub.tryAcquireSlot(visitor(1))).isFalse();
+
+        for (int i = 0; i < 4; i++) {
+            assertThat(hub.tryAcquireSlot(visitor(2))).isTrue();
+            hub.add(new FakeLiveSocket(), visitor(2), rule);
+        }
+
+        assertThat(hub.tryAcquireSlot(visitor(2))).isFalse();
+        assertThat(hub.tryAcquireSlot(visitor(1))).isFalse();
+        assertThat(greedy)
+                .filteredOn(socket -> socket.closeCode == LiveHub.TRY_AGAIN_LATER)
+                .hasSize(4);
+        assertThat(operator.closeCode).isZero();
+        assertThat(hub.clientCount()).isEqualTo(10);
+    }
+
+    @Test
+    void visitorsCannotHaveMoreStatesBuiltThanTheLimit() {
+        LiveHub open = hub(rule(PublicAccess.MINERS));
+        for (int i = 0; i < 64; i++) {
+            String prefix = "\"miner:" + i + "x";
+            String topics = IntStream.range(0, LiveClient.MAX_TOPICS)
+                    .mapToObj(n -> prefix + n + "\"")
+                    .collect(Collectors.joining(","));
+            open.onMessage(
+                    open.add(new FakeLiveSocket(), visitor(1), rule), visitor(1), "{\"subscribe\":[" + topics + "]}");
+        }
+        assertThat(pool.snapshotCalls).isEqualTo(LiveHub.MIN_STATES_PER_SECOND);
+
+        open.tick();
+
+        assertThat(pool.snapshotCalls).isEqualTo(2 * LiveHub.MIN_STATES_PER_SECOND);
+    }
+
     private LiveClient join(FakeLiveSocket socket, String json) {
-        assertThat(hub.tryAcquireSlot()).isTrue();
-        LiveClient client = hub.add(socket, rule);
+        assertThat(hub.tryAcquireSlot(visitor(1))).isTrue();
+        LiveClient client = hub.add(socket, visitor(1), rule);
         send(client, json);
         return client;
     }
@@ -248,8 +296,8 @@ class LiveHubTest {
     @Test
     void disablingTheLeaderboardHidesNamesFromConnectedClients() {
         FakeLiveSocket socket = new FakeLiveSocket();
-        assertThat(hub.tryAcquireSlot()).isTrue();
-        send(hub.add(socket, rule(PublicAccess.MINERS)), "{\"subscribe\":[\"blocks\"]}");
+        assertThat(hub.tryAcquireSlot(visitor(1))).isTrue();
+        send(hub.add(socket, visitor(1), rule(PublicAccess.MINERS)), "{\"subscribe\":[\"blocks\"]}");
         publishBlock(1);
         site = new PoolSite(null, null, false, true, false, Map.of(), true);
         publishBlock(2);
