@@ -170,7 +170,7 @@ final class GatewayAssembly implements AutoCloseable {
         Supplier<ActivityLog> activity = activityLog();
         Stream<ApiRoute> routes = Stream.of(
                         new PoolRoutes(pool, views).routes(),
-                        new MinerRoutes(views, history, charts).routes(),
+                        new MinerRoutes(views, history, charts, parts.clock()).routes(),
                         new CustomerRoutes(pool, views, parts.clock()).routes(),
                         new PublicPoolRoutes(views).routes(),
                         new OtherPoolsRoutes(views, parts.clock()).routes(),

@@ -29,6 +29,7 @@ import io.otedama.gateway.view.SortedPages;
 import io.otedama.gateway.view.WorkerOrder;
 import io.otedama.gateway.view.WorkerView;
 import io.otedama.spi.MergedName;
+import io.otedama.spi.PoolClock;
 import io.otedama.spi.PoolQuery;
 import io.otedama.spi.StoredPayment;
 import io.otedama.spi.StoredPaymentTotal;
@@ -56,11 +57,13 @@ public final class MinerRoutes {
     private final PoolViews views;
     private final HistoryViews history;
     private final RangeCharts charts;
+    private final ScanLimit scans;
 
-    public MinerRoutes(PoolViews views, HistoryViews history, RangeCharts charts) {
+    public MinerRoutes(PoolViews views, HistoryViews history, RangeCharts charts, PoolClock clock) {
         this.views = views;
         this.history = history;
         this.charts = charts;
+        this.scans = new ScanLimit(clock);
     }
 
     public List<ApiRoute> routes() {
@@ -116,7 +119,10 @@ public final class MinerRoutes {
                         .withCoins()
                         .withParameters(range)
                         .returning("Series"),
-                ApiRoute.get("/api/v1/workers", Permission.MINERS, request -> workerPage(request, null))
+                ApiRoute.get(
+                                "/api/v1/workers",
+                                Permission.MINERS,
+                                request -> workerPage(request, request.coin().picture(), null))
                         .withSummary("Lists all workers, with sorting and search.")
                         .withParameters(sort, order, search)
                         .paginated()
@@ -171,8 +177,9 @@ public final class MinerRoutes {
         String sort = request.choice("sort", SortedPages.MINER_SORTS);
         String search = request.text("search").orElse("");
         int limit = request.limit();
-        return ApiRequest.page(
-                () -> SortedPages.ofMiners(picture, listed(request), sort, search, request.cursor(), limit));
+        Predicate<String> filter =
+                scans.metered(request.caller(), listed(request).and(SortedPages.matchingAccount(search)));
+        return ApiRequest.page(() -> SortedPages.ofMiners(picture, filter, sort, request.cursor(), limit));
     }
 
     private static Predicate<String> listed(ApiRequest request) {
@@ -193,31 +200,29 @@ public final class MinerRoutes {
     }
 
     private Page<WorkerView> workersOf(ApiRequest request) {
-        List<WorkerSnapshot> workers =
-                request.coin().picture().miner(request.param("account")).workers();
-        if (workers.isEmpty()) {
+        PoolPicture picture = request.coin().picture();
+        MinerTotals totals = picture.miner(request.param("account"));
+        if (totals.workers().isEmpty()) {
             miner(request); // Throws unless the account exists; it may be in the store without any current workers.
         }
-        return workerPage(request, workers);
+        return workerPage(request, picture, totals);
     }
 
     /**
      * Returns one page of workers.
      *
-     * @param subset the workers to list; null for all, whose sorted lists are shared between requests
+     * @param account whose workers to list; null for all
      */
-    private Page<WorkerView> workerPage(ApiRequest request, @Nullable List<WorkerSnapshot> subset) {
+    private Page<WorkerView> workerPage(ApiRequest request, PoolPicture picture, @Nullable MinerTotals account) {
         WorkerOrder order = WorkerOrder.of(request.choice("sort", SORTS)).orElse(WorkerOrder.NAME);
         boolean descending = request.choice("order", DIRECTIONS).equals("desc");
         String search = request.text("search").orElse("");
         int limit = request.limit();
-        PoolPicture picture = request.coin().picture();
         long now = picture.takenMillis();
-        List<WorkerSnapshot> ascending = subset == null
-                ? picture.workers(order)
-                : subset.stream().sorted(order.comparatorAt(now)).toList();
+        List<WorkerSnapshot> ascending = account == null ? picture.workers(order) : account.sorted(order, now);
         Predicate<String> listed = listed(request);
-        Predicate<WorkerSnapshot> filter = SortedPages.matching(search).and(worker -> listed.test(worker.account()));
+        Predicate<WorkerSnapshot> filter = scans.metered(
+                request.caller(), SortedPages.matching(search).and(worker -> listed.test(worker.account())));
         return ApiRequest.page(
                         () -> SortedPages.ofWorkers(ascending, order, descending, filter, request.cursor(), limit, now))
                 .map(worker -> redact(request, picture.view(worker)));
@@ -352,46 +357,55 @@ public final class MinerRoutes {
     /** Returns an account's addresses and balances for the merge-mined coins. */
     private List<MinerCoinView> merged(ApiRequest request) {
         String account = request.param("account");
-        List<WorkerSnapshot> workers =
-                request.coins().own().picture().miner(account).workers();
-        if (workers.isEmpty() && request.coins().own().miner(account).isEmpty()) {
+        MinerTotals miner = request.coins().own().picture().miner(account);
+        if (miner.workers().isEmpty() && request.coins().own().miner(account).isEmpty()) {
             throw unknownAccount();
         }
         return request.coins().merged().stream()
-                .flatMap(coin -> balances(request, coin, workers))
+                .flatMap(coin -> balances(request, coin, miner))
                 .toList();
     }
 
-    /** Returns one view for each address that the workers have given for the coin. */
-    private Stream<MinerCoinView> balances(ApiRequest request, CoinViews coinViews, List<WorkerSnapshot> workers) {
-        OfflineCoin coin = coinViews.name();
-        Map<String, List<WorkerSnapshot>> byAddress = new LinkedHashMap<>();
-        String account = request.param("account");
-        if (coinViews.isRegisteredName(account)) { // It earns every coin under its name, and needs no address.
-            return Stream.of(coinView(request, coinViews, MinerTotals.of(account, workers), 0));
-        }
-        for (WorkerSnapshot worker : workers) {
-            for (WorkerSnapshot onChain : worker.onChain(coin.ticker())) {
-                byAddress
-                        .computeIfAbsent(onChain.account(), first -> new ArrayList<>())
-                        .add(onChain);
+    /** An account's workers, grouped by the address that they have given for a merge-mined coin. */
+    private record OnChain(List<MinerTotals> addresses, int withoutAddress) {
+        static OnChain of(List<WorkerSnapshot> workers, String ticker) {
+            Map<String, List<WorkerSnapshot>> byAddress = new LinkedHashMap<>();
+            for (WorkerSnapshot worker : workers) {
+                for (WorkerSnapshot onChain : worker.onChain(ticker)) {
+                    byAddress
+                            .computeIfAbsent(onChain.account(), first -> new ArrayList<>())
+                            .add(onChain);
+                }
             }
+            return new OnChain(
+                    byAddress.entrySet().stream()
+                            .map(entry -> MinerTotals.of(entry.getKey(), entry.getValue()))
+                            .toList(),
+                    (int) workers.stream()
+                            .flatMap(worker -> worker.logins().isEmpty() ? Stream.of(worker) : worker.logins().stream())
+                            .filter(login -> login.connected()
+                                    && MergedName.account(login.name(), ticker).isEmpty())
+                            .count());
         }
-        int withoutAddress = (int) workers.stream()
-                .flatMap(worker -> worker.logins().isEmpty() ? Stream.of(worker) : worker.logins().stream())
-                .filter(login -> login.connected()
-                        && MergedName.account(login.name(), coin.ticker()).isEmpty())
-                .count();
-        if (byAddress.isEmpty()) {
+    }
+
+    /** Returns one view for each address that the workers have given for the coin. */
+    private Stream<MinerCoinView> balances(ApiRequest request, CoinViews coinViews, MinerTotals miner) {
+        OfflineCoin coin = coinViews.name();
+        if (coinViews.isRegisteredName(miner.account())) { // It earns every coin under its name, and needs no address.
+            return Stream.of(coinView(request, coinViews, miner, 0));
+        }
+        OnChain onChain = miner.derive(coin, () -> OnChain.of(miner.workers(), coin.ticker()));
+        int withoutAddress = onChain.withoutAddress();
+        if (onChain.addresses().isEmpty()) {
             Prospects none = coinViews.prospects(MinerTotals.of("", List.of()), null);
             return Stream.of(new MinerCoinView(
                     coin.chain(), coin.ticker(), null, null, none, withoutAddress, List.of(), null, null, null));
         }
-        return byAddress.entrySet().stream()
-                .filter(entry -> listed(request).test(entry.getKey()))
+        return onChain.addresses().stream()
+                .filter(address -> listed(request).test(address.account()))
                 .limit(MAX_ADDRESSES)
-                .map(entry ->
-                        coinView(request, coinViews, MinerTotals.of(entry.getKey(), entry.getValue()), withoutAddress));
+                .map(address -> coinView(request, coinViews, address, withoutAddress));
     }
 
     private MinerCoinView coinView(ApiRequest request, CoinViews coin, MinerTotals miner, int withoutAddress) {

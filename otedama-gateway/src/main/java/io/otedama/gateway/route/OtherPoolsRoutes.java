@@ -31,9 +31,6 @@ public final class OtherPoolsRoutes {
     private static final String UNITS = "KMGTPEZY";
     private static final int DIGITS = 3;
 
-    /** The workers from which an account's response is shared between requests. */
-    private static final int MANY_WORKERS = 100;
-
     /** Expected hashes of a SHA-256 share of difficulty 1, whose target is {@code 0xffff << 208}. */
     private static final double HASHES_AT_DIFFICULTY_ONE = 0x1p48 / 0xffff;
 
@@ -83,9 +80,7 @@ public final class OtherPoolsRoutes {
         String account = request.param("account");
         PoolPicture picture = views.coin().picture();
         Supplier<Reply> build = () -> Reply.ok(view.apply(account));
-        return picture.miner(account).workers().size() < MANY_WORKERS
-                ? build.get()
-                : shared.get(picture, format + account, build);
+        return picture.miner(account).hasManyWorkers() ? shared.get(picture, format + account, build) : build.get();
     }
 
     /** An account in ckpool's format. Times are epoch seconds. */
@@ -122,8 +117,9 @@ public final class OtherPoolsRoutes {
 
     private User ckpool(String account) {
         PoolPicture picture = views.coin().picture();
-        MinerTotals miner = picture.miners().get(account);
-        if (miner == null) {
+        MinerTotals miner = picture.miner(account);
+        // ckstats deactivates a user for a 404, so one that only the ledger knows gets an empty list.
+        if (miner.workers().isEmpty() && views.coin().miner(account).isEmpty()) {
             throw MinerRoutes.unknownAccount();
         }
 

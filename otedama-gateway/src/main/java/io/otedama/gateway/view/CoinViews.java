@@ -16,6 +16,7 @@ import io.otedama.chain.Hash256;
 import io.otedama.chain.Network;
 import io.otedama.error.PoolException;
 import io.otedama.error.StoreException;
+import io.otedama.internal.ClientText;
 import io.otedama.internal.PoolClosedException;
 import io.otedama.ledger.BlockBook;
 import io.otedama.payment.PayoutRun;
@@ -33,7 +34,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -235,15 +235,15 @@ public final class CoinViews {
         MinerView.Balance balanceView =
                 store == null || role.isRegionalServer() ? null : MinerView.Balance.of(storedAccount.orElse(null));
         return Optional.of(MinerDetailView.of(
-                totals.view(balanceView),
+                totals,
+                balanceView,
                 prospects(totals, balanceView),
-                totals.workers(),
                 notices(account),
-                picture.countDropped(totals.workers()),
                 settings(account),
                 terms(account),
                 trialOf(account, picture),
                 lastBlock(account),
+                picture.takenMillis(),
                 clock.epochMillis()));
     }
 
@@ -417,7 +417,7 @@ public final class CoinViews {
      */
     public AddressView address(String userName, Predicate<String> visible) {
         Logins logins = logins();
-        String name = userName.strip().split("\\.", 2)[0].toLowerCase(Locale.ROOT);
+        String name = ClientText.lowerCase(userName.strip().split("\\.", 2)[0]);
         if (logins.acceptsNames() && isRegisteredName(name) && visible.test(name)) {
             return new AddressView(name, null);
         }

@@ -39,18 +39,42 @@ public record MinerDetailView(
     /** Nobody dismisses the workers that a public pool's miner has sold or renamed, so their warning must end by itself. */
     private static final Duration UNREGISTERED_WARNING = Duration.ofDays(7);
 
+    /** The parts of the view that read all of an account's workers. */
+    private record Attention(List<InactiveWorker> silent, int silentCount, Counts counts, int droppedCount) {}
+
+    private record AttentionKey(boolean isRegistered) {}
+
     static MinerDetailView of(
-            MinerView miner,
+            MinerTotals totals,
+            MinerView.@Nullable Balance balance,
             Prospects prospects,
-            List<WorkerSnapshot> workers,
             List<AccountNotice> notices,
-            int droppedCount,
             AccountView.@Nullable Settings settings,
             AccountView.@Nullable Terms terms,
             TrialView.@Nullable OfMiner trialBlock,
             @Nullable LastBlock lastBlock,
+            long takenMillis,
             long nowMillis) {
-        long warnedSinceMillis = settings == null ? nowMillis - UNREGISTERED_WARNING.toMillis() : 0;
+        AttentionKey key = new AttentionKey(settings != null);
+        Attention attention =
+                totals.derive(key, () -> attention(totals.workers(), key.isRegistered(), takenMillis, nowMillis));
+        return new MinerDetailView(
+                totals.view(balance),
+                prospects,
+                attention.silent(),
+                attention.silentCount(),
+                attention.counts(),
+                notices,
+                attention.droppedCount(),
+                settings,
+                terms,
+                trialBlock,
+                lastBlock);
+    }
+
+    private static Attention attention(
+            List<WorkerSnapshot> workers, boolean isRegistered, long takenMillis, long nowMillis) {
+        long warnedSinceMillis = isRegistered ? 0 : nowMillis - UNREGISTERED_WARNING.toMillis();
         List<InactiveWorker> silent = workers.stream()
                 .map(worker -> InactiveWorker.of(worker, nowMillis))
                 .filter(worker -> worker.status().needsAttention())
@@ -58,18 +82,13 @@ public record MinerDetailView(
                 .sorted(Comparator.comparing((InactiveWorker worker) -> worker.status() != WorkerStatus.REJECTED)
                         .thenComparing(InactiveWorker::sinceAt, Comparator.reverseOrder()))
                 .toList();
-        return new MinerDetailView(
-                miner,
-                prospects,
+        return new Attention(
                 silent.stream().limit(MAX_INACTIVE_WORKERS).toList(),
                 silent.size(),
                 Counts.of(workers, nowMillis),
-                notices,
-                droppedCount,
-                settings,
-                terms,
-                trialBlock,
-                lastBlock);
+                (int) workers.stream()
+                        .filter(worker -> HashrateDrop.of(worker, takenMillis) != null)
+                        .count());
     }
 
     /** Leaves out what reveals the pool's income or hashrate. */

@@ -4,10 +4,12 @@ import io.otedama.MergedCoinStatus;
 import io.otedama.PoolSnapshot;
 import io.otedama.WorkerSnapshot;
 import io.otedama.chain.Hash256;
+import io.otedama.internal.RecentMap;
 import io.otedama.ledger.BlockBook;
 import io.otedama.metrics.HashrateSnapshot;
 import io.otedama.spi.MergedName;
 import io.otedama.spi.MiningJob;
+import java.lang.ref.WeakReference;
 import java.util.Collections;
 import java.util.EnumMap;
 import java.util.HashMap;
@@ -27,6 +29,8 @@ import org.jspecify.annotations.Nullable;
  * Thread-safe.
  */
 public final class PoolPicture {
+    private static final int MAX_RECENT_MINERS = 256;
+
     private final PoolSnapshot snapshot;
     private final List<WorkerSnapshot> workers;
     private final List<BlockBook.Entry> blocks;
@@ -35,6 +39,13 @@ public final class PoolPicture {
     private final EvictedWorkers evicted;
     private final Map<String, PoolPicture> coins = new ConcurrentHashMap<>();
     private final Map<WorkerOrder, List<WorkerSnapshot>> sorted = new EnumMap<>(WorkerOrder.class);
+    private final Map<MinerOrder, List<MinerTotals>> sortedMiners = new EnumMap<>(MinerOrder.class);
+
+    /** Only weakly reachable, because the evicted workers in them are outside the memory budget. */
+    private final Map<String, WeakReference<MinerTotals>> recentMiners =
+            Collections.synchronizedMap(RecentMap.byAge(MAX_RECENT_MINERS));
+
+    private @Nullable MinerTotals all;
     private @Nullable Map<String, WorkerSnapshot> byName;
     private @Nullable Map<Integer, WorkerSnapshot> byId;
     private @Nullable Map<String, MinerTotals> miners;
@@ -129,13 +140,6 @@ public final class PoolPicture {
         return WorkerView.of(worker, takenMillis);
     }
 
-    /** Returns how many of the workers have a {@link HashrateDrop}. */
-    int countDropped(List<WorkerSnapshot> subset) {
-        return (int) subset.stream()
-                .filter(worker -> HashrateDrop.of(worker, takenMillis) != null)
-                .count();
-    }
-
     /** Returns the worker with this name, even if the pool has evicted its statistics. */
     public Optional<WorkerSnapshot> worker(String name) {
         return listedWorker(name).or(() -> evicted.named(name));
@@ -178,7 +182,13 @@ public final class PoolPicture {
         return miners;
     }
 
-    /** Every page needs these, so they do without the sorting and grouping of {@link #miners}. */
+    /** Returns the accounts that have a worker, sorted. */
+    synchronized List<MinerTotals> miners(MinerOrder order) {
+        return sortedMiners.computeIfAbsent(
+                order, key -> miners().values().stream().sorted(order::compare).toList());
+    }
+
+    /** Every page needs these, so they do without the sorting and grouping of {@link #miners()}. */
     synchronized Counts counts() {
         if (counts == null) {
             Map<String, Boolean> isConnected = new HashMap<>(2 * workers.size());
@@ -199,6 +209,18 @@ public final class PoolPicture {
 
     /** Returns an account's totals, including its evicted workers; with an empty worker list if it has none. */
     public MinerTotals miner(String account) {
+        WeakReference<MinerTotals> recent = recentMiners.get(account);
+        MinerTotals totals = recent == null ? null : recent.get();
+        if (totals == null) {
+            totals = withEvictedWorkers(account);
+            if (account.length() <= MergedName.MAX_CHARS) {
+                recentMiners.put(account, new WeakReference<>(totals));
+            }
+        }
+        return totals;
+    }
+
+    private MinerTotals withEvictedWorkers(String account) {
         MinerTotals listed = miners().getOrDefault(account, MinerTotals.of(account, List.of()));
         List<WorkerSnapshot> others = evicted.of(account);
         if (others.isEmpty()) {
@@ -215,8 +237,11 @@ public final class PoolPicture {
     }
 
     /** Returns all workers as one unnamed account with the pool's hashrate. */
-    public MinerTotals all() {
-        return new MinerTotals("", workers, snapshot.hashrate());
+    public synchronized MinerTotals all() {
+        if (all == null) {
+            all = new MinerTotals("", workers, snapshot.hashrate());
+        }
+        return all;
     }
 
     /** Returns the blocks in the order in which they were found. */

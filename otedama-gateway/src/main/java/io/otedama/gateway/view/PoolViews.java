@@ -3,7 +3,6 @@ package io.otedama.gateway.view;
 import io.otedama.PoolHealth;
 import io.otedama.PoolSnapshot;
 import io.otedama.Trouble;
-import io.otedama.WorkerSnapshot;
 import io.otedama.chain.Difficulty;
 import io.otedama.chain.Network;
 import io.otedama.error.ConfigurationException;
@@ -84,9 +83,7 @@ public final class PoolViews {
                 counts.accounts(),
                 snapshot.hashrate(),
                 snapshot.creditedShares(),
-                snapshot.workers().stream()
-                        .mapToLong(WorkerSnapshot::rejectedShares)
-                        .sum(),
+                picture.all().rejected(),
                 count(snapshot, EnumSet.of(BlockRecord.Status.IN_CHAIN, BlockRecord.Status.MATURE)),
                 snapshot.earned(),
                 luck(),

@@ -79,10 +79,14 @@ public final class RangeCharts {
         long now = clock.epochMillis();
         PoolQuery store = coin.query().orElse(null);
         if (store == null) {
-            List<String> workers = coin.picture().miner(account).workers().stream()
-                    .map(WorkerSnapshot::name)
-                    .toList();
-            return sampledHistory.series(account, workers, range, now);
+            MinerTotals miner = coin.picture().miner(account);
+            return miner.derive(
+                    range,
+                    () -> sampledHistory.series(
+                            account,
+                            miner.workers().stream().map(WorkerSnapshot::name).toList(),
+                            range,
+                            now));
         }
         // No account is older than the pool, so start at the first point of the pool's cached chart. For a young pool
         // this avoids most queries.

@@ -1,11 +1,12 @@
 package io.otedama.gateway.view;
 
 import io.otedama.WorkerSnapshot;
+import io.otedama.internal.ClientText;
 import io.otedama.security.WorkerNames;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.Function;
+import java.util.function.IntFunction;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -18,10 +19,6 @@ import org.jspecify.annotations.Nullable;
 public final class SortedPages {
     /** The sort orders of the account list, as written in a query: highest hashrate first, or by name. */
     public static final List<String> MINER_SORTS = List.of("hashrate", "account");
-
-    private static final Comparator<MinerView.Row> BY_ACCOUNT = Comparator.comparing(MinerView.Row::account);
-    private static final Comparator<MinerView.Row> BY_HASHRATE =
-            Comparator.comparingDouble(MinerView.Row::hashrate).reversed().thenComparing(MinerView.Row::account);
 
     private SortedPages() {}
 
@@ -44,19 +41,42 @@ public final class SortedPages {
                 cursor == null ? null : Cursor.keyAndName(cursor, order.queryName(), String.valueOf(descending));
         long key = last == null ? 0 : Long.parseLong(last.get(0));
         int direction = descending ? -1 : 1;
-        Stream<WorkerSnapshot> rows = IntStream.range(0, ascending.size())
-                .mapToObj(i -> ascending.get(descending ? ascending.size() - 1 - i : i))
-                .filter(worker -> last == null || direction * order.compare(worker, key, last.get(1), nowMillis) > 0)
+        Stream<WorkerSnapshot> rows = after(
+                        ascending.size(),
+                        i -> ascending.get(descending ? ascending.size() - 1 - i : i),
+                        worker -> last == null || direction * order.compare(worker, key, last.get(1), nowMillis) > 0)
                 .filter(filter);
         Function<WorkerSnapshot, String> cursorAfter = row -> Cursor.of(
                 order.queryName(), String.valueOf(descending), Long.toString(order.key(row, nowMillis)), row.name());
         return Page.first(rows, limit, cursorAfter);
     }
 
+    /** Returns the rows from the first one that follows the cursor, which a binary search finds. */
+    private static <T> Stream<T> after(int size, IntFunction<T> rowAt, Predicate<T> followsCursor) {
+        int low = 0;
+        int high = size;
+        while (low < high) {
+            int middle = (low + high) >>> 1;
+            if (followsCursor.test(rowAt.apply(middle))) {
+                high = middle;
+            } else {
+                low = middle + 1;
+            }
+        }
+        return IntStream.range(low, size).mapToObj(rowAt);
+    }
+
+    /** Returns a test for a case-insensitive substring of an account's name. An empty one matches all. */
+    public static Predicate<String> matchingAccount(String search) {
+        String searchTerm = ClientText.lowerCase(search);
+        return account ->
+                searchTerm.isEmpty() || account.toLowerCase(Locale.ROOT).contains(searchTerm);
+    }
+
     /** Returns a test for a case-insensitive substring of the worker or account name. An empty one matches all. */
     public static Predicate<WorkerSnapshot> matching(String search) {
         String searchTerm =
-                WorkerNames.withAsciiWorker("." + search).substring(1).toLowerCase(Locale.ROOT);
+                ClientText.lowerCase(WorkerNames.withAsciiWorker("." + search).substring(1));
         return worker -> searchTerm.isEmpty()
                 || worker.name().toLowerCase(Locale.ROOT).contains(searchTerm)
                 || worker.account().toLowerCase(Locale.ROOT).contains(searchTerm);
@@ -65,28 +85,21 @@ public final class SortedPages {
     /**
      * Returns a page of accounts.
      *
-     * @param listed selects the accounts that the caller may see
-     * @param search a case-insensitive substring of the account name; empty to match all
+     * @param filter selects the accounts to list
      * @throws IllegalArgumentException if the cursor belongs to another sort order
      */
     public static Page<MinerView.Row> ofMiners(
-            PoolPicture picture,
-            Predicate<String> listed,
-            String sort,
-            String search,
-            @Nullable String cursor,
-            int limit) {
-        Comparator<MinerView.Row> order = sort.equals("account") ? BY_ACCOUNT : BY_HASHRATE;
+            PoolPicture picture, Predicate<String> filter, String sort, @Nullable String cursor, int limit) {
+        MinerOrder order = sort.equals("account") ? MinerOrder.ACCOUNT : MinerOrder.HASHRATE;
         List<String> last = cursor == null ? null : Cursor.keyAndName(cursor, sort);
-        MinerView.Row after =
-                last == null ? null : new MinerView.Row(last.get(1), 0, 0, Double.parseDouble(last.get(0)), 0, 0, null);
-        String searchTerm = search.toLowerCase(Locale.ROOT);
-        Stream<MinerView.Row> rows = picture.miners().values().stream()
-                .filter(miner -> listed.test(miner.account()))
-                .filter(miner -> miner.account().toLowerCase(Locale.ROOT).contains(searchTerm))
-                .map(MinerTotals::row)
-                .filter(row -> after == null || order.compare(row, after) > 0)
-                .sorted(order);
+        double hashrate = last == null ? 0 : Double.parseDouble(last.get(0));
+        List<MinerTotals> sorted = picture.miners(order);
+        Stream<MinerView.Row> rows = after(
+                        sorted.size(),
+                        sorted::get,
+                        miner -> last == null || order.compare(miner, hashrate, last.get(1)) > 0)
+                .filter(miner -> filter.test(miner.account()))
+                .map(MinerTotals::row);
         return Page.first(rows, limit, row -> Cursor.of(sort, Double.toString(row.hashrate()), row.account()));
     }
 }

@@ -36,6 +36,8 @@ class EvictedWorkersTest {
             assertThat(picture.miner("alice").workers())
                     .extracting(WorkerSnapshot::name)
                     .containsExactly("alice.a", "alice.b");
+            MinerTotals first = picture.miner("alice");
+            assertThat(picture.miner("alice")).isSameAs(first);
             assertThat(picture.miner("alice").accepted()).isEqualTo(2);
             assertThat(WorkerStatus.of(picture.worker("bob.a").orElseThrow(), picture.takenMillis()))
                     .isEqualTo(WorkerStatus.OFFLINE);
