@@ -287,7 +287,9 @@ final class PoolHealthCheck implements AutoCloseable {
                             PIPELINE,
                             "too many shares on this block: the duplicate filter is full, so shares are rejected "
                                     + "until the next block, first those of the addresses that sent most")
-                    .dueTo(HealthCode.DUPLICATE_FILTER_FULL, "Raise the share difficulty, or the heap with -Xmx.");
+                    .dueTo(
+                            HealthCode.DUPLICATE_FILTER_FULL,
+                            "Raise the share difficulty. Or raise the heap with -Xmx, or memoryBudget if you have set it.");
         } else {
             health = overload.orElseGet(() -> ComponentHealth.up(PIPELINE, "accepting shares"));
         }

@@ -69,7 +69,6 @@ public final class MemoryBudget {
         this.stepBytes = Math.min(limitBytes / 16, MAX_STEP_BYTES);
         this.clock = clock;
         this.shortages = new Shortages(limitBytes, clock);
-        this.recentNs = clock.nanoTime();
         for (Table table : Table.values()) {
             tables.put(table, new TableHolder(table));
         }
@@ -251,7 +250,7 @@ public final class MemoryBudget {
         long excessBytes = stayingBytes() - targetBytes();
         Shedding shedding = new Shedding(clients, nowNs);
         shedding.chooseIdle(excessBytes + trusted.bytes, stepBytes);
-        shedding.chooseWorking(excessBytes);
+        shedding.chooseWorking(excessBytes, stepBytes);
         Shortages.Closing closing = Shortages.Closing.of(shedding.chosen());
         closing.clients().forEach(this::markLeaving);
         failedScanNs = nowNs;

@@ -6,6 +6,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 
 /**
  * Chooses the clients to close when the budget runs low: those that hold most and have done least work. Call with the budget's lock.
@@ -13,8 +14,7 @@ import java.util.Map;
  * <ol>
  *   <li>Idle clients, which have no recent work, go first. The address that holds most is trimmed first, from its largest and
  *       then its oldest client. They keep some room, because every miner starts as one.
- *   <li>Working clients follow, from the one with the least work per byte, but none that does better than the pool's average.
- *       Each address keeps its best ones up to {@link #ORDINARY_BYTES}, so a small miner is not displaced by a larger one.
+ *   <li>Working clients follow, by their {@link Rank}, and within it from the one with the least work per byte.
  * </ol>
  */
 final class Shedding {
@@ -29,6 +29,17 @@ final class Shedding {
     private final List<Entry> working = new ArrayList<>();
     private final List<Client> chosen = new ArrayList<>();
     private long chosenBytes;
+
+    /** The order in which working clients are closed. */
+    private enum Rank {
+        /** Does no better than the pool's average, at an address that has better clients. */
+        WEAK,
+
+        /** Among the best {@link #ORDINARY_BYTES} of its address. These keep some room, so a farm cannot displace every small miner. */
+        ORDINARY,
+
+        STRONG
+    }
 
     private static final class Entry {
         final Client client;
@@ -68,24 +79,29 @@ final class Shedding {
         choose(idle, enough);
     }
 
-    /** Chooses working clients until the choice reaches {@code wantedBytes}, or all others are exempt. */
-    void chooseWorking(long wantedBytes) {
+    /** Chooses working clients until the choice reaches {@code wantedBytes}. The ordinary ones keep {@code keptBytes}. */
+    void chooseWorking(long wantedBytes, long keptBytes) {
         if (chosenBytes >= wantedBytes) {
             return;
         }
         working.sort(LEAST_PRODUCTIVE_FIRST.reversed());
         double average = working.stream().mapToDouble(entry -> entry.hashrate).sum() / sumByAddress(working);
-        choose(
-                working.stream()
-                        .filter(entry -> entry.addressBytes > ORDINARY_BYTES && !isClearlyAbove(entry, average))
-                        .sorted(LEAST_PRODUCTIVE_FIRST)
-                        .toList(),
-                wantedBytes);
+        Map<Rank, List<Entry>> ranks = working.stream()
+                .sorted(LEAST_PRODUCTIVE_FIRST)
+                .collect(Collectors.groupingBy(entry -> rankOf(entry, average)));
+        for (Rank rank : Rank.values()) {
+            List<Entry> entries = ranks.getOrDefault(rank, List.of());
+            long bytes = entries.stream().mapToLong(entry -> entry.client.bytes).sum();
+            choose(entries, Math.min(wantedBytes, chosenBytes + bytes - (rank == Rank.ORDINARY ? keptBytes : 0)));
+        }
     }
 
-    /** Among equal clients, rounding must not exempt them all. */
-    private static boolean isClearlyAbove(Entry entry, double averageWorkPerByte) {
-        return entry.workPerByte() > averageWorkPerByte * (1 + 1e-6);
+    private static Rank rankOf(Entry entry, double averageWorkPerByte) {
+        if (entry.addressBytes <= ORDINARY_BYTES) {
+            return Rank.ORDINARY;
+        }
+        // Among equal clients, rounding must not make them all strong.
+        return entry.workPerByte() > averageWorkPerByte * (1 + 1e-6) ? Rank.STRONG : Rank.WEAK;
     }
 
     /** Sets the running sum of each address in this order, and returns the total. */

@@ -86,7 +86,7 @@ final class DedupeStage implements Stage {
         Hash256 tip = job.previousBlock();
         int address = event.session == null ? 0 : event.session.addressHash();
         Work work = Objects.requireNonNull(event.candidate.target).work();
-        boolean hasRoom = quota.admits(address, work, filter.size(tip), filter.capacity());
+        boolean hasRoom = quota.admits(address, work, filter.size(tip), filter.capacity(tip));
         DuplicateFilter.Result result = filter.add(tip, event.candidate.headerHash, hasRoom);
         if (result == DuplicateFilter.Result.NEW) {
             quota.onAdmitted(address, work);

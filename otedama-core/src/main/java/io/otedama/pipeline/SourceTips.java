@@ -5,7 +5,9 @@ import io.otedama.job.Job;
 import io.otedama.job.UpstreamWork;
 import io.otedama.share.DuplicateFilter;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -49,13 +51,16 @@ final class SourceTips {
             firstJobs.keySet().removeIf(tip -> !filter.keeps(tip));
             firstJobs.put(block, job.number());
             latestFirstJob = job.number();
-            for (Tip tip : bySource.values()) {
-                if (tip.mayEarnCredit() && filter.keeps(tip.block())) {
-                    filter.onPreviousBlock(tip.block());
-                }
+        }
+        Set<Hash256> others = new HashSet<>();
+        for (Tip tip : bySource.values()) {
+            if (tip.mayEarnCredit() && filter.keeps(tip.block()) && !tip.block().equals(block)) {
+                filter.onPreviousBlock(tip.block());
+                others.add(tip.block());
             }
         }
         filter.onPreviousBlock(block);
+        filter.setCurrentTips(others.size() + 1);
     }
 
     /**

@@ -424,7 +424,7 @@ public final class MinerSession {
         WorkerTable.Login login = terms.workers().logIn(name, requestedOwner, connection.remoteAddress(), isFresh);
         if (login == null) {
             reserveLogins(loginBytes);
-            return defer("the pool accepts no new worker names from this address now");
+            return defer("the pool accepts no new worker names now");
         }
         if (login.doublings() > 0) {
             difficulty.setEntryFloor(login.doublings());

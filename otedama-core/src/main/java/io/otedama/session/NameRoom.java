@@ -129,7 +129,7 @@ final class NameRoom {
     }
 
     private long percent() {
-        return (long) (100 * fill());
+        return Math.round(100 * fill());
     }
 
     /** Returns null while there is ample room. */

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * full set rejects further shares. Confined to the pipeline thread.
  *
  * <p>The sets of old tips are cleared and reused, so nothing is allocated in steady state. If the sets have grown
- * beyond their {@linkplain #limitGrowth limit}, the oldest give up their memory, and reject all shares from then on.
+ * beyond their {@linkplain #limitGrowth limit}, the oldest tips are forgotten early.
  */
 @Internal
 public final class DuplicateFilter {
@@ -38,8 +38,8 @@ public final class DuplicateFilter {
     private final @Nullable Hash256[] blocks = new Hash256[BLOCKS_KEPT];
     private final HashSegments[] sets = new HashSegments[BLOCKS_KEPT];
 
-    /** Stands in for a set that has given up its memory. It is always full, because it could not detect a duplicate. */
-    private final HashSegments dropped = new HashSegments(0);
+    /** How many of the first tips are being mined, by different work sources. */
+    private int currentTips = 1;
 
     /**
      * The set for the next block. It is cleared incrementally with every share, so that a new block does not have to
@@ -81,7 +81,7 @@ public final class DuplicateFilter {
 
     /**
      * Sets the memory that the sets may take beyond their initial capacity. Older sets keep to half of it. The caller keeps the
-     * current one to its {@link #capacity()}, because a replay must not lose a share.
+     * current one to its {@link #capacity}, because a replay must not lose a share.
      *
      * @param listener receives the bytes in use whenever they change
      */
@@ -90,9 +90,20 @@ public final class DuplicateFilter {
         onGrowth = listener;
     }
 
-    /** Returns how many shares of one previous block fit into the memory. That is well above the initial capacity. */
-    public long capacity() {
-        return Math.max(HashSegments.capacityOf(initialBytes + maxGrowthBytes), initialCapacity / 3 * 4L + 4);
+    /** Sets how many of the latest tips are being mined. They divide the memory, and are not forgotten for lack of it. */
+    public void setCurrentTips(int count) {
+        currentTips = Math.max(1, count);
+    }
+
+    /** Returns how many shares on this previous block fit into the memory. That is well above the initial capacity. */
+    public long capacity(Hash256 previousBlock) {
+        int i = find(previousBlock);
+        long bytes = Math.max(maxSetBytes(), i < 0 ? 0 : sets[i].bytes());
+        return Math.max(HashSegments.capacityOf(bytes), initialCapacity / 3 * 4L + 4);
+    }
+
+    private long maxSetBytes() {
+        return initialBytes + maxGrowthBytes / currentTips;
     }
 
     /** Returns the number of shares on this previous block. */
@@ -101,14 +112,15 @@ public final class DuplicateFilter {
         return i < 0 ? 0 : sets[i].size();
     }
 
-    /** Drops the spare set and then those of the oldest tips, but neither that of the current tip nor the one in use. */
+    /** Drops the spare set and then those of the oldest tips, but neither those of the current tips nor the one in use. */
     private void enforceLimit(HashSegments inUse) {
         if (grownBytes() > maxGrowthBytes / 2 && grownBytes(spare) > 0) {
             spare = new HashSegments(maxCapacity);
         }
-        for (int i = BLOCKS_KEPT - 1; i > 0 && grownBytes() > maxGrowthBytes / 2; i--) {
+        for (int i = BLOCKS_KEPT - 1; i >= currentTips && grownBytes() > maxGrowthBytes / 2; i--) {
             if (!sets[i].equals(inUse) && grownBytes(sets[i]) > 0) {
-                sets[i] = dropped;
+                blocks[i] = null;
+                sets[i] = new HashSegments(maxCapacity);
             }
         }
         onGrowth.accept(grownBytes());
@@ -138,7 +150,7 @@ public final class DuplicateFilter {
             HashSegments evicted = set;
             set = spare;
             set.reset(initialCapacity);
-            spare = evicted.equals(dropped) ? new HashSegments(maxCapacity) : evicted;
+            spare = evicted;
         }
         System.arraycopy(blocks, 0, blocks, 1, from);
         System.arraycopy(sets, 0, sets, 1, from);
@@ -165,7 +177,7 @@ public final class DuplicateFilter {
         spare.clearSome(SLOTS_CLEARED_PER_SHARE);
         HashSegments set = sets[i];
         long bytes = set.bytes();
-        Result result = set.add(headerHash, hasRoom);
+        Result result = set.add(headerHash, hasRoom, maxSetBytes());
         if (set.bytes() != bytes) {
             enforceLimit(set);
         }

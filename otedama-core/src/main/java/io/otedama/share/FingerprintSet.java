@@ -5,7 +5,8 @@ import java.util.Arrays;
 
 /**
  * A set of uniformly distributed 64-bit fingerprints; one segment of {@link HashSegments}. The table uses open addressing
- * with linear probing and is at most three quarters full. Zero marks an empty slot, so it cannot be stored.
+ * with linear probing. It grows when it is three quarters full, or fifteen sixteenths if it has reached its limit.
+ * Zero marks an empty slot, so it cannot be stored.
  */
 final class FingerprintSet {
     private static final int MIN_SLOTS = 16;
@@ -42,7 +43,7 @@ final class FingerprintSet {
         return clearedSlots == slots.length;
     }
 
-    Result add(long fingerprint, boolean hasRoom) {
+    Result add(long fingerprint, boolean hasRoom, long maxSlots) {
         int i = find(fingerprint);
         if (slots[i] == fingerprint) {
             return Result.DUPLICATE;
@@ -50,8 +51,9 @@ final class FingerprintSet {
         if (!hasRoom) {
             return Result.FULL;
         }
-        if ((size + 1) * 4L > slots.length * 3L) {
-            grow();
+        boolean isAtLimit = slots.length >= maxSlots;
+        if ((size + 1) * 16L > slots.length * (isAtLimit ? 15L : 12L)) {
+            grow((int) (isAtLimit ? slots.length * 9L / 8 : Math.min(slots.length * 2L, maxSlots)));
             i = find(fingerprint);
         }
         slots[i] = fingerprint;
@@ -70,9 +72,8 @@ final class FingerprintSet {
         if (slots[hole] == EMPTY) {
             return false;
         }
-        int mask = slots.length - 1;
-        for (int i = (hole + 1) & mask; slots[i] != EMPTY; i = (i + 1) & mask) {
-            if (((i - homeSlot(slots[i])) & mask) >= ((i - hole) & mask)) {
+        for (int i = next(hole); slots[i] != EMPTY; i = next(i)) {
+            if (Math.floorMod(i - homeSlot(slots[i]), slots.length) >= Math.floorMod(i - hole, slots.length)) {
                 slots[hole] = slots[i];
                 hole = i;
             }
@@ -86,9 +87,9 @@ final class FingerprintSet {
         return slots.length;
     }
 
-    private void grow() {
+    private void grow(int length) {
         long[] old = slots;
-        slots = new long[old.length * 2];
+        slots = new long[length];
         for (long fingerprint : old) {
             if (fingerprint != EMPTY) {
                 slots[find(fingerprint)] = fingerprint;
@@ -100,13 +101,17 @@ final class FingerprintSet {
     private int find(long fingerprint) {
         int i = homeSlot(fingerprint);
         while (slots[i] != EMPTY && slots[i] != fingerprint) {
-            i = (i + 1) & (slots.length - 1);
+            i = next(i);
         }
         return i;
     }
 
+    private int next(int slot) {
+        return slot + 1 == slots.length ? 0 : slot + 1;
+    }
+
     private int homeSlot(long fingerprint) {
-        return (int) ((fingerprint * 0x9e3779b97f4a7c15L) >>> 32) & (slots.length - 1);
+        return (int) ((((fingerprint * 0x9e3779b97f4a7c15L) >>> 32) * slots.length) >>> 32);
     }
 
     static int slotsFor(int capacity) {

@@ -64,14 +64,14 @@ final class HashSegments {
 
     /** Returns how many hashes a set holds before it grows beyond this size. */
     static long capacityOf(long bytes) {
-        long slots = Long.highestOneBit(bytes / Long.BYTES);
-        return slots * 2 / 3; // Three quarters of the slots, less the eighth by which a segment may exceed the mean.
+        return bytes / Long.BYTES / 8 * 7; // A segment may exceed the mean by a sixteenth of its slots.
     }
 
-    Result add(byte[] hash, boolean hasRoom) {
+    /** @param maxBytes the size at which segments fill up further instead of doubling */
+    Result add(byte[] hash, boolean hasRoom, long maxBytes) {
         FingerprintSet segment = segmentOf(hash);
         int slots = segment.slots();
-        Result result = segment.add(fingerprint(hash), hasRoom && size < maxCapacity);
+        Result result = segment.add(fingerprint(hash), hasRoom && size < maxCapacity, maxBytes / Long.BYTES / SEGMENTS);
         if (result == Result.NEW) {
             size++;
             bytes += (long) Long.BYTES * (segment.slots() - slots);

@@ -137,6 +137,29 @@ class MemoryBudgetTest {
     }
 
     @Test
+    void oneShareFromEachOfManyAddressesNeitherDisplacesBetterMinersNorLocksNewOnesOut() {
+        List<Peer> farm = farm(1, 200, 10_000);
+        Peer single = new Peer(2, MINER).working(10_000);
+
+        IntStream.range(0, 3 * CAPACITY).forEach(address -> new Peer(10 + address, MINER).working(1_000));
+
+        assertThat(single.lease().resize(MINER)).isTrue();
+        assertThat(single.isOpen()).isTrue();
+        assertThat(farm).allMatch(Peer::isOpen);
+        assertThat(farm(3, 20, 0)).allMatch(Peer::isOpen);
+    }
+
+    @Test
+    void oneAddressWithMostOfTheWorkNeitherDisplacesASmallMinerNorLocksNewOnesOut() {
+        Peer tiny = new Peer(1, MINER).working(1);
+
+        farm(2, 3 * CAPACITY, 1_000_000);
+
+        assertThat(tiny.isOpen()).isTrue();
+        assertThat(farm(3, 20, 0)).allMatch(Peer::isOpen);
+    }
+
+    @Test
     void aWorkingClientThatHoardsIsClosed() {
         List<Peer> miners = farm(1, 100, 1);
         Peer hoarder = new Peer(2, MINER).working(10);

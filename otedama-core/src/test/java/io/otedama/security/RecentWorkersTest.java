@@ -40,9 +40,11 @@ class RecentWorkersTest {
         AddressEntry address = new AddressEntry(new Source(false, 1), config, 0);
         for (int i = 0; i < 3; i++) {
             WorkerEntry worker = new WorkerEntry(new WorkerEntry.Key(address.source, "w" + i), address, config, 0, 0);
-            worker.onEvicted();
             for (int j = 0; j < 40; j++) {
                 worker.penalize(Misbehaviour.DUPLICATE_SHARE, 0, true, false);
+            }
+            worker.onEvicted();
+            for (int j = 0; j < 40; j++) {
                 assertThat(address.penalizeWorker(Misbehaviour.DUPLICATE_SHARE, 0))
                         .isFalse();
             }

@@ -10,6 +10,7 @@ import java.lang.management.ManagementFactory;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** Rule 14: no header hash is credited twice. */
@@ -55,7 +56,7 @@ class DuplicateFilterTest {
     }
 
     @Test
-    void growthKeepsToItsLimitAndADroppedSetRejectsEveryShare() {
+    void growthKeepsToItsLimitByForgettingOldTips() {
         long limit = 1 << 20;
         AtomicLong grown = new AtomicLong();
         DuplicateFilter filter = new DuplicateFilter(1_000, 1 << 24);
@@ -63,19 +64,56 @@ class DuplicateFilterTest {
 
         for (int b = 1; b <= 6; b++) {
             filter.onPreviousBlock(block(b));
-            for (int i = 0; i < filter.capacity(); i++) {
+            for (int i = 0; i < filter.capacity(block(b)); i++) {
                 filter.add(block(b), hash(i));
             }
-            assertThat(filter.size(block(b))).isEqualTo(filter.capacity());
+            assertThat(filter.size(block(b))).isEqualTo(filter.capacity(block(b)));
             assertThat(grown.get()).isBetween(limit / 2, limit);
         }
 
         assertThat(filter.add(block(6), hash(7), false)).isEqualTo(Result.DUPLICATE);
         assertThat(filter.add(block(6), hash(-1), false)).isEqualTo(Result.FULL);
-        filter.onPreviousBlock(block(5));
         assertThat(filter.add(block(5), hash(7)))
                 .as("credited before its set was dropped")
-                .isEqualTo(Result.FULL);
+                .isEqualTo(Result.BLOCK_FORGOTTEN);
+    }
+
+    @Test
+    void aSetUsesAllOfALimitThatIsNoPowerOfTwo() {
+        long limit = 3 << 20;
+        AtomicLong grown = new AtomicLong();
+        DuplicateFilter filter = new DuplicateFilter(1_000, 1 << 24);
+        filter.limitGrowth(limit, grown::set);
+        filter.onPreviousBlock(block(1));
+        int shares = (int) (limit / 10);
+
+        IntStream.range(0, shares).forEach(i -> filter.add(block(1), hash(i)));
+        IntStream.range(0, shares).filter(i -> i % 3 == 0).forEach(i -> filter.remove(block(1), hash(i)));
+
+        assertThat(filter.capacity(block(1))).isGreaterThan(shares);
+        assertThat(grown.get()).isLessThanOrEqualTo(limit);
+        assertThat(IntStream.range(0, shares)
+                        .filter(i -> filter.add(block(1), hash(i)) != (i % 3 == 0 ? Result.NEW : Result.DUPLICATE)))
+                .isEmpty();
+    }
+
+    @Test
+    void tipsThatAreBeingMinedDivideTheLimitAndKeepTheirShares() {
+        long limit = 1 << 20;
+        AtomicLong grown = new AtomicLong();
+        DuplicateFilter filter = new DuplicateFilter(1_000, 1 << 24);
+        filter.limitGrowth(limit, grown::set);
+        filter.onPreviousBlock(block(1));
+        filter.onPreviousBlock(block(2));
+        filter.setCurrentTips(2);
+
+        for (int i = 0; i < limit / 20; i++) {
+            assertThat(filter.add(block(1 + i % 2), hash(i))).isEqualTo(Result.NEW);
+            assertThat(filter.add(block(2 - i % 2), hash(i))).isEqualTo(Result.NEW);
+        }
+
+        assertThat(filter.add(block(1), hash(7))).isEqualTo(Result.DUPLICATE);
+        assertThat(grown.get()).isBetween(limit / 2, limit);
     }
 
     @Test
@@ -98,6 +136,7 @@ class DuplicateFilterTest {
     @Test
     void rule14_setBehavesLikeHashSet() {
         SeededRandom random = SeededRandom.forTest(getClass());
+        long maxBytes = random.nextInt(100_000);
         for (int round = 0; round < 30; round++) {
             int max = 1 + random.nextInt(3000);
             HashSegments set = new HashSegments(max);
@@ -113,7 +152,7 @@ class DuplicateFilterTest {
                 } else {
                     Result expected =
                             model.contains(key) ? Result.DUPLICATE : model.size() >= max ? Result.FULL : Result.NEW;
-                    assertThat(set.add(hash, true))
+                    assertThat(set.add(hash, true, maxBytes))
                             .as("round %d step %d", round, step)
                             .isEqualTo(expected);
                     if (expected == Result.NEW) {
@@ -157,11 +196,11 @@ class DuplicateFilterTest {
     @Test
     void rule14_allZeroHashIsHandledLikeAnyOther() {
         HashSegments set = new HashSegments(10);
-        assertThat(set.add(new byte[32], true)).isEqualTo(Result.NEW);
-        assertThat(set.add(new byte[32], true)).isEqualTo(Result.DUPLICATE);
+        assertThat(set.add(new byte[32], true, Long.MAX_VALUE)).isEqualTo(Result.NEW);
+        assertThat(set.add(new byte[32], true, Long.MAX_VALUE)).isEqualTo(Result.DUPLICATE);
         set.remove(new byte[32]);
         assertThat(set.size()).isZero();
-        assertThat(set.add(new byte[32], true)).isEqualTo(Result.NEW);
+        assertThat(set.add(new byte[32], true, Long.MAX_VALUE)).isEqualTo(Result.NEW);
     }
 
     @Test

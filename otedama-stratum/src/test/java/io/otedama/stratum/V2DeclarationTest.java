@@ -17,6 +17,7 @@ import io.otedama.job.ExtranonceLayout;
 import io.otedama.job.Job;
 import io.otedama.job.JobFactory;
 import io.otedama.job.JobTable;
+import io.otedama.memory.MemoryBudget;
 import io.otedama.spi.CoinbaseSplitSource.CoinbaseSplit;
 import io.otedama.spi.FoundBlock;
 import io.otedama.spi.MiningJob.Purpose;
@@ -327,16 +328,37 @@ class V2DeclarationTest extends V2ServerTest {
         assertThat(peer.expect(ProvideMissingTransactions.class).requestId()).isEqualTo(8);
     }
 
-    @Test
-    void acceptsMultiMegabyteTransaction() throws Exception {
+    private static TemplateTransaction hugeTransaction() {
         byte[] large = Hex.decode("0200000001" + "07".repeat(36) + "00ffffffff" + "01" + "0100000000000000");
         byte[] data = java.util.Arrays.copyOf(large, large.length + 5 + 3_900_000 + 4);
         System.arraycopy(Hex.decode("fe60823b00"), 0, data, large.length, 5);
-        TemplateTransaction huge = RawTransaction.ofTemplate(data, new Sha256d());
+        return RawTransaction.ofTemplate(data, new Sha256d());
+    }
+
+    @Test
+    void acceptsMultiMegabyteTransaction() throws Exception {
+        TemplateTransaction huge = hugeTransaction();
         V2Peer peer = connectDeclarator();
         declare(peer, 1, 2, huge);
         provide(peer, huge);
         assertAccepted(peer, 1);
+    }
+
+    @Test
+    void olderJobsMakeRoomForANewDeclaration() throws Exception {
+        Objects.requireNonNull(server).close();
+        engine.memory = new MemoryBudget(12 << 20, engine.clock());
+        startV2();
+        TemplateTransaction huge = hugeTransaction();
+        V2Peer peer = connectDeclarator();
+        declare(peer, 1, 2, huge);
+        provide(peer, huge);
+        assertAccepted(peer, 1);
+
+        for (int id = 2; id <= 5; id++) {
+            declare(peer, id, 2, huge);
+            assertAccepted(peer, id);
+        }
     }
 
     /** Sends a message as client releases before May 2026 do, for the messages whose channel bit has since changed. */

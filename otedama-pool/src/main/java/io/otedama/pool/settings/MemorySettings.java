@@ -1,6 +1,7 @@
 package io.otedama.pool.settings;
 
 import io.otedama.error.ConfigurationException;
+import io.otedama.internal.Log;
 import io.otedama.memory.MemoryBudget;
 import io.otedama.pool.input.Section;
 import io.otedama.pool.input.WrittenSize;
@@ -15,6 +16,7 @@ import org.jspecify.annotations.Nullable;
 public record MemorySettings(@Nullable Long budgetBytes) {
     public static final MemorySettings DEFAULT = new MemorySettings(null);
 
+    private static final Log LOG = Log.of(MemorySettings.class);
     private static final String KEY = "memoryBudget";
 
     static MemorySettings read(Section root) {
@@ -50,6 +52,11 @@ public record MemorySettings(@Nullable Long budgetBytes) {
                     KEY,
                     "is " + (bytes() >> 20) + " MiB, more than the heap of " + (heapBytes >> 20) + " MiB",
                     "Lower it, remove it to derive it from the heap, or raise the heap with -Xmx");
+        }
+        long defaultBytes = MemoryBudget.defaultBytes(heapBytes);
+        if (bytes() > defaultBytes) {
+            LOG.warn(KEY + " is " + (bytes() >> 20) + " MiB, so clients may exhaust the heap of " + (heapBytes >> 20)
+                    + " MiB. Lower it to " + (defaultBytes >> 20) + "MiB, or raise the heap with -Xmx");
         }
         return new MemoryBudget(bytes(), PoolClock.system());
     }

@@ -40,7 +40,7 @@ final class Downstream extends ChannelInboundHandlerAdapter implements LineSink 
     private static final int MAX_USER_CHARS = 255;
 
     /** A miner's encrypted connection to the pool. */
-    private static final int UPLINK_BYTES = 10 * 1_024;
+    private static final int UPLINK_BYTES = 13 * 1_024;
 
     /** The buffer that the connections of an event loop share. */
     private static final ThreadLocal<byte[]> LINE_BUFFER = ThreadLocal.withInitial(() -> new byte[0]);

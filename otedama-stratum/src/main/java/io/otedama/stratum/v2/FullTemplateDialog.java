@@ -163,13 +163,20 @@ final class FullTemplateDialog extends DeclarationDialog {
         return workers.submitParse(client.source(), task);
     }
 
-    /** Uses {@code stale-chain-tip}, so that the client retries. */
+    /** Gives up this miner's older jobs first. A rejection uses {@code stale-chain-tip}, so that the client retries. */
     private boolean reserveOrReject(Declaration declaration, List<byte[]> arrived) {
-        if (declaration.reserve(arrived)) {
-            return true;
+        while (!declaration.reserve(arrived)) {
+            if (accepted.size() <= 1) {
+                reject(declaration, ErrorCodes.STALE_CHAIN_TIP, "too many job declarations are in progress");
+                return false;
+            }
+            dropOldestAccepted();
         }
-        reject(declaration, ErrorCodes.STALE_CHAIN_TIP, "too many job declarations are in progress");
-        return false;
+        return true;
+    }
+
+    private void dropOldestAccepted() {
+        workers.jobs().remove(accepted.removeLast().token);
     }
 
     /**
@@ -286,7 +293,7 @@ final class FullTemplateDialog extends DeclarationDialog {
         workers.jobs().add(token, job, declaration.jobBytes(), tip == null ? 0 : tip.height(), client);
         accepted.addFirst(new Accepted(ByteBuffer.wrap(token), job));
         if (accepted.size() > MAX_ACCEPTED) {
-            workers.jobs().remove(accepted.removeLast().token);
+            dropOldestAccepted();
         }
         out.send(new DeclareMiningJobSuccess(declaration.requestId, token));
     }
