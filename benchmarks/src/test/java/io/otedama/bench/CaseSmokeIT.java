@@ -32,7 +32,7 @@ class CaseSmokeIT {
     @ParameterizedTest
     @CsvSource({
         "relay --blocks 2 --warm-up 1 --transactions 50, foundToFirstByteP99Micros",
-        "names --names 100, poolBytesPerName",
+        "names --names 1000, poolBytesPerName",
         "allocation --seconds 1, poolBytesPerShare",
         "region-intake --workers 100 --servers 2 --shares 100, creditedShares",
         "region-intake --workers 100 --servers 2 --shares 100 --store, storeLagRecords",

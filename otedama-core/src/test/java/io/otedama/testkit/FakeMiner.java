@@ -1,5 +1,7 @@
 package io.otedama.testkit;
 
+import static org.awaitility.Awaitility.await;
+
 import io.otedama.chain.BlockHeader;
 import io.otedama.chain.Hash256;
 import io.otedama.chain.MerkleTree;
@@ -37,6 +39,12 @@ public final class FakeMiner implements MinerConnection {
         if (session != null) {
             this.worker = session.authorize(user, password);
         }
+    }
+
+    /** Logs in as soon as a full pool has room: a worker stays in use until shortly after its last share's verdict. */
+    public static FakeMiner awaitLogin(FakeFrontEnd frontEnd, String user) {
+        return await().pollInSameThread()
+                .until(() -> new FakeMiner(frontEnd, user, "x"), miner -> miner.worker != null);
     }
 
     @Override

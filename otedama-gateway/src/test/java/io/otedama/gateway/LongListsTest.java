@@ -76,7 +76,7 @@ class LongListsTest {
                         builder ->
                                 builder.pool(engine).access(PublicAccess.MINERS).clock(clock))) {
             for (String user : List.of(RigPool.ALICE_RIG, RigPool.BOB + ".rig")) {
-                FakeMiner miner = new FakeMiner(pool.frontEnd, user, "x");
+                FakeMiner miner = FakeMiner.awaitLogin(pool.frontEnd, user);
                 MiningJob job = pool.frontEnd.ingress().currentJob();
                 miner.session.assign(job);
                 var unused = miner.submit(

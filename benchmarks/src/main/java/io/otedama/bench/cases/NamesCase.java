@@ -50,6 +50,7 @@ import picocli.CommandLine.Option;
         description = "Heap per address that has submitted one share and left.",
         footer = {"", "Set the heap size explicitly: java -Xmx2g -jar benchmarks/target/otedama-bench.jar names"})
 public final class NamesCase extends CaseCommand {
+    private static final int MIN_NAMES = 1_000;
     private static final int MAX_NAMES = 4_000_000;
     private static final Network NETWORK = Network.BITCOIN_REGTEST;
     private static final long REWARD = 5_000_000_000L;
@@ -73,7 +74,7 @@ public final class NamesCase extends CaseCommand {
 
     @Override
     BenchResult run() throws IOException {
-        output.require("--names", names, 1, MAX_NAMES);
+        output.require("--names", names, MIN_NAMES, MAX_NAMES);
         BenchResult result = new BenchResult("names")
                 .parameter("names", names)
                 .parameter("block", hasBlock)

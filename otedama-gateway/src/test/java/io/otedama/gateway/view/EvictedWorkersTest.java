@@ -45,7 +45,7 @@ class EvictedWorkersTest {
     }
 
     private void mine(String user) throws InterruptedException {
-        FakeMiner miner = new FakeMiner(frontEnd, user, "x");
+        FakeMiner miner = FakeMiner.awaitLogin(frontEnd, user);
         MiningJob job = frontEnd.ingress().currentJob();
         miner.session.assign(job);
         assertThat(miner.submit(

@@ -22,27 +22,18 @@ import org.junit.jupiter.api.Test;
 
 /** {@link OtedamaBuilder} offers what {@link PoolBuilder} does. */
 class EngineOptionsTest {
-    private static final Map<String, String> OTHER_NAMES = Map.of(
-            "payoutAddress",
-            "address",
-            "dataDirectory",
-            "data",
-            "fixedDifficulty",
-            "difficulty",
-            "difficultyBounds",
-            "vardiff",
-            "noPayout",
-            "payout",
-            "paymentsFrom",
-            "wallet",
-            "paymentsByChain",
-            "wallet",
-            "authenticatorByChain",
-            "login",
-            "formerPaysTo",
-            "upstream",
-            "config",
-            "set");
+    private static final Map<String, String> OTHER_NAMES = Map.ofEntries(
+            Map.entry("payoutAddress", "address"),
+            Map.entry("dataDirectory", "data"),
+            Map.entry("fixedDifficulty", "difficulty"),
+            Map.entry("difficultyBounds", "vardiff"),
+            Map.entry("noPayout", "payout"),
+            Map.entry("paymentsFrom", "wallet"),
+            Map.entry("paymentsByChain", "wallet"),
+            Map.entry("authenticatorByChain", "login"),
+            Map.entry("formerPaysTo", "upstream"),
+            Map.entry("config", "set"),
+            Map.entry("sharedMemoryBudget", "memoryBudget"));
 
     /** The engine's page gives the reason for each. */
     private static final Set<String> BARE_ENGINE_ONLY = Set.of("clock", "network", "awaitNodeSync", "problemsByChain");
