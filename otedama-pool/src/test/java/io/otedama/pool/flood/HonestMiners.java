@@ -106,7 +106,8 @@ final class HonestMiners implements AutoCloseable {
         do {
             unit.nonce(nonce++);
             hasher.hash(unit.header(), 0, hash, 0);
-        } while (unit.job().networkTarget().isMetBy(hash, 0) != isBlock);
+        } while (!unit.job().target().isMetBy(hash, 0)
+                || unit.job().networkTarget().isMetBy(hash, 0) != isBlock);
         return unit;
     }
 
