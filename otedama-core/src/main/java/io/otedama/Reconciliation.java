@@ -71,7 +71,10 @@ public record Reconciliation(
         /** It moved coins within the wallet. Only its fee is debited, from one of the pool's accounts. */
         TRANSFER,
         /** No balance changes, for example because the backup has already booked it as a withdrawal. */
-        IGNORE
+        IGNORE,
+
+        /** It was made after the restore. The sheet leaves it alone, and it is booked like any other transaction afterwards. */
+        LATER
     }
 
     /**

@@ -12,6 +12,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.otedama.Reconciliation.Edits;
+import io.otedama.Reconciliation.Kind;
+import io.otedama.Reconciliation.TransactionEdit;
 import io.otedama.account.Payout;
 import io.otedama.chain.Hash256;
 import io.otedama.chain.ShareTarget;
@@ -320,9 +322,9 @@ class EarlierRestoreTest {
         reconcileLostBlock();
         rig.credit(ALICE, COIN);
         restoreAgain();
-        rig.send(ALICE, COIN, 0);
+        Hash256 txid = rig.send(ALICE, COIN, 0);
 
-        rig.approve(rig.sheet());
+        rig.approve(rig.sheet(new TransactionEdit(txid.toString(), Kind.LATER, "")));
         rig.payouts().bookSends(List.of()).join();
 
         assertThat(rig.pay().state()).isEqualTo(State.IDLE);

@@ -9,12 +9,17 @@ import static io.otedama.RestoreRig.script;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.otedama.Reconciliation.Edits;
+import io.otedama.Reconciliation.Kind;
+import io.otedama.Reconciliation.TransactionEdit;
 import io.otedama.chain.Hash256;
 import io.otedama.payment.WalletAccess;
 import io.otedama.spi.FundsRecord;
 import io.otedama.spi.JournalCursor;
 import io.otedama.spi.PaymentOutput;
+import io.otedama.spi.PreparedTransaction;
 import io.otedama.spi.RecordType;
+import io.otedama.spi.TransactionPlan;
+import io.otedama.spi.TransactionPlan.FeePayer;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
@@ -32,7 +37,6 @@ class MisdatedSendsTest {
     void oweOneCoin() {
         rig.scheme = "pplns:fee=0,underfull=scale";
         rig.wallet.reportsHeights = true;
-        rig.nodeHasWalletClock = true;
         rig.wallet.mine(BOUNDARY);
         start();
         rig.mine(ALICE, 1);
@@ -73,9 +77,10 @@ class MisdatedSendsTest {
         rig.height += 150;
     }
 
-    private void payByHand(long amount) {
-        rig.wallet.payLessFee(new PaymentOutput(script(ALICE), amount), 0);
+    private Hash256 payByHand(long amount) {
+        Hash256 txid = rig.wallet.payLessFee(new PaymentOutput(script(ALICE), amount), 0);
         rig.pool.clock.advance(Duration.ofMinutes(1));
+        return txid;
     }
 
     private long balanceAfterBooking() {
@@ -125,16 +130,17 @@ class MisdatedSendsTest {
 
     @ParameterizedTest
     @ValueSource(ints = {0, 72, -2})
-    void aPaymentWhileTheSheetIsOpenIsNotOnIt(int errorHours) {
+    void theSheetAsksAboutAPaymentThatWasMadeWhileItWasOpen(int errorHours) {
         rig.pool.close();
         setClockError(errorHours);
         rig.restore();
         awaitComparison();
         earnTenCoins();
-        payByHand(4 * COIN);
+        Hash256 txid = payByHand(4 * COIN);
         start();
 
-        rig.approve(rig.sheet());
+        assertThat(rig.sheet().problems()).singleElement().asString().contains(txid.toString());
+        rig.approve(rig.sheet(new TransactionEdit(txid.toString(), Kind.LATER, "")));
 
         assertThat(balanceAfterBooking()).isEqualTo(7 * COIN);
     }
@@ -178,6 +184,7 @@ class MisdatedSendsTest {
         rig.pay();
         rig.wallet.transactions().forEach(sent -> rig.wallet.forgotten.add(sent.txid()));
         rig.wallet.fund(COIN);
+        rig.height += 20;
         rig.putBackCopy(isMarked);
         start();
     }
@@ -197,7 +204,6 @@ class MisdatedSendsTest {
 
     @Test
     void aLostPayoutThatAnUnmarkedCopyFindsLateLeavesTheEarningsSinceOwed() {
-        rig.wallet.reportsHeights = false;
         losePayoutInJournalAndWallet(false);
         earnTenCoins();
 
@@ -208,7 +214,7 @@ class MisdatedSendsTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void aLostManualPaymentThatALateRescanFindsLeavesTheEarningsSinceOwed(boolean reportsHeights) {
+    void aLostManualPaymentThatALateRescanFindsCoversTheEarningsSinceOnlyInDoubt(boolean reportsHeights) {
         rig.wallet.reportsHeights = reportsHeights;
         rig.pool.close();
         Hash256 txid = rig.send(ALICE, 4 * COIN, 0);
@@ -220,13 +226,13 @@ class MisdatedSendsTest {
 
         rig.wallet.forgotten.clear();
 
-        assertThat(balanceAfterBooking()).isEqualTo(10 * COIN);
+        assertThat(balanceAfterBooking()).isEqualTo((reportsHeights ? 10 : 7) * COIN);
     }
 
-    private void loseManualPaymentAboveTheNodesTip(boolean isMarked, int errorHours) {
+    private void loseManualPaymentAboveTheNodesTip(int errorHours) {
         rig.pool.close();
         rig.wallet.forgotten.add(rig.send(ALICE, 4 * COIN, 0));
-        rig.putBackCopy(isMarked);
+        rig.putBackCopy(true);
         setClockError(errorHours);
         start();
         rig.height += 10;
@@ -234,35 +240,67 @@ class MisdatedSendsTest {
 
     @ParameterizedTest
     @CsvSource({"0,false", "0,true", "72,true"})
-    void aLostManualPaymentInABlockThatTheNodeLackedNeedsASheet(int errorHours, boolean restarts) {
-        loseManualPaymentAboveTheNodesTip(true, errorHours);
-        rig.approve(rig.sheet());
+    void aLostManualPaymentInABlockThatTheNodeLackedIsOnTheOpenSheet(int errorHours, boolean restarts) {
+        loseManualPaymentAboveTheNodesTip(errorHours);
         earnTenCoins();
         if (restarts) {
             start();
         }
 
+        Hash256 txid = List.copyOf(rig.wallet.forgotten).get(0);
+        rig.wallet.forgotten.clear();
+        rig.approve(rig.sheet(new TransactionEdit(txid.toString(), Kind.PAYMENT, "")));
+
+        assertThat(rig.payable(ALICE)).isEqualTo(10 * COIN);
+    }
+
+    @Test
+    void afterTheApprovalSuchAPaymentHoldsPayoutsUntilItIsBooked() {
+        loseManualPaymentAboveTheNodesTip(0);
+        rig.approve(rig.sheet());
+        earnTenCoins();
+
         rig.wallet.forgotten.clear();
 
-        assertThat(rig.treasury().reconciliation(Edits.NONE)).isPresent();
+        assertThat(rig.payouts().inspect(WalletAccess::hasUnbookedTransactions).join())
+                .isTrue();
+        assertThat(balanceAfterBooking()).isEqualTo(10 * COIN);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0,false", "0,true", "72,true", "-2,true"})
+    void aWitnessedPaymentShowsNoOldCopyEvenAfterARestart(int errorHours, boolean reportsOrigins) {
+        rig.wallet.reportsOrigins = reportsOrigins;
+        setClockError(errorHours);
+        PreparedTransaction sent = rig.wallet.prepare(new TransactionPlan(
+                List.of(new PaymentOutput(script(ALICE), COIN / 2)),
+                rig.policy.feeRate(),
+                FeePayer.WALLET,
+                rig.policy.maxFee()));
+        rig.wallet.broadcast(sent.raw(), sent.txid());
+        awaitComparison();
+
+        start();
+        rig.payouts().bookSends(List.of()).join();
+
+        assertThat(rig.gate().ask(ledger -> ledger.restores().gaps()).isEmpty()).isTrue();
     }
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void aLostManualPaymentInABlockThatTheNodeLackedLeavesTheEarningsSinceOwed(boolean isMarked) {
-        rig.scheme = "pps:fee=0,reserve=" + 1_000_000 * COIN;
-        start();
-        rig.backUp();
-        loseManualPaymentAboveTheNodesTip(isMarked, 0);
-        long restored = rig.payable(ALICE);
-        rig.mine(ALICE, 1);
-        rig.pool.node.pushBlock(rig.height + 1, 1);
-        OutcomeRig.awaitThat(() -> rig.payable(ALICE) > restored);
-        long earned = rig.payable(ALICE) - restored;
+    void aPaymentBeforeTheFirstReadPaysTheEarningsSinceAStartWithTheClockAhead(boolean reportsOrigins) {
+        rig.wallet.reportsOrigins = reportsOrigins;
+        rig.pool.close();
+        setClockError(72);
+        rig.wallet.lag = "rescanning";
+        rig.start();
+        earnTenCoins();
+        payByHand(4 * COIN);
+        rig.wallet.mine(1);
 
-        rig.wallet.forgotten.clear();
+        rig.wallet.lag = null;
 
-        assertThat(balanceAfterBooking()).isEqualTo(earned);
+        assertThat(balanceAfterBooking()).isEqualTo(7 * COIN);
     }
 
     @ParameterizedTest
@@ -336,10 +374,13 @@ class MisdatedSendsTest {
     /** A cluster keeps the older format until its last node is upgraded. */
     @ParameterizedTest
     @CsvSource({"15,0", "16,1"})
-    void aRestartJournalsOneListingIfItsFormatAllowsThat(int format, int expected) {
+    void aHeldTransactionIsJournaledOnceIfTheFormatAllowsThat(int format, int expected) {
         try (RestoreRig other = new RestoreRig()) {
             other.pool.journal.bootFormat = format;
             other.start();
+            other.credit(ALICE, COIN);
+            other.send(ALICE, COIN, 0);
+            other.payouts().inspect(WalletAccess::hasUnbookedTransactions).join();
             other.start();
             for (int i = 0; i < 2; i++) {
                 other.payouts().inspect(WalletAccess::hasUnbookedTransactions).join();

@@ -496,13 +496,14 @@ class ReconciliationTest {
     }
 
     @Test
-    void aManualPaymentAfterTheRestoreIsNotOnTheSheetAndIsNeverOffset() {
+    void aManualPaymentAfterTheRestoreIsLeftToItsOwnBookingAndIsNeverOffset() {
         backUp();
         rig.loseBlock(10 * COIN, ONLY_ALICE_PAID);
-        rig.send(BOB, 5 * COIN, 0);
-
         assertThat(rig.sheet().transactions()).hasSize(1);
-        rig.approve(rig.sheet());
+        Hash256 later = rig.send(BOB, 5 * COIN, 0);
+
+        assertThat(rig.sheet().problems()).singleElement().asString().contains(later.toString(), "later");
+        rig.approve(rig.sheet(new TransactionEdit(later.toString(), Kind.LATER, "")));
         assertThat(rig.pay().reason()).contains("payout book");
         rig.payouts().bookSends(List.of()).join();
         rig.correct(FEE, BOB, 1_000);

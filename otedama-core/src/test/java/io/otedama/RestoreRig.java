@@ -27,6 +27,7 @@ import io.otedama.operator.OperatorAction;
 import io.otedama.payment.PaymentPolicy;
 import io.otedama.payment.PayoutRun;
 import io.otedama.payment.PayoutStatus;
+import io.otedama.payment.WalletAccess;
 import io.otedama.payout.PayoutTerms;
 import io.otedama.pipeline.BooksGate;
 import io.otedama.recovery.sheet.Reconciler;
@@ -68,7 +69,6 @@ final class RestoreRig implements AutoCloseable {
     final FakeWallet wallet = new FakeWallet();
     String scheme = "pplns:fee=10%,underfull=scale";
     boolean hasWallet = true;
-    boolean nodeHasWalletClock;
     int height = BOUNDARY;
     Hash256 tip = Hash256.ZERO;
     PaymentPolicy policy = PaymentPolicy.defaults()
@@ -87,14 +87,17 @@ final class RestoreRig implements AutoCloseable {
     void start() {
         startWithoutAwaitingBoundary();
         OutcomeRig.awaitThat(() -> !coin().accounting().reconciliations().lacksHeight());
+        if (hasWallet) { // Whether the pool witnesses the test's next transaction must not be left to chance.
+            payouts()
+                    .inspect(WalletAccess::hasUnbookedTransactions)
+                    .exceptionally(unsynced -> false)
+                    .join();
+        }
     }
 
     /** A restore that the running pool discovers gets its boundary only from the next tip, which this chain never has. */
     void startWithoutAwaitingBoundary() {
         pool.start(builder -> {
-            if (nodeHasWalletClock) {
-                pool.node.now = wallet.now;
-            }
             pool.node.startAt(height + 1, tip);
             pool.node.blocks.putAll(blocks);
             positions.forEach(pool.node::setPosition);

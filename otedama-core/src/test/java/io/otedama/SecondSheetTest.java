@@ -140,12 +140,15 @@ class SecondSheetTest {
         rig.credit(ALICE, COIN);
         rig.backUp();
         rig.pool.close();
+        rig.wallet.reportsHeights = true;
+        rig.wallet.mine(BOUNDARY);
         Hash256 late = rig.send(ALICE, 3 * COIN, 0);
+        rig.height += 10;
         rig.wallet.forgotten.add(late);
         rig.restore();
         rig.approve(rig.sheet());
         rig.payouts().refresh().join();
-        rig.matureBlock(hash(1), BOUNDARY + 1, 1, 10 * COIN);
+        rig.matureBlock(hash(1), rig.height + 1, 1, 10 * COIN);
 
         rig.wallet.forgotten.clear();
         assertThat(rig.pay().reason()).contains("ledger reconcile");

@@ -21,7 +21,7 @@ class SendsAcrossUpgradeTest extends WalletFixture {
         consolidate(FEE);
         book(FEE);
         wallet.mine(1);
-        send(COIN);
+        Hash256 withdrawal = send(COIN);
         book(COIN + FEE);
         wallet.mine(1);
         if (wereSeen) {
@@ -29,6 +29,10 @@ class SendsAcrossUpgradeTest extends WalletFixture {
         }
         rig.journal.bootFormat = BootRecord.newestFormat();
         start();
+        if (!wereSeen) { // That format does not keep the open bookings.
+            assertThat(issuesIn(6)).contains("PAYMENTS_UNBOOKED");
+            treasury().ignore(withdrawal, "booked");
+        }
         assertQuiet();
         consolidate(FEE);
         assertQuiet();

@@ -3,10 +3,9 @@ package io.otedama;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.otedama.Reconciliation.Edits;
-import io.otedama.account.Account;
+import io.otedama.Reconciliation.Transaction;
 import io.otedama.account.Payout;
 import io.otedama.chain.Hash256;
-import io.otedama.payment.Charge;
 import io.otedama.spi.PreparedTransaction;
 import io.otedama.spi.TransactionPlan;
 import io.otedama.spi.TransactionPlan.FeePayer;
@@ -36,9 +35,7 @@ class UnseenSendsTest extends WalletFixture {
     }
 
     private void enableBackup() {
-        FakeBackup backup = new FakeBackup(rig.journal);
-        backup.provenSinceMillis = rig.clock.epochMillis();
-        rig.journal.backup = backup;
+        rig.journal.backup = new FakeBackup(rig.journal);
     }
 
     private void openWithBackup() {
@@ -94,87 +91,90 @@ class UnseenSendsTest extends WalletFixture {
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void anOldCopyDoesNotRepeatAManualPaymentThatTheWalletDatesAfterTheRestore(boolean restarts) {
+    void aManualPaymentThatTheWalletDatesAfterTheRestoreIsOnTheSheet(boolean restarts) {
         open();
         Hash256 txid = loseAPaymentThatConfirmsAfterTheRestore();
-        approveSheet();
         if (restarts) {
             start();
         }
+        changeAlicesAddress();
 
+        assertThat(treasury().reconciliation(Edits.NONE).orElseThrow().transactions())
+                .extracting(Transaction::txid)
+                .containsExactly(txid.toString());
+        approveSheet();
+        wallet.mine(1);
         payouts().runNow().join();
 
+        assertThat(wallet.received(to(OUTSIDE, 1).script())).isBetween(COIN, 6 * COIN);
         assertThat(received()).isZero();
-        assertThat(issuesIn(6)).contains("PAYMENTS_UNBOOKED");
-        assertThat(payouts().status().reason()).contains("payout book " + txid);
+    }
 
-        changeAlicesAddress();
-        payouts()
-                .bookSends(List.of(txid), List.of(new Charge(OUTSIDE, "alice")))
-                .join();
+    @Test
+    void aWithdrawalWhileTheRestoredPoolRunsHoldsNothing() {
+        open();
+        restoreOldCopy(rig.journal.durableSequence());
+        approveSheet();
+
+        assertReported(send(COIN));
+        assertPays();
+    }
+
+    @Test
+    void aFeeBumpDoesNotEndTheHold() {
+        open();
+        Hash256 txid = sendWhileStopped(COIN);
+
+        wallet.bumpFee(txid, 500);
+
+        assertThat(issuesIn(6)).contains("PAYMENTS_UNBOOKED");
+    }
+
+    private Hash256 sendInThePoolsFormat(long amount) {
+        PreparedTransaction sent = wallet.prepare(
+                new TransactionPlan(List.of(to(OUTSIDE, amount)), policy.feeRate(), FeePayer.WALLET, policy.maxFee()));
+        wallet.broadcast(sent.raw(), sent.txid());
+        return sent.txid();
+    }
+
+    @Test
+    void aDeclarationOfColdStorageExplainsASweepInThePoolsFormat() {
+        open();
+        rig.close();
+        sendInThePoolsFormat(2 * COIN);
+        wallet.mine(1);
+        policy = policy.withColdStorage(2 * COIN);
+
+        start();
 
         assertQuiet();
-        assertThat(fees()).isEqualTo(4 * COIN);
+        assertPays();
     }
 
     @ParameterizedTest
-    @ValueSource(booleans = {true, false})
-    void aCopyWithoutPayoutAddressesDoesNotRepeatItEither(boolean isAddressSetFirst) {
-        wallet.fund(10 * COIN);
-        start();
-        rig.pool.accounts().put(Account.named("alice")).join();
-        rig.credit("alice", 6 * COIN);
-        rig.credit("pool:fee", 4 * COIN);
-        loseAPaymentThatConfirmsAfterTheRestore();
-        rig.clock.advance(Duration.ofMinutes(2));
-        if (isAddressSetFirst) {
-            changeAlicesAddress();
-        }
-        approveSheet();
-        payouts().runNow().join();
-        changeAlicesAddress();
-        rig.clock.advance(rig.pool.accounts().policy().addressDelay());
+    @ValueSource(longs = {COIN, 3 * COIN})
+    void aWrongDeclarationIsReportedWithTheAmountThatEndsTheHold(long declared) {
+        open();
+        rig.close();
+        sendInThePoolsFormat(2 * COIN);
         wallet.mine(1);
-
-        payouts().runNow().join();
-
-        assertThat(wallet.received(to(OUTSIDE, 1).script())).isEqualTo(COIN);
+        policy = policy.withColdStorage(declared);
+        start();
         assertThat(issuesIn(6)).contains("PAYMENTS_UNBOOKED");
-    }
+        assertThat(payouts().status().reason())
+                .contains("set payments.coldStorage to 2 BTC")
+                .doesNotContain("ledger withdraw");
 
-    @ParameterizedTest
-    @CsvSource({"2, true", "4, false"})
-    void withoutAListingAWithdrawalHoldsPayoutsOnlySoonAfterARestore(int days, boolean isHeld) {
-        rig.journal.bootFormat = 15; // The last format without listings.
-        open();
-        restoreOldCopy(rig.journal.durableSequence());
-        approveSheet();
-        rig.clock.advance(Duration.ofDays(days));
+        policy = policy.withColdStorage(2 * COIN);
+        start();
 
-        sendWhileStopped(COIN);
-
-        assertThat(issuesIn(6).contains("PAYMENTS_UNBOOKED")).isEqualTo(isHeld);
-        if (isHeld) {
-            runPrintedBooking(payouts().status().reason());
-            assertQuiet();
-        }
+        assertQuiet();
         assertPays();
     }
 
     @Test
-    void aWithdrawalAfterTheRestoredPoolHasReadItsWalletHoldsNothing() {
-        open();
-        restoreOldCopy(rig.journal.durableSequence());
-        rig.clock.advance(Duration.ofMinutes(2));
-        approveSheet();
-
-        assertReported(sendWhileStopped(COIN));
-        assertPays();
-    }
-
-    @Test
-    void withoutABackupAWithdrawalFromAStoppedPoolHoldsPayoutsUntilItIsBooked() {
-        open();
+    void aWithdrawalFromAStoppedPoolHoldsPayoutsUntilItIsBookedEvenWithABackup() {
+        openWithBackup();
         sendWhileStopped(COIN);
         assertThat(issuesIn(6)).contains("PAYMENTS_UNBOOKED");
 
@@ -182,17 +182,6 @@ class UnseenSendsTest extends WalletFixture {
 
         assertQuiet();
         assertPays();
-    }
-
-    @Test
-    void withABackupItIsReportedButHoldsNothing() {
-        openWithBackup();
-        assertReported(sendWhileStopped(COIN));
-        assertPays();
-
-        runPrintedBooking(fundsDetail());
-
-        assertQuiet();
     }
 
     @Test
@@ -240,9 +229,7 @@ class UnseenSendsTest extends WalletFixture {
         wallet.reportsOrigins = reportsOrigins;
         openWithBackup();
         rig.close();
-        PreparedTransaction sent = wallet.prepare(
-                new TransactionPlan(List.of(to(OUTSIDE, COIN)), policy.feeRate(), FeePayer.WALLET, policy.maxFee()));
-        wallet.broadcast(sent.raw(), sent.txid());
+        sendInThePoolsFormat(COIN);
         start();
         assertThat(issuesIn(6)).contains("PAYMENTS_UNBOOKED");
         assertThat(payouts().health().remedy()).doesNotContain("payout book");

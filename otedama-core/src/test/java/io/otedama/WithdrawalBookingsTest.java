@@ -97,6 +97,27 @@ class WithdrawalBookingsTest extends WalletFixture {
     }
 
     @Test
+    void anUnsentWithdrawalDoesNotHideASmallerTheft() {
+        openWithSurplus();
+        book(2 * COIN);
+
+        assertReported(send(COIN));
+    }
+
+    /** The fee of a return from cold storage is one, since the pool cannot see it. */
+    @Test
+    void aBookingBelowTheFeeOfARecentTransferIsCharged() {
+        openWithSurplus();
+        consolidate(FEE);
+        assertQuiet();
+
+        book(FEE - 500);
+
+        assertQuiet();
+        assertThat(fees()).isEqualTo(4 * COIN - FEE - (FEE - 500));
+    }
+
+    @Test
     void aNamedBookingFollowsAFeeBump() {
         openWithSurplus();
         Hash256 first = consolidate(FEE);

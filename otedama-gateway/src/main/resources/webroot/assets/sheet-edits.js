@@ -8,7 +8,7 @@ import { sanitize, shortHash } from "./format.js";
 const MAX_ATTRIBUTIONS = 100;
 const ACTION = "Recompute";
 
-export const KINDS = { PAYMENT: "Payment", WITHDRAWAL: "Withdrawal", TRANSFER: "Transfer", IGNORE: "Ignore" };
+export const KINDS = { PAYMENT: "Payment", WITHDRAWAL: "Withdrawal", TRANSFER: "Transfer", IGNORE: "Ignore", LATER: "Later" };
 
 /** An optional amount that may be zero and, if `isSigned`, negative. */
 function cellField({ coin, label, value, isSigned, ...options }) {
@@ -46,7 +46,7 @@ export function accountButton(draft, coin, row) {
 export function transactionButton(draft, { txid, kind, account }) {
   return actionButton("Edit", "edit-transaction", () => ({
     title: "Edit transaction " + shortHash(txid),
-    text: "A payment is debited from the miners whom it paid. A withdrawal took the pool's own money. A transfer stayed in the wallet, and costs only its fee. Ignoring it changes no balance.",
+    text: "A payment is debited from the miners whom it paid. A withdrawal took the pool's own money. A transfer stayed in the wallet, and costs only its fee. Ignoring it changes no balance. A later one was made after the restore, and is booked after the approval.",
     action: ACTION,
     fields: [
       selectField({ name: "kind", label: "Kind", value: kind, choices: Object.entries(KINDS) }),

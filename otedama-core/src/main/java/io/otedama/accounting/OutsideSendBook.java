@@ -192,6 +192,16 @@ public final class OutsideSendBook {
         return coldStorage;
     }
 
+    /** Returns the part of the declared cold storage that no transaction is matched with yet, in base units. */
+    public long unmatchedColdStorage() {
+        return Math.min(
+                coldStorage,
+                bookings.values().stream()
+                        .filter(OpenBooking::isColdStorage)
+                        .mapToLong(OpenBooking::amount)
+                        .sum());
+    }
+
     void write(StateWriter out) {
         out.putLong(firstBoot).putLong(sinceMillis).putBoolean(wasUpgraded).putLong(coldStorage);
         out.putAll(sends.values(), send -> send.write(out));

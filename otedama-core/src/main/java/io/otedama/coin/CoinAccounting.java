@@ -58,7 +58,6 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongPredicate;
-import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -254,8 +253,7 @@ public final class CoinAccounting implements BlockStatusListener, AutoCloseable 
         unpaidBalances.start();
     }
 
-    /** @param nodeMillis the time that the primary coin's node last reported; 0 if it is unknown */
-    public void startPayments(LongSupplier nodeMillis) {
+    public void startPayments() {
         if (missingCoinbases != null) {
             missingCoinbases.start();
         }
@@ -263,7 +261,7 @@ public final class CoinAccounting implements BlockStatusListener, AutoCloseable 
             if (!coin.hasAddresses()) {
                 payouts.expectNamedAccounts(); // NamedBalances reports such accounts.
             }
-            payouts.recordStartupListing(nodeMillis);
+
             payouts.start();
         }
         if (cutRunBlocks != null) {

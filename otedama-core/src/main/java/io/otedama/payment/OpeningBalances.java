@@ -89,7 +89,7 @@ final class OpeningBalances {
                     "the ledger is new, but a pool has used its wallet before; mount the right data directory, or run "
                             + LEDGER_CONFIRM_NEW.command().coin(ledger.network()));
         }
-        if (ledger.hasMiners() && !sends.find().isEmpty()) {
+        if (ledger.hasMiners() && !sends.review().isEmpty()) {
             throw new PoolException("the wallet has sent transactions that are not in the journal; run "
                     + PAYOUT_BOOK.command().coin(ledger.network()) + " or "
                     + PAYOUT_IGNORE.command().coin(ledger.network()));

@@ -205,12 +205,6 @@ public final class PayoutRun implements PoolComponent {
         rounds.expectNamedAccounts();
     }
 
-    /** Marks this as the service of a starting pool, rather than of a command. Call it before {@link #start}. */
-    @Internal
-    public void recordStartupListing(LongSupplier nodeMillis) {
-        sends.recordStartupListing(nodeMillis);
-    }
-
     /** Sets the log that records the operator's requests. */
     @Internal
     @SuppressWarnings("exports") // only the engine calls it

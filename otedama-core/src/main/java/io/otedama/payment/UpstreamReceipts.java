@@ -82,7 +82,7 @@ final class UpstreamReceipts {
         if (!newReceipts.isEmpty() || nextMatchable().isPresent()) {
             // A wallet that is still scanning may lack an earlier receipt.
             Optional<String> lag = context.lag();
-            if (lag.isPresent() || !sends.find().isEmpty()) {
+            if (lag.isPresent() || !sends.review().isEmpty()) {
                 return lag;
             }
             distributeMatchable();

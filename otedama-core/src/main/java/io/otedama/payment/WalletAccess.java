@@ -49,7 +49,7 @@ public final class WalletAccess {
 
     /** Returns whether the wallet has sent transactions that wait to be booked or ignored. Reads the wallet's history. */
     public boolean hasUnbookedTransactions() {
-        return !sends.find().isEmpty();
+        return !sends.review().isEmpty();
     }
 
     /** After a restore from the continuous backup, makes the ledger an old copy if it lacks one of the pool's payments. */
@@ -59,7 +59,7 @@ public final class WalletAccess {
 
     /** Returns whether the wallet has made payments to known payees that the journal lacks. Reads the wallet's history. */
     public boolean hasBookablePayments() {
-        return sends.find().stream().anyMatch(send -> !send.payeesUnknown());
+        return sends.review().stream().anyMatch(send -> !send.payeesUnknown());
     }
 
     /** Returns why the wallet's history may be incomplete or from another branch of the chain. */
@@ -70,6 +70,11 @@ public final class WalletAccess {
     /** Returns the transactions for a reconciliation sheet, oldest first. Reads the wallet's history. */
     public List<WalletSend> sendsOfRestore() {
         return sends.findForSheet();
+    }
+
+    /** See {@link SendsNotInJournal#mayFollowRestore}. */
+    public boolean mayFollowRestore(WalletSend send) {
+        return sends.mayFollowRestore(send);
     }
 
     /** Returns whether one of the {@link #sendsOfRestore} is only what a manual booking has left of its transaction. */

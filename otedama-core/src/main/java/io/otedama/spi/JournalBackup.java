@@ -62,14 +62,6 @@ public interface JournalBackup {
     }
 
     /**
-     * Returns whether this writer's start has shown that the journal lacks no record since the given time. The first call may
-     * wait for the target, and read the journal.
-     */
-    default boolean provesJournalSince(long epochMillis) {
-        return false;
-    }
-
-    /**
      * Takes the target over from earlier writers and starts uploading. The journal's writer calls this once, before it
      * appends.
      *

@@ -4,27 +4,25 @@ import io.otedama.annotation.Internal;
 import io.otedama.chain.Hash256;
 import io.otedama.internal.LittleEndian;
 import java.util.List;
-import java.util.Set;
 import java.util.stream.IntStream;
 
 /**
- * A journal record of the transactions that the wallet had, and the journal lacked, at their first comparison after a restart or
- * restore. It shows whether a transaction is older than that start, even if a clock is wrong. It requires a {@link BootRecord} of
+ * A journal record of wallet transactions that had no verdict when the pool first saw them. They cannot have paid what was earned
+ * after this record. It requires a {@link BootRecord} of
  * format 16. These fields follow the 24-byte {@linkplain RecordView record header}:
  *
  * <pre>
  * offset  bytes   field
- * 24      8       when the ledger's latest restore was opened, in epoch milliseconds; 0 if there was none
+ * 24      8       unused; earlier releases wrote when the ledger's latest restore was opened
  * 32      4       height of the chain
  * 36      4       number of transactions
  * 40      varies  their txids (32 each)
- * varies  8       the time that the primary coin's node last reported, in epoch milliseconds; 0 or absent if it is unknown
+ * varies  8       unused or absent; earlier releases wrote the time that the primary coin's node last reported
+ * varies  1       1 if a running pool saw the transactions appear; otherwise 0 or absent
  * </pre>
  */
 @Internal
 public final class WalletListingRecord extends RecordView {
-    /** This many still fit into the wrapper of a merge-mined coin's record. */
-    public static final int MAX_TXIDS = 8_000;
 
     private static final int RESTORE_OFFSET = 24;
     private static final int HEIGHT_OFFSET = 32;
@@ -38,30 +36,24 @@ public final class WalletListingRecord extends RecordView {
         return (WalletListingRecord) new WalletListingRecord().wrap(record);
     }
 
-    /**
-     * Creates a record in a buffer of its own.
-     *
-     * @throws IllegalArgumentException if there are more than {@link #MAX_TXIDS} transactions
-     */
-    public static WalletListingRecord of(
-            long epochMillis, long nodeMillis, long restoreMillis, int height, Set<Hash256> txids) {
-        if (txids.size() > MAX_TXIDS) {
-            throw new IllegalArgumentException(
-                    "a wallet listing has at most " + MAX_TXIDS + " transactions, not " + txids.size());
-        }
-        List<Hash256> sorted = txids.stream().sorted().toList();
-        int length = txidOffset(sorted.size()) + Long.BYTES;
+    /** Creates the record of one transaction in a buffer of its own. */
+    public static WalletListingRecord sighting(long epochMillis, int height, Hash256 txid, boolean isWitnessed) {
+        int length = witnessOffset(1) + 1;
         WalletListingRecord record = new WalletListingRecord();
         record.begin(LittleEndian.bytes(length), RecordType.WALLET_LISTING, length, epochMillis);
-        record.buffer
-                .putLong(RESTORE_OFFSET, restoreMillis)
-                .putInt(HEIGHT_OFFSET, height)
-                .putInt(COUNT_OFFSET, sorted.size())
-                .putLong(txidOffset(sorted.size()), nodeMillis);
-        for (int i = 0; i < sorted.size(); i++) {
-            record.putHash(txidOffset(i), sorted.get(i));
-        }
+        record.buffer.putInt(HEIGHT_OFFSET, height).putInt(COUNT_OFFSET, 1).put(witnessOffset(1), (byte)
+                (isWitnessed ? 1 : 0));
+        record.putHash(txidOffset(0), txid);
         return record;
+    }
+
+    private static int witnessOffset(int count) {
+        return txidOffset(count) + Long.BYTES;
+    }
+
+    public boolean isWitnessed() {
+        int position = witnessOffset(buffer.getInt(offset + COUNT_OFFSET));
+        return position < length() && buffer.get(offset + position) == 1;
     }
 
     private static int txidOffset(int index) {

@@ -309,7 +309,6 @@ final class PayoutRig implements AutoCloseable {
     void rebootAsPool(long bootNumber) throws Exception {
         reboot();
         bootWithNewestRules(bootNumber);
-        run.recordStartupListing(() -> 0);
     }
 
     /** Runs an operator command as the CLI does: starts the payout run, applies the command, and restarts. */

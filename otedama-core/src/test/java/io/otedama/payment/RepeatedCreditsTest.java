@@ -219,11 +219,11 @@ class RepeatedCreditsTest {
     @Test
     void anotherPoolsPaymentWhileRunningDoesNotHoldPayouts() throws Exception {
         rig.credit(1, 50_000);
-        rig.clock.advance(Duration.ofMinutes(1));
+        rig.round();
         payAsAnotherPool(8);
         pay();
         payAsAnotherPool(9);
-        rig.clock.advance(Duration.ofMinutes(1));
+        pay();
         rig.job(height);
         restart();
 

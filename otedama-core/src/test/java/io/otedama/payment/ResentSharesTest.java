@@ -107,6 +107,7 @@ class ResentSharesTest {
         share(height, 0);
         payThenRestore(false);
         rig.job(height);
+        rig.round(); // The started pool sees the payment.
         batch(1, PAID_TIP);
         rig.clock.advance(Duration.ofHours(1));
         rig.job(height);

@@ -118,6 +118,7 @@ class RestoredLedgerTest {
         forgetAPayment(isConfirmed);
         rig.bootWithNewestRules();
         rig.job(height);
+        rig.round(); // The started pool sees the payment.
         share();
         if (isConfirmed) {
             nextBlock();
@@ -134,6 +135,7 @@ class RestoredLedgerTest {
     void anAdditionalCorrectionAfterTheRestoreStaysOwed(boolean beforeTheStart) throws Exception {
         forgetAPayment(true);
         if (beforeTheStart) {
+            rig.restoreBackup(rig.journal.durableSequence());
             rig.creditAdditionally(1, 30_000);
         }
         rig.bootWithNewestRules();

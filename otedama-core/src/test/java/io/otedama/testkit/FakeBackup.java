@@ -14,7 +14,6 @@ public final class FakeBackup implements JournalBackup {
 
     public volatile String location = "/backup";
     public volatile boolean isCurrent = true;
-    public volatile long provenSinceMillis = Long.MAX_VALUE;
 
     public volatile Duration uploadAge = Duration.ZERO;
 
@@ -47,11 +46,6 @@ public final class FakeBackup implements JournalBackup {
     @Override
     public Duration uploadAge() {
         return uploadAge;
-    }
-
-    @Override
-    public boolean provesJournalSince(long epochMillis) {
-        return epochMillis >= provenSinceMillis;
     }
 
     @Override

@@ -16,7 +16,6 @@ import io.otedama.payment.context.PaymentJournal.KnownTransactions;
 import io.otedama.pipeline.BooksGate;
 import io.otedama.spi.BlockRecord;
 import io.otedama.spi.JournalSource;
-import io.otedama.spi.RecordType;
 import io.otedama.spi.ReversalRecord.CoinbasePayment;
 import io.otedama.spi.TxOutPoint;
 import io.otedama.spi.WalletSend;
@@ -104,29 +103,6 @@ public final class LedgerHistory {
                         .map(HistoryGap::fromMillis)
                         .orElse(Long.MAX_VALUE)));
         return send -> send.epochMillis() / 1_000 >= backupMillis / 1_000; // Wallets report whole seconds.
-    }
-
-    /** Returns the time of the journal's oldest record, rounded down to the whole seconds that wallets report. */
-    public long journalStartMillis() {
-        return journal().firstRecordMillis() / 1_000 * 1_000;
-    }
-
-    /**
-     * Whether the journal shows that no pool was running when the wallet made a transaction. Scans the journal.
-     *
-     * @param startMillis when this process started; used if the journal shows no activity after the transaction
-     */
-    public boolean wasDown(WalletSend send, long startMillis) {
-        long sentBefore = send.epochMillis() + 1_000; // Wallets report whole seconds.
-        return journal()
-                .firstActivitySince(sentBefore, ledger.lastSequence())
-                .map(RecordType.BOOT::equals)
-                .orElse(send.epochMillis() < startMillis);
-    }
-
-    /** See {@link PaymentJournal#lastClockSetback}. Scans the journal. */
-    public long lastClockSetback(long toleranceMillis) {
-        return journal().lastClockSetback(ledger.clock()::epochMillis, toleranceMillis);
     }
 
     /** Returns the newest block of the chain that the ledger or the journal mentions, excluding orphans. */

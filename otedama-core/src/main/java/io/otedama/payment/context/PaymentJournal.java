@@ -23,7 +23,6 @@ import io.otedama.spi.TxOutPoint;
 import io.otedama.spi.WorkerRecord;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -31,7 +30,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -100,40 +98,6 @@ public final class PaymentJournal {
         try (JournalCursor cursor = journal.readFrom(last)) {
             return cursor.next() ? cursor.record().epochMillis() : Long.MAX_VALUE;
         }
-    }
-
-    /**
-     * Returns the type of the first pool start, job or share record since the given time. Commands on a stopped pool
-     * write none of these.
-     *
-     * @param lastSequence the sequence of a record that the journal has
-     */
-    Optional<RecordType> firstActivitySince(long epochMillis, long lastSequence) {
-        Set<RecordType> activity = EnumSet.of(RecordType.BOOT, RecordType.JOB, RecordType.SHARE);
-        try (JournalCursor cursor = journal.readFrom(sequenceBefore(epochMillis, lastSequence))) {
-            return seek(cursor, record -> activity.contains(record.type()) && record.epochMillis() >= epochMillis)
-                    ? Optional.of(cursor.record().type())
-                    : Optional.empty();
-        }
-    }
-
-    /**
-     * Returns the sequence of the last start or job that is dated before the previous one.
-     *
-     * @return 0 if there is none; {@link Long#MAX_VALUE} if the clock has been set back since the last one
-     */
-    long lastClockSetback(LongSupplier nowMillis, long toleranceMillis) {
-        long sequence = 0;
-        long previousMillis = 0;
-        try (JournalCursor cursor = journal.readWithoutShares(journal.firstSequence())) {
-            while (seek(cursor, record -> record.type() == RecordType.BOOT || record.type() == RecordType.JOB)) {
-                if (cursor.record().epochMillis() < previousMillis - toleranceMillis) {
-                    sequence = cursor.record().sequence();
-                }
-                previousMillis = cursor.record().epochMillis();
-            }
-        }
-        return nowMillis.getAsLong() < previousMillis - toleranceMillis ? Long.MAX_VALUE : sequence;
     }
 
     /**

@@ -4,6 +4,7 @@ import static io.otedama.operation.Operation.PAYOUT_STATUS;
 
 import io.otedama.accounting.Accounting;
 import io.otedama.accounting.MinerScripts;
+import io.otedama.accounting.RestoreGap;
 import io.otedama.chain.Hash256;
 import io.otedama.chain.Network;
 import io.otedama.error.JournalException;
@@ -34,6 +35,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -351,10 +353,26 @@ public final class PaymentLedger {
         }
     }
 
-    /** Whether the ledger was restored from its continuous backup, and still counts as complete without a check. */
-    public boolean hasUncheckedRuns() {
-        return query(accounting ->
-                !accounting.registry().backupStatus().uncheckedRuns().isEmpty());
+    /** Whether this ledger is an old copy, and may still lack any payment, account or booking. */
+    public boolean isGapOpen() {
+        return query(accounting -> accounting.restoreStatus().isUnreconciled()
+                || accounting.reconciliations().awaitsFirstSheet());
+    }
+
+    /** Returns the chain's height at the latest restore; empty if there was none, or the deprecated procedure has it. */
+    public OptionalInt restoreHeight() {
+        return query(accounting -> accounting.reconciliations().gap().stream()
+                .mapToInt(RestoreGap::height)
+                .findFirst());
+    }
+
+    /** Whether a named account has, or has had, payout addresses for this coin. */
+    public boolean hasHadPayoutAddresses() {
+        String ticker = network.rules().ticker();
+        return query(accounting -> accounting.transfers().hasTransferred()
+                || accounting.customers().all().stream()
+                        .anyMatch(account ->
+                                !MinerScripts.payoutAddresses(account, ticker).isEmpty()));
     }
 
     /** Makes the ledgers of all coins old copies. */

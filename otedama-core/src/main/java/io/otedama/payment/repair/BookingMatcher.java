@@ -14,8 +14,8 @@ import java.util.stream.Collectors;
 
 /**
  * Decides which wallet transaction each of the operator's bookings stands for. A booking may come before or after its
- * transaction, and need not name it. The rules go from the strongest evidence to the weakest, and expire, so that a booking
- * without a transaction cannot hide a theft for long.
+ * transaction, and need not name it. The rules go from the strongest evidence to the weakest, and expire. None lets a booking
+ * cover a smaller outflow, which may be a theft.
  */
 public final class BookingMatcher {
     /** How far apart a booking and a transaction may be if their amounts agree. */
@@ -61,8 +61,8 @@ public final class BookingMatcher {
         matcher.apply(BookingMatcher::names);
         matcher.apply((booking, send) -> booking.amount() == send.unbooked() && isInTime(booking, send, SAME_AMOUNT));
         matcher.apply(BookingMatcher::fits);
-        matcher.apply(matcher::mayCoverOutflow);
-        matcher.apply(matcher::mayCoverFee);
+        matcher.apply((booking, send) -> send.isTransfer() && matcher.namesUnknown(booking));
+        List.copyOf(matcher.bookings).forEach(matcher::applyToAll);
         return matcher.matches;
     }
 
@@ -79,6 +79,23 @@ public final class BookingMatcher {
                 }
             }
         }
+    }
+
+    /**
+     * Matches a booking with the unexplained outflows if they use it up, or with those and the recent transfers' fees if it is exactly
+     * their total. A larger booking may be for a withdrawal that is still to come.
+     */
+    private void applyToAll(OpenBooking booking) {
+        Predicate<OutsideSend> isOutflow = send -> send.isUnexplained() && isInTime(booking, send, ANY_AMOUNT);
+        Predicate<OutsideSend> isAny = isOutflow.or(send -> send.isTransfer() && isInTime(booking, send, ANY_AMOUNT));
+        if (!namesUnknown(booking)
+                && (booking.amount() <= unbooked(isOutflow) || booking.amount() == unbooked(isAny))) {
+            apply((other, send) -> other.sequence() == booking.sequence() && isAny.test(send));
+        }
+    }
+
+    private long unbooked(Predicate<OutsideSend> filter) {
+        return sends.stream().filter(filter).mapToLong(OutsideSend::unbooked).sum();
     }
 
     /** Cold storage never explains a fee, but the fee may be booked already. */
@@ -113,22 +130,6 @@ public final class BookingMatcher {
         return booked > 0
                 && booked >= sends.stream().mapToLong(OutsideSend::sent).sum()
                 && booked <= sends.stream().mapToLong(OutsideSend::total).sum();
-    }
-
-    /** A booking that names an unknown transaction waits for that. */
-    private boolean mayCoverOutflow(OpenBooking booking, OutsideSend send) {
-        return send.isUnexplained() && isInTime(booking, send, ANY_AMOUNT) && !namesUnknown(booking);
-    }
-
-    /** A booking of more than the recent fees is for a withdrawal that is still to come. */
-    private boolean mayCoverFee(OpenBooking booking, OutsideSend send) {
-        Predicate<OutsideSend> isRecent = other -> other.isTransfer() && isInTime(booking, other, ANY_AMOUNT);
-        return isRecent.test(send)
-                && booking.amount()
-                        <= sends.stream()
-                                .filter(isRecent)
-                                .mapToLong(OutsideSend::unbooked)
-                                .sum();
     }
 
     private static boolean isInTime(OpenBooking booking, OutsideSend send, Duration limit) {

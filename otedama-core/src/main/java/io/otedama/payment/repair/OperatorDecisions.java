@@ -83,7 +83,7 @@ public final class OperatorDecisions {
         context.requireWalletSynced();
         Set<Hash256> txids = new LinkedHashSet<>();
         confirmedPayments.verify().forEach(discrepancy -> txids.add(discrepancy.txid()));
-        sends.find().stream().map(WalletSend::txid).forEach(txids::add);
+        sends.review().stream().map(WalletSend::txid).forEach(txids::add);
         return List.copyOf(txids);
     }
 
@@ -159,7 +159,7 @@ public final class OperatorDecisions {
                     + LEDGER_RECONCILE.command().coin(ledger.network()) + " on the running pool");
         }
         for (WalletSend send : chosen) {
-            if (showsUnmarkedCopy(send)) {
+            if (sends.mayBeLostPayout(send)) { // The deprecated procedure would forget what the sheets have credited.
                 throw new PoolException("nothing was booked: transaction " + send.txid()
                         + " looks like a payment that a restore has lost, and this ledger has an"
                         + " approved sheet, so only another one can book it. Stop the pool, make"
@@ -167,11 +167,6 @@ public final class OperatorDecisions {
                         + LEDGER_RECONCILE.command().coin(ledger.network()));
             }
         }
-    }
-
-    /** Booking such a transaction would begin the deprecated procedure, which forgets what the sheets have credited. */
-    private boolean showsUnmarkedCopy(WalletSend send) {
-        return wallet.origin(send.txid()) != Wallet.Origin.OTHER && sends.wasSentWhileDown(send);
     }
 
     /** Records one transaction, whose charges and place in the order have been checked. */
@@ -183,7 +178,7 @@ public final class OperatorDecisions {
     }
 
     private Bookings startBookings() {
-        return new Bookings(restoreAccess, steps.chargeWriter, feePayer, sends::isFromBeforeStartup);
+        return new Bookings(restoreAccess, steps.chargeWriter, feePayer);
     }
 
     /**
@@ -250,7 +245,7 @@ public final class OperatorDecisions {
 
     private List<WalletSend> findUnrecorded() {
         context.requireWalletSynced();
-        return sends.find();
+        return sends.review();
     }
 
     /**
@@ -274,7 +269,8 @@ public final class OperatorDecisions {
     private void book(WalletSend send, Charges charges, Bookings bookings) {
         if (send.payeesUnknown()) {
             canceller.requireNoneDue(account -> true);
-            throw new PoolException("nothing more was booked: " + sends.explainUnknownPayees(send));
+            throw new PoolException(
+                    "nothing more was booked: " + new HeldSendAdvice(context, List.of(send)).explainUnknownPayees());
         }
         WalletTransaction transaction = wallet.find(send.txid())
                 .filter(found -> found.raw().length > 0)

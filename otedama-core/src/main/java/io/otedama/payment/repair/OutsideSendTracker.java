@@ -23,17 +23,17 @@ final class OutsideSendTracker {
     private static final int FINAL_DEPTH = 100;
 
     private final Wallet wallet;
-    private final SendClassifier classifier;
+    private final OutsideSendRecorder recorder;
     private final Set<Hash256> finalTxids = RecentMap.set(MAX_FOLLOWED);
 
-    OutsideSendTracker(Wallet wallet, SendClassifier classifier) {
+    OutsideSendTracker(Wallet wallet, OutsideSendRecorder recorder) {
         this.wallet = wallet;
-        this.classifier = classifier;
+        this.recorder = recorder;
     }
 
     /** @param listed the transactions in the recent part of the wallet's history */
     void update(Set<Hash256> listed) {
-        List<OutsideSend> sends = classifier.sends();
+        List<OutsideSend> sends = recorder.sends();
         for (int i = 0; i < sends.size(); i++) {
             OutsideSend send = sends.get(i);
             if ((send.isUnexplained() || i >= sends.size() - MAX_FOLLOWED) && !finalTxids.contains(send.txid())) {
@@ -51,7 +51,7 @@ final class OutsideSendTracker {
             // Another wallet sent it, usually to this one, and the totals show whether the coins arrived.
             // It counts again if that wallet returns, or this one learns of it.
             if (send.isUnexplained()) {
-                classifier.record(Kind.REMOVED, txid);
+                recorder.record(Kind.REMOVED, txid);
             }
             return;
         }
@@ -64,9 +64,9 @@ final class OutsideSendTracker {
             case UNKNOWN -> !isListed;
         };
         if (isRemoved && !send.isRemoved()) {
-            classifier.record(Kind.REMOVED, txid);
+            recorder.record(Kind.REMOVED, txid);
         } else if (!isRemoved && send.isRemoved()) {
-            classifier.onReturned(send);
+            recorder.onReturned(send);
         }
         if (state.confirmations() >= FINAL_DEPTH) {
             finalTxids.add(txid);

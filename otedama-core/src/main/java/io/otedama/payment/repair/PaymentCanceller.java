@@ -94,7 +94,7 @@ final class PaymentCanceller {
     private boolean isExplained(Hash256 txid) {
         context.requireWalletSynced();
         // A sheet's transactions hold the payouts until they are booked, and the sheet waits for this cancellation.
-        boolean isOnSheet = sends.ofRestore(sends.find()).stream()
+        boolean isOnSheet = sends.ofRestore(sends.review()).stream()
                 .anyMatch(send -> send.txid().equals(txid));
         return isOnSheet || sends.isResolved(txid);
     }

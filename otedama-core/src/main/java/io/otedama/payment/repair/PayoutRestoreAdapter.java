@@ -15,17 +15,13 @@ import io.otedama.spi.FundsRecord;
 import io.otedama.spi.JournalSource;
 import io.otedama.spi.OverpaymentRecord;
 import io.otedama.spi.OverpaymentRecord.Timing;
-import io.otedama.spi.PoolClock;
 import io.otedama.spi.Wallet;
 import io.otedama.spi.Wallet.Origin;
 import io.otedama.spi.WalletReceipt;
-import io.otedama.spi.WalletSend;
-import io.otedama.spi.WalletTransaction;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /** Gives {@code recovery.frozen.payment} its access to the payout run. Confined to the payment thread. */
@@ -44,18 +40,8 @@ final class PayoutRestoreAdapter implements PayoutAccess {
     }
 
     @Override
-    public PoolClock clock() {
-        return ledger.clock();
-    }
-
-    @Override
     public Origin origin(Hash256 txid) {
         return wallet.origin(txid);
-    }
-
-    @Override
-    public Optional<Long> fee(Hash256 txid) {
-        return wallet.find(txid).map(WalletTransaction::fee);
     }
 
     @Override
@@ -86,11 +72,7 @@ final class PayoutRestoreAdapter implements PayoutAccess {
 
     @Override
     public boolean hasHadPayoutAddresses() {
-        String ticker = ledger.network().rules().ticker();
-        return ledger.query(accounting -> accounting.transfers().hasTransferred()
-                || accounting.customers().all().stream()
-                        .anyMatch(account ->
-                                !MinerScripts.payoutAddresses(account, ticker).isEmpty()));
+        return ledger.hasHadPayoutAddresses();
     }
 
     @Override
@@ -125,19 +107,6 @@ final class PayoutRestoreAdapter implements PayoutAccess {
                         .collect(Collectors.toMap(
                                 account -> account,
                                 account -> accounting.ledger().balance(account, Bucket.PAYABLE)))));
-    }
-
-    @Override
-    public Predicate<WalletSend> isKnownNotLost() {
-        Set<Hash256> explainedIds = ledger.explainedIds();
-        long journalStartMillis = ledger.history().journalStartMillis();
-        return send ->
-                send.epochMillis() < journalStartMillis || explainedIds.contains(WithdrawalNotes.noteId(send.txid()));
-    }
-
-    @Override
-    public boolean wasDown(WalletSend send, long startMillis) {
-        return ledger.history().wasDown(send, startMillis);
     }
 
     @Override

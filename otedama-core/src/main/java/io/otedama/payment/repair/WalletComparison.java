@@ -1,9 +1,5 @@
 package io.otedama.payment.repair;
 
-import static io.otedama.operation.Operation.LEDGER_RECONCILE;
-import static io.otedama.operation.Operation.PAYOUT_PAID;
-
-import io.otedama.chain.CoinUnit;
 import io.otedama.chain.Hash256;
 import io.otedama.ledger.BlockBook;
 import io.otedama.operation.PrintedCommand;
@@ -107,6 +103,7 @@ public final class WalletComparison {
     private void check(boolean isForNewPayment) {
         if (!context.ledger().hasMiners() && !context.ledger().isUnreconciled()) {
             sends.skipComparison();
+
             return;
         }
         context.otherBranch().ifPresent(block -> {
@@ -122,22 +119,13 @@ public final class WalletComparison {
         if (!receipts.isEmpty()) {
             throw new PaymentsHeldException(Obstacle.LOST_RECEIPTS, receiptsNotInChain.explain(receipts));
         }
-        List<WalletSend> unknown = sends.find();
+        List<WalletSend> unknown = sends.review();
         List<Hash256> missing = paymentsNotInWallet.find(sends.listed());
         if (!missing.isEmpty()) {
             throw new PaymentsHeldException(Obstacle.MISSING_PAYMENTS, paymentsNotInWallet.explain(missing));
         }
         if (!unknown.isEmpty()) {
-            WalletSend first = unknown.get(0);
-            if (sends.awaitsSheet(unknown)) {
-                throw new PaymentsHeldException(
-                        first.payeesUnknown() ? Obstacle.RESTORED_UNKNOWN_PAYEES : Obstacle.RESTORED_SENDS,
-                        SendsNotInJournal.explainRestore(unknown) + ". Run "
-                                + LEDGER_RECONCILE
-                                        .command()
-                                        .coin(context.ledger().network()));
-            }
-            throw new PaymentsHeldException(obstacleOf(first), sends.explain(unknown) + feeAdvice(first));
+            throw sends.explain(unknown, feePayer);
         }
         Optional<String> sheet = context.ledger()
                 .query(accounting -> accounting.reconciliations().whyBalancesWait());
@@ -147,29 +135,5 @@ public final class WalletComparison {
                     "payouts are " + PrintedCommand.forCoin(context.ledger().network(), sheet.get()));
         }
         context.ledger().markReconciled();
-    }
-
-    private Obstacle obstacleOf(WalletSend unrecorded) {
-        if (unrecorded.payeesUnknown()) {
-            return Obstacle.UNKNOWN_PAYEES;
-        }
-        return sends.mayBeWithdrawal(unrecorded) ? Obstacle.UNSEEN_OUTFLOW : Obstacle.UNKNOWN_SENDS;
-    }
-
-    /**
-     * Returns the advice to pass the fee to {@code payout paid}. That command does not query the wallet, so the
-     * operator must supply a fee that the miners bore.
-     */
-    private String feeAdvice(WalletSend send) {
-        if (!send.payeesUnknown() || send.height() == WalletSend.WAITS || feePayer != FeePayer.OUTPUTS) {
-            return "";
-        }
-        return context.wallet()
-                .find(send.txid())
-                .filter(transaction -> transaction.fee() > 0)
-                .map(transaction -> ". If the pool made it, the miners bore its fee: add `--deducted-fee "
-                        + CoinUnit.of(context.ledger().network()).format(transaction.fee()) + "` to "
-                        + PAYOUT_PAID.mention())
-                .orElse("");
     }
 }

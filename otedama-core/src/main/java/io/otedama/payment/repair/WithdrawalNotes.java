@@ -3,11 +3,11 @@ package io.otedama.payment.repair;
 import io.otedama.accounting.MinerScripts;
 import io.otedama.chain.Hash256;
 import io.otedama.chain.Sha256d;
+import io.otedama.internal.RecentMap;
 import io.otedama.payment.context.PaymentLedger;
 import io.otedama.spi.Wallet;
 import io.otedama.spi.WalletSend;
 import java.nio.ByteBuffer;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -20,21 +20,21 @@ import java.util.stream.Collectors;
  * can open an account for any address by submitting a share, and that must not turn an old withdrawal into a suspected
  * payment that holds everybody's payouts.
  *
- * <p>A restored ledger recognises no new withdrawals until it is reconciled, because it may lack the accounts that the
- * wallet has paid. Confined to the payment thread.
+ * <p>Confined to the payment thread.
  */
 final class WithdrawalNotes {
+    private static final int MAX_COMPARED = 10_000;
 
     private final PaymentLedger ledger;
     private final Wallet wallet;
-    private final SendClassifier classifier;
+    private final OutsideSendRecorder recorder;
 
     /** The block height at which each transaction was last compared with the age of its payees' accounts. */
-    private final Map<Hash256, Integer> comparedAt = new HashMap<>();
+    private final Map<Hash256, Integer> comparedAt = RecentMap.byUse(MAX_COMPARED);
 
-    WithdrawalNotes(PaymentLedger ledger, Wallet wallet, SendClassifier classifier) {
+    WithdrawalNotes(PaymentLedger ledger, Wallet wallet, OutsideSendRecorder recorder) {
         this.wallet = wallet;
-        this.classifier = classifier;
+        this.recorder = recorder;
         this.ledger = ledger;
     }
 
@@ -62,7 +62,7 @@ final class WithdrawalNotes {
             if (isNew.test(send)) {
                 // This comes first, because a transaction with a note is never classified again.
                 if (!noted.contains(send.txid())) {
-                    classifier.classify(send);
+                    recorder.record(send);
                 }
                 ledger.recordIgnored(
                         noteId(send.txid()), "transaction " + send.txid() + " paid no miner when it was made");
@@ -72,7 +72,7 @@ final class WithdrawalNotes {
 
     /** Classifies and notes the unlisted transfers that a send to miners spends, which nothing else leads to. */
     void recordAncestorsOf(WalletSend payment) {
-        if (!classifier.predatesBook(payment)) {
+        if (!recorder.predatesBook(payment)) {
             record(wallet.unlistedAncestors(payment.txid()));
         }
     }
@@ -102,33 +102,34 @@ final class WithdrawalNotes {
         return noteId(noteId(txid));
     }
 
-    /** Journals that a transaction paid miners no more than its manual payments record. */
-    void recordRemainder(WalletSend send) {
-        ledger.recordIgnored(
-                remainderNoteId(send.txid()), "transaction " + send.txid() + " paid no miner more than was booked");
+    /**
+     * Journals that a transaction paid miners no more than its manual payments record.
+     *
+     * @param paysOthers whether it has further outputs, which are an outflow
+     */
+    void recordRemainder(WalletSend send, boolean paysOthers, MinerScripts miners) {
+        recordAncestorsOf(send);
+        if (paysOthers) {
+            recorder.record(send);
+        }
+        if (!miners.named().isEmpty()) { // A later comparison would see other payout addresses.
+            ledger.recordIgnored(
+                    remainderNoteId(send.txid()), "transaction " + send.txid() + " paid no miner more than was booked");
+        }
     }
 
-    /** Returns the transactions that were confirmed before any of their payees could have been owed anything. */
-    List<WalletSend> olderThanTheirPayees(List<WalletSend> sends) {
-        List<WalletSend> candidates = sends.stream()
-                .filter(send -> !send.payeesUnknown())
-                .filter(send -> send.height() > 0 && comparedAt.getOrDefault(send.txid(), 0) != send.height())
-                .toList();
-        List<WalletSend> older =
-                candidates.isEmpty() ? candidates : olderThanTheirPayees(candidates, ledger.minerScripts());
-        comparedAt.clear();
-        sends.forEach(send -> comparedAt.put(send.txid(), send.height()));
-        older.forEach(send -> comparedAt.remove(send.txid()));
-        return older;
-    }
-
-    private List<WalletSend> olderThanTheirPayees(List<WalletSend> sends, MinerScripts miners) {
+    /** Whether a transaction was confirmed before any of its payees could have been owed anything. Scans the journal. */
+    boolean isOlderThanItsPayees(WalletSend send, MinerScripts miners) {
+        if (send.height() <= 0 || comparedAt.getOrDefault(send.txid(), 0) == send.height()) {
+            return false;
+        }
         Map<ByteBuffer, Integer> firstPayable = ledger.history().firstPayableHeights();
-        return sends.stream()
-                .filter(send -> send.outputs().stream()
-                        .filter(output -> !miners.owners(output).isEmpty())
-                        .allMatch(output ->
-                                send.height() < firstPayable.getOrDefault(ByteBuffer.wrap(output.script()), 0)))
-                .toList();
+        boolean isOlder = send.outputs().stream()
+                .filter(output -> !miners.owners(output).isEmpty())
+                .allMatch(output -> send.height() < firstPayable.getOrDefault(ByteBuffer.wrap(output.script()), 0));
+        if (!isOlder) {
+            comparedAt.put(send.txid(), send.height());
+        }
+        return isOlder;
     }
 }

@@ -4,11 +4,12 @@
  *
  * <pre>
  *   WalletComparison         holds payouts while one of these finds something:
- *     SendsNotInJournal        the wallet has paid, and the journal does not know   WithdrawalNotes, OutputMatching
+ *     SendsNotInJournal        the wallet has paid, and the journal does not know   UnjudgedSends, Sightings, HeldSendAdvice
  *     PaymentsNotInWallet      the journal has a payment, and the wallet does not know
  *     BlocksNotInChain         a credited block has left the chain                  CoinbaseReissue
  *     ReceiptsNotInChain       a credited upstream payment has left the chain
- *   SendClassifier           any other transaction: a transfer or an outflow        BookingMatcher
+ *   SendClassifier           the rules that judge each transaction of the wallet
+ *   OutsideSendRecorder      journals one that is no payment                        WithdrawalNotes, BookingMatcher
  *   OutsideSendTracker       such a transaction was replaced, or has returned
  *   ConfirmedPaymentCheck    a final payment has left the chain, or a manual one paid less than was booked
  *   OperatorDecisions        payout book, ignore and cancel                         PaymentCanceller

@@ -38,6 +38,7 @@ import java.util.Set;
  * @param total what it sent outside the wallet, without the fee; may be empty if its payees are unknown
  * @param payeesFee the part of the fee that was deducted from the payees
  * @param isWithdrawn whether the ledger has a withdrawal with its id as the reference
+ * @param mayFollowRestore whether it may instead have been made since
  */
 record LostSend(
         Network chain,
@@ -47,7 +48,8 @@ record LostSend(
         OptionalLong total,
         Wallet.Origin origin,
         long payeesFee,
-        boolean isWithdrawn) {
+        boolean isWithdrawn,
+        boolean mayFollowRestore) {
     /** Reads the wallet's history, oldest first. */
     static List<LostSend> read(AuditedCoin coin, WalletAccess access, Findings findings) {
         List<LostSend> sends = new ArrayList<>();
@@ -102,7 +104,8 @@ record LostSend(
                                 && coin.policy().feePayer() == FeePayer.OUTPUTS
                         ? feeBeforeBumps(wallet, send, fee)
                         : 0,
-                coin.ledger().ask(accounting -> hasReference(accounting, send.txid())));
+                coin.ledger().ask(accounting -> hasReference(accounting, send.txid())),
+                access.mayFollowRestore(send));
     }
 
     /** The pool pays for a fee bump, so the payees bore the fee of the cheapest version with the same amounts. */

@@ -126,6 +126,9 @@ final class SheetPayments {
             Kind kind = edits.payments.containsKey(send.txid()) ? Kind.PAYMENT : null;
             return line(send, kind, "", "the wallet has no record of whom it paid");
         }
+        if (send.mayFollowRestore() && !send.outputs().isEmpty()) {
+            return line(send, null, "", "it may have been made after the restore");
+        }
         if (send.origin() == Wallet.Origin.POOL && !send.outputs().isEmpty()) {
             return line(send, Kind.PAYMENT, "", "the pool built it");
         }
@@ -164,8 +167,14 @@ final class SheetPayments {
     private void book(LostSend send, Transaction line) {
         Kind kind = line.kind();
         if (kind == null) {
-            findings.problem("The wallet has no record of whom transaction " + send.txid() + " paid. Add a payment line"
-                    + " for each account that it paid, or fill the kind in its transaction line.");
+            findings.problem(
+                    send.send().payeesUnknown()
+                            ? "The wallet has no record of whom transaction " + send.txid()
+                                    + " paid. Add a payment line"
+                                    + " for each account that it paid, or fill the kind in its transaction line."
+                            : "Transaction " + send.txid()
+                                    + " was not confirmed when the restored pool started. Fill the kind in"
+                                    + " its transaction line: later if it was made since, and otherwise payment or withdrawal.");
             return;
         }
         switch (kind) {
@@ -179,7 +188,24 @@ final class SheetPayments {
             }
             case TRANSFER -> bookWithdrawal(send, line.account(), line.fee());
             case IGNORE -> bookings.add(new SheetBooking.Ignored(send.txid()));
+            case LATER -> checkLater(send);
         }
+    }
+
+    /** The wallet's history is read only back to the ledger's last payment, so none may follow a transaction that stays open. */
+    private void checkLater(LostSend send) {
+        if (!send.mayFollowRestore()) {
+            findings.problem("Transaction " + send.txid() + " was made before the restore. Change the kind in its"
+                    + " transaction line.");
+        }
+        transactions.stream()
+                .dropWhile(line -> !line.txid().equals(send.txid().toString()))
+                .filter(line -> line.kind() == Kind.PAYMENT)
+                .findFirst()
+                .ifPresent(
+                        payment -> findings.problem(
+                                "Transaction " + send.txid() + " is older than the payment " + payment.txid()
+                                        + ", so it cannot be the only one that was made after the restore. Change the kind of one of them."));
     }
 
     private void bookWithdrawal(LostSend send, String account, long amount) {

@@ -33,7 +33,8 @@ record SheetCells(CoinUnit unit, String ticker, boolean usesDecimalComma) {
         return Stream.of(Kind.values())
                 .filter(kind -> kind.name().equalsIgnoreCase(text))
                 .findFirst()
-                .orElseThrow(() -> invalid(text, "is not a kind", "Write payment, withdrawal, transfer or ignore"));
+                .orElseThrow(
+                        () -> invalid(text, "is not a kind", "Write payment, withdrawal, transfer, ignore or later"));
     }
 
     static String txid(String text) {

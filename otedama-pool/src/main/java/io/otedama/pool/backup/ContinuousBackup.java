@@ -6,7 +6,6 @@ import io.otedama.error.PoolException;
 import io.otedama.internal.Log;
 import io.otedama.internal.Threads;
 import io.otedama.internal.Timeline;
-import io.otedama.pipeline.BackupWait;
 import io.otedama.pool.backup.LogWriter.SupersededException;
 import io.otedama.security.RepeatLog;
 import io.otedama.spi.ComponentHealth;
@@ -82,7 +81,7 @@ public final class ContinuousBackup implements JournalBackup {
     private final Inventory inventory;
     private final BackupUpkeep upkeep;
     private final BackupProgress progress;
-    private final BackupCoverage coverage;
+
     private final RepeatLog failures = new RepeatLog(LOG);
     private final Thread thread = Threads.named("otedama-backup").newThread(this::runLoop);
     private final ExecutorService upkeepThread = Threads.scheduler("otedama-backup-base");
@@ -97,9 +96,8 @@ public final class ContinuousBackup implements JournalBackup {
     private volatile CompletableFuture<@Nullable LogLink> nextUpload = new CompletableFuture<>();
 
     /** Completes when the first attempt to claim the target has ended. */
-    private final CompletableFuture<?> firstClaim = CompletableFuture.anyOf(claimed, nextUpload);
-
     private volatile CompletableFuture<@Nullable LogLink> currentUpload = CompletableFuture.completedFuture(null);
+
     private volatile long uploadStartNs;
     private final AtomicBoolean isFullCheckRequested = new AtomicBoolean();
     private final AtomicBoolean isTailCheckRequested = new AtomicBoolean();
@@ -129,7 +127,7 @@ public final class ContinuousBackup implements JournalBackup {
         this.clock = options.clock;
         this.uploadFailures = new FailureBudget(clock);
         this.log = new LogWriter(store, journal, data);
-        this.coverage = new BackupCoverage(journal);
+
         BackedUpMark mark = BackedUpMark.read(journalDirectory);
         boolean isValid =
                 mark.location().equals(store.location()) && JournalPositions.contains(journal, mark.position());
@@ -162,7 +160,9 @@ public final class ContinuousBackup implements JournalBackup {
         writeMark();
         CompletableFuture<?> first = nextUpload;
         thread.start();
-        CompletableFuture<?> awaited = writer == Writer.COMMAND ? first.thenCompose(done -> backUp()) : firstClaim;
+        CompletableFuture<?> awaited = writer == Writer.COMMAND
+                ? first.thenCompose(done -> backUp())
+                : CompletableFuture.anyOf(claimed, first);
         Throwable failure = awaitQuietly(awaited, writer.startWait);
         if (writer == Writer.POOL && !watch.duration().isZero()) {
             failure = awaitQuietly(awaited, watch.duration().plus(writer.startWait));
@@ -398,16 +398,6 @@ public final class ContinuousBackup implements JournalBackup {
     @Override
     public boolean isCurrent() {
         return progress.isCurrent(journal.durableSequence());
-    }
-
-    @Override
-    public boolean provesJournalSince(long epochMillis) {
-        if (!isKnown) {
-            return false;
-        }
-        var unused = awaitQuietly(firstClaim, BackupWait.TIMEOUT); // A pool starts without a slow target.
-        // A snapshot of a shared device rolls the target back together with the journal.
-        return claimed.isDone() && ending == null && !sharesDevice && coverage.includes(epochMillis);
     }
 
     @Override

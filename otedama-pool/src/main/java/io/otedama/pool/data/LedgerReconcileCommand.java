@@ -27,7 +27,7 @@ import picocli.CommandLine.Option;
             "",
             "To change the sheet, write it with --csv, fill these cells in coins, and give the file to --edits:",
             "  account line      correction, or part in place of the proposed one",
-            "  transaction line  kind (payment, withdrawal, transfer, ignore), account",
+            "  transaction line  kind (payment, withdrawal, transfer, ignore, later), account",
             "  address line      account, and its amount or the word rest",
             "  payment line      add one with txid, account and amount",
             "",

@@ -9,17 +9,14 @@ import static org.awaitility.Awaitility.await;
 import io.otedama.activity.ActivityLog;
 import io.otedama.activity.Change;
 import io.otedama.activity.Position;
-import io.otedama.coin.BackupGap;
 import io.otedama.error.ConfigurationException;
 import io.otedama.internal.Directories;
 import io.otedama.pipeline.BackupWait;
 import io.otedama.pool.backup.ContinuousBackup.Writer;
 import io.otedama.pool.settings.BackupSettings;
 import io.otedama.pool.settings.DataDirectory;
-import io.otedama.spi.FundsRecord;
 import io.otedama.spi.PoolClock;
 import io.otedama.spi.ShareJournal;
-import io.otedama.storage.backup.DirectoryTarget;
 import io.otedama.storage.journal.FileJournal;
 import io.otedama.storage.journal.JournalConfig;
 import io.otedama.storage.journal.JournalReader;
@@ -102,56 +99,6 @@ class ContinuousBackupTest {
                 .isEqualTo(records(original.data).subList(0, (int) last));
         assertThat(directory.resolve("copy/gateway-keys.json")).hasContent("revoked");
         assertThat(directory.resolve("copy/journal/RESTORED")).doesNotExist();
-    }
-
-    @Test
-    void journalIsProvenOnlyForTheTimeInWhichItHasHadThisTarget() {
-        long named = 1_800_000_000_000L;
-        JournalWriter first = startOriginal();
-        first.journal.append(FundsRecord.backupTarget(named, first.backup.location()));
-        first.appendAndBackUp(1);
-        assertThat(first.backup.provesJournalSince(named)).as("an empty target").isFalse();
-        first.close();
-
-        JournalWriter second = open("original").start(true);
-        assertThat(second.backup.provesJournalSince(named)).isTrue();
-        assertThat(second.backup.provesJournalSince(named - 1)).isFalse();
-        second.close();
-
-        JournalWriter cutOff = open("original");
-        cutOff.target.before = request -> {
-            throw new IOException("down");
-        };
-        assertThat(cutOff.backup.start(true, (where, error, fatal) -> {})).isNotDone();
-        assertThat(cutOff.backup.provesJournalSince(named)).isFalse();
-    }
-
-    @Test
-    void targetOnTheSameDeviceProvesNothing() {
-        JournalWriter original = startOriginal();
-        original.close();
-
-        try (ShareJournal journal = BackedUpJournal.of(
-                FileJournal.open(DataDirectory.JOURNAL.in(original.data), JournalConfig.defaults()),
-                new BackupStore(new DirectoryTarget(target), KEY),
-                original.data,
-                JournalWriter.onRequest(PoolClock.system()))) {
-            journal.backup().start(true, (where, error, fatal) -> {}).join();
-
-            assertThat(journal.backup().provesJournalSince(Long.MAX_VALUE)).isFalse();
-        }
-    }
-
-    @Test
-    void restoredJournalIsProvenOnlyFromItsFirstStart() throws IOException {
-        startOriginal().kill();
-        restore("copy");
-
-        JournalWriter copy = open("copy").start(true);
-
-        long booted = BackupGap.timeOf(copy.journal, copy.journal.durableSequence());
-        assertThat(copy.backup.provesJournalSince(booted)).isTrue();
-        assertThat(copy.backup.provesJournalSince(booted - 1)).isFalse();
     }
 
     @Test

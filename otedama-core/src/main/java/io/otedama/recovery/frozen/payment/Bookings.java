@@ -5,13 +5,13 @@ import io.otedama.accounting.WaitingTransfer;
 import io.otedama.error.PoolException;
 import io.otedama.spi.PaymentIntentRecord.Output;
 import io.otedama.spi.TransactionPlan.FeePayer;
+import io.otedama.spi.Wallet.Origin;
 import io.otedama.spi.WalletSend;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
-import java.util.function.Predicate;
 
 /**
  * Works out whose money the wallet transactions of one {@code payout book} command were. First {@link #track} all of
@@ -39,26 +39,30 @@ public final class Bookings implements AutoCloseable {
     private final PayoutAccess payouts;
     private final ChargeWriter chargeWriter;
     private final FeePayer feePayer;
-    private final Predicate<WalletSend> isFromBeforeStartup;
+
     private final OverpaymentRecorder overpayments;
     private final LaterEarnings laterEarnings;
 
-    /** @param isFromBeforeStartup see {@link UnmarkedRestoreDetector#isFromBeforeStartup} */
-    public Bookings(
-            PayoutAccess payouts,
-            ChargeWriter chargeWriter,
-            FeePayer feePayer,
-            Predicate<WalletSend> isFromBeforeStartup) {
+    public Bookings(PayoutAccess payouts, ChargeWriter chargeWriter, FeePayer feePayer) {
         this.payouts = payouts;
         this.chargeWriter = chargeWriter;
         this.feePayer = feePayer;
-        this.isFromBeforeStartup = isFromBeforeStartup;
+
         this.overpayments = new OverpaymentRecorder(payouts);
         this.laterEarnings = new LaterEarnings(payouts.journal(), payouts::oldestState);
     }
 
     public void track(WalletSend send, Sighting firstSeen) {
-        laterEarnings.track(send, firstSeen, overpayments.chainHeight(send));
+        // A pool journals its payments before it sends them, so one that a marked copy lacks is older than the mark.
+        long backupEnd = payouts.journal().restoredSequence();
+        boolean isLostPayout = backupEnd > 0
+                && payouts.isUnreconciled()
+                && !firstSeen.isWitnessed()
+                && payouts.origin(send.txid()) == Origin.POOL;
+        Sighting seen = isLostPayout
+                ? new Sighting(Math.min(backupEnd, firstSeen.sequence()), firstSeen.height(), false)
+                : firstSeen;
+        laterEarnings.track(send, seen, overpayments.chainHeight(send));
     }
 
     /**
@@ -96,13 +100,10 @@ public final class Bookings implements AutoCloseable {
      * overpayment is at the operator's expense.
      */
     private boolean mayBeLostByRestore(WalletSend send) {
+        Origin origin = payouts.origin(send.txid());
         return payouts.isUnreconciled()
-                || isFromBeforeStartup.test(send)
-                || switch (payouts.origin(send.txid())) {
-                    case POOL -> true;
-                    case OTHER -> false;
-                    case UNKNOWN -> laterEarnings.wasSentWhileDown(send);
-                };
+                || origin == Origin.POOL
+                || (!laterEarnings.isWitnessed(send) && (origin == Origin.UNKNOWN || payouts.hasHadPayoutAddresses()));
     }
 
     private void requireOlderEarningsCredited(WalletSend send, Set<Integer> accounts) {

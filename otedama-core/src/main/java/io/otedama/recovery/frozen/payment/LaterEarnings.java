@@ -41,11 +41,10 @@ import java.util.function.Supplier;
  *
  * <ul>
  *   <li>the first job whose height is above the block that confirmed it;
- *   <li>the first record written after its {@link Sighting};
- *   <li>a pool start or a correction on a stopped pool, if the wallet's timestamp falls into the gap just before that
- *       record, as it does after a restore. A clock that jumps ahead leaves such a gap too, so none counts after which
- *       the wallet still lacked the transaction. Any other timestamp is disregarded.
+ *   <li>the first record written after its {@link Sighting}.
  * </ul>
+ *
+ * <p>No timestamp moves that boundary. In doubt the transaction covers an earning, so that nobody is paid twice.
  *
  * <p>Whether an earning is later than the transaction is decided by height for a block reward or an upstream payment,
  * and by whether a share has arrived since the boundary for pay-per-share credit. A correction or an assignment after
@@ -54,11 +53,6 @@ import java.util.function.Supplier;
  * Not thread-safe.
  */
 final class LaterEarnings implements AutoCloseable {
-    /** Wallets report whole seconds. */
-    private static final long TIMESTAMP_RESOLUTION_MS = 1_000;
-
-    /** A node supplies work only when it is less than a day behind, and catches that up within this time. */
-    private static final long NODE_CATCH_UP_MS = 20 * 60_000;
 
     private final JournalSource journal;
     private final LedgerReplay replay;
@@ -79,7 +73,7 @@ final class LaterEarnings implements AutoCloseable {
     private boolean paysFromReserve;
 
     private long lastShareSequence;
-    private long lastActivityMillis = Long.MAX_VALUE;
+
     private int highestBlock;
 
     /** The sequence of the last record that was read. */
@@ -99,7 +93,7 @@ final class LaterEarnings implements AutoCloseable {
     /**
      * Registers a transaction. Call this before the first {@link #advanceTo}.
      *
-     * @param firstSeen the journal sequence and chain height when this process first saw it
+     * @param firstSeen the journal sequence and chain height when the pool first saw it
      * @param chainHeight an upper bound on the chain's height when it was made
      */
     void track(WalletSend send, Sighting firstSeen, int chainHeight) {
@@ -119,9 +113,9 @@ final class LaterEarnings implements AutoCloseable {
      */
     Map<Integer, Long> earnedSince(WalletSend send) {
         Map<Integer, Long> byOwner = new HashMap<>();
-        for (Map<Integer, Long> earned : List.of(tally(send).earned, tally(send).enteredAfterGap)) {
-            earned.forEach((account, units) -> add(byOwner, accounting.ledger().owner(account), units));
-        }
+        tally(send)
+                .earned
+                .forEach((account, units) -> add(byOwner, accounting.ledger().owner(account), units));
         return byOwner;
     }
 
@@ -147,9 +141,9 @@ final class LaterEarnings implements AutoCloseable {
         return tally(send).newestPaidReward();
     }
 
-    /** Whether the transaction falls into a gap of the journal, or after its end. */
-    boolean wasSentWhileDown(WalletSend send) {
-        return tally(send).isInGap || tally(send).isAfterGap || lastActivityMillis < send.epochMillis();
+    /** See {@link Sighting#isWitnessed}. */
+    boolean isWitnessed(WalletSend send) {
+        return tally(send).firstSeen.isWitnessed();
     }
 
     /** Whether a per-share scheme has yet to credit shares that are older than the transaction. */
@@ -229,12 +223,12 @@ final class LaterEarnings implements AutoCloseable {
                     tallies.values().forEach(Tally::onJob);
                 }
             }
-            case BOOT, CORRECTION, ASSIGNMENT -> tallies.values().forEach(tally -> tally.onPossibleGap(record));
+            case BOOT, CORRECTION, ASSIGNMENT -> {}
             default -> {
                 return; // Payment commands write other records while the pool is stopped, so those do not end a gap.
             }
         }
-        lastActivityMillis = record.epochMillis();
+
         tallies.values().forEach(tally -> tally.onActivity(record));
     }
 
@@ -311,26 +305,15 @@ final class LaterEarnings implements AutoCloseable {
         private final Map<Integer, Long> earned = new HashMap<>();
         private final List<JournaledCharge> charges = new ArrayList<>();
         private final int chainHeight;
-        private final int firstSeenHeight;
-        private final long absentAt;
+        private final Sighting firstSeen;
         private long boundary;
         private int newestPaidBlock;
         private long completeUntilMillis;
-        private long firstLaterJobMillis = Long.MAX_VALUE;
-        private boolean isInGap;
-
-        /** Whether its timestamp is in a gap, and no start, job or share has shown yet whether the pool was stopped. */
-        private boolean isAfterGap;
-
-        /** The operator's additional entries during that time. */
-        private final Map<Integer, Long> enteredAfterGap = new HashMap<>();
 
         Tally(WalletSend send, Sighting firstSeen, int chainHeight) {
             this.send = send;
             this.chainHeight = chainHeight;
-            this.firstSeenHeight = firstSeen.height();
-            this.absentAt = firstSeen.absentAt();
-            this.isInGap = firstSeen.isBeforeStart();
+            this.firstSeen = firstSeen;
             this.boundary = firstSeen.sequence() + 1;
             this.newestPaidBlock =
                     send.height() > 0 ? Math.min(firstSeen.height(), send.height() - 1) : firstSeen.height();
@@ -340,7 +323,7 @@ final class LaterEarnings implements AutoCloseable {
             // With regional servers, the first sighting has the height of the wallet's chain, whatever the nodes lack.
             boolean isBoundedBySighting =
                     send.height() <= 0 && accounting.regions().hasServers();
-            int height = isBoundedBySighting ? Math.max(chainHeight, firstSeenHeight) : chainHeight;
+            int height = isBoundedBySighting ? Math.max(chainHeight, firstSeen.height()) : chainHeight;
             return new Timing(newestPaidBlock, height, completeUntilMillis);
         }
 
@@ -352,50 +335,23 @@ final class LaterEarnings implements AutoCloseable {
             if (send.height() > 0 && job.height() > send.height()) {
                 boundary = Math.min(boundary, job.sequence());
             }
-            if (job.sequence() < boundary) {
-                return;
-            }
-            firstLaterJobMillis = Math.min(firstLaterJobMillis, job.epochMillis());
             // A node that is still catching up must not make old blocks look new, and those of regional servers may not
             // even be journaled yet.
             boolean mayLackBlocks = send.height() > 0 && accounting.regions().hasServers();
-            if (!mayLackBlocks || job.epochMillis() - firstLaterJobMillis >= NODE_CATCH_UP_MS) {
+            if (job.sequence() >= boundary && !mayLackBlocks) {
                 newestPaidBlock = Math.min(newestPaidBlock, Math.max(job.height() - 1, highestBlock));
             }
         }
 
-        void onPossibleGap(RecordView record) {
-            long sentBefore = send.epochMillis() + TIMESTAMP_RESOLUTION_MS;
-            isAfterGap |= record.sequence() > absentAt
-                    && lastActivityMillis < sentBefore
-                    && sentBefore <= record.epochMillis();
-            if (isAfterGap && record.type() == RecordType.BOOT) {
-                boundary = Math.min(boundary, record.sequence());
-                isInGap = true;
-                addIf(true, enteredAfterGap);
-                leaveGap();
-            }
-        }
-
-        private void leaveGap() {
-            isAfterGap = false;
-            enteredAfterGap.clear();
-        }
-
         void onActivity(RecordView record) {
-            if (isAfterGap && (record.type() == RecordType.JOB || record.type() == RecordType.SHARE)) {
-                leaveGap();
-            }
+
             if (record.sequence() < boundary && record.epochMillis() <= send.epochMillis()) {
                 completeUntilMillis = record.epochMillis();
             }
         }
 
         void addEntry(boolean isAdditional, Map<Integer, Long> amounts) {
-            if (isAdditional && (position >= boundary || isAfterGap)) {
-                amounts.forEach(
-                        (account, units) -> add(position >= boundary ? earned : enteredAfterGap, account, units));
-            }
+            addIf(isAdditional && position >= boundary, amounts);
         }
 
         void addIf(boolean isLater, Map<Integer, Long> amounts) {

@@ -65,12 +65,12 @@ final class OverpaymentRecorder {
     }
 
     /**
-     * Returns whether the transaction shows this ledger to be an old copy. One that the operator made, or that the wallet
-     * sent while this journal's pool was running, has other explanations.
+     * Returns whether the transaction shows this ledger to be an old copy. One that the operator made, or that this
+     * journal's pool has witnessed, has other explanations.
      */
     boolean showsOldCopy(WalletSend send, LaterEarnings laterEarnings) {
         return payouts.isUnreconciled()
-                || (laterEarnings.wasSentWhileDown(send) && payouts.origin(send.txid()) != Origin.OTHER);
+                || (!laterEarnings.isWitnessed(send) && payouts.origin(send.txid()) != Origin.OTHER);
     }
 
     /** Journals that the ledger lacks this payment. */

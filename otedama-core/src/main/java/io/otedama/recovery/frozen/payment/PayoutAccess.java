@@ -6,15 +6,12 @@ import io.otedama.chain.Hash256;
 import io.otedama.chain.Network;
 import io.otedama.spi.JournalSource;
 import io.otedama.spi.OverpaymentRecord.Timing;
-import io.otedama.spi.PoolClock;
 import io.otedama.spi.Wallet.Origin;
 import io.otedama.spi.WalletReceipt;
-import io.otedama.spi.WalletSend;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Predicate;
 
 /**
  * All that this package may know about a payout run, and the two records that it may write. It cannot change the wallet.
@@ -24,12 +21,7 @@ import java.util.function.Predicate;
 public interface PayoutAccess {
     Network network();
 
-    PoolClock clock();
-
     Origin origin(Hash256 txid);
-
-    /** Returns the fee of a wallet transaction in base units; empty if the wallet does not have it. */
-    Optional<Long> fee(Hash256 txid);
 
     /** Returns all that upstream pools have paid into the wallet. Makes no wallet call without an earnings account. */
     List<WalletReceipt> upstreamReceipts();
@@ -55,16 +47,6 @@ public interface PayoutAccess {
     MinerScripts minerScripts();
 
     Balances balances();
-
-    /** Matches the sends that are older than the journal, or that the ledger has noted as withdrawals. */
-    Predicate<WalletSend> isKnownNotLost();
-
-    /**
-     * Whether the journal shows that no pool was running when the wallet made a transaction. Scans the journal.
-     *
-     * @param startMillis when this process started; used if the journal shows no activity after the transaction
-     */
-    boolean wasDown(WalletSend send, long startMillis);
 
     /**
      * Journals what a transaction paid beyond the balances, and throws if the journal's format cannot record that.

@@ -5,8 +5,7 @@
  * {@link io.otedama.recovery.frozen.payment.Bookings.ChargeWriter}. Not exported.
  *
  * <pre>
- *   UnmarkedRestoreDetector   was this transaction a payment of the pool?   BookedWithdrawals
- *   Bookings                  whose money did it pay?
+ *   Bookings                  whose money did a transaction pay?
  *     -> LaterEarnings        what was earned after it, and so stays owed
  *     -> Booking              what it takes from each balance; Charges and ListedAccounts decide for named accounts
  *     -> OverpaymentRecorder  journals what it paid beyond the balances

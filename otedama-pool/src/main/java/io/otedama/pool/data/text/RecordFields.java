@@ -428,6 +428,7 @@ public final class RecordFields {
         fields.put("nodeMillis", listing.nodeMillis());
         fields.put("restoreMillis", listing.restoreMillis());
         fields.put("height", listing.height());
+        fields.put("witnessed", listing.isWitnessed());
         fields.put(
                 "transactions",
                 listing.txids().stream()
