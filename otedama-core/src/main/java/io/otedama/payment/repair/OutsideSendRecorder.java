@@ -34,7 +34,6 @@ final class OutsideSendRecorder {
     /** A wallet may date a transaction by its block, whose time can be this far from the pool's clock. */
     private static final Duration CLOCK_SLACK = Duration.ofHours(2);
 
-    private final PaymentContext context;
     private final Wallet wallet;
     private final PaymentLedger ledger;
     private final TransferLimits limits;
@@ -45,7 +44,7 @@ final class OutsideSendRecorder {
     /** The amounts are those of the payout policy, in base units. */
     OutsideSendRecorder(PaymentContext context, long maxFee, long coldStorage) {
         this.coldStorage = coldStorage;
-        this.context = context;
+
         this.wallet = context.wallet();
         this.ledger = context.ledger();
         this.limits = new TransferLimits(context, maxFee);
