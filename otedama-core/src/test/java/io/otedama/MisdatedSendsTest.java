@@ -371,6 +371,27 @@ class MisdatedSendsTest {
         }
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void anUnmarkedCopyIsOfferedTheSheetBeforeTheDeprecatedProcedure(boolean isLost) {
+        rig.wallet.fund(COIN);
+        if (isLost) {
+            rig.pay();
+            rig.putBackCopy(false);
+            start();
+        } else {
+            payByHand(COIN);
+        }
+
+        String hold = rig.pay().reason();
+
+        assertThat(hold.indexOf("ledger reconcile") < hold.indexOf("payout book"))
+                .as(hold)
+                .isEqualTo(isLost);
+        assertThat(rig.payouts().previewBooking(List.of(), List.of()).join().showsOldCopy())
+                .isEqualTo(isLost);
+    }
+
     /** A cluster keeps the older format until its last node is upgraded. */
     @ParameterizedTest
     @CsvSource({"15,0", "16,1"})

@@ -151,6 +151,23 @@ class UnseenSendsTest extends WalletFixture {
         assertPays();
     }
 
+    @Test
+    void aSweepThatAnOldCopyLacksUsesUpItsDeclaration() {
+        open();
+        long copied = rig.journal.durableSequence();
+        rig.close();
+        send(2 * COIN);
+        wallet.mine(1);
+        policy = policy.withColdStorage(2 * COIN);
+
+        restoreOldCopy(copied);
+        approveSheet();
+
+        assertQuiet();
+        assertThat(fees()).isEqualTo(4 * COIN - FEE);
+        assertReported(send(2 * COIN));
+    }
+
     @ParameterizedTest
     @ValueSource(longs = {COIN, 3 * COIN})
     void aWrongDeclarationIsReportedWithTheAmountThatEndsTheHold(long declared) {

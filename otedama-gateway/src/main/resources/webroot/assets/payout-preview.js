@@ -36,13 +36,15 @@ export function pinTransactions({ txids }, { charge }) {
   return { txids, charge };
 }
 
-export function describeBalances({ txids, cancelledPayments, accounts, charges }, coin) {
+export function describeBalances({ txids, cancelledPayments, accounts, charges, showsOldCopy }, coin) {
   const amountColumn = (label, key, spot) => ({ label, spot, hint: true, number: true, cell: (row) => coins(row[key], coin) });
   const nameColumn = (label, key, spot = "g") => ({ label, spot, text: true, cell: (row) => safeName(row[key]) });
   const excess = accounts.reduce((sum, account) => sum + toBaseUnits(account.excess), 0n);
   // The list is cut off, so the rows that need the operator's attention come first.
   const rows = [...accounts].sort((a, b) => isPositive(b.excess) - isPositive(a.excess));
   return [
+    showsOldCopy && h("p", null, "This data directory looks like an old copy, and booking would commit it to the deprecated restore procedure. " +
+      "Use a reconciliation sheet instead. If there is none, stop the pool, make journal/RESTORED an empty file, and start the pool."),
     factList([
       txids.length > 0 && ["Records", txids.length === 1 ? sanitize(txids[0]) : count(txids.length, "transaction")],
       cancelledPayments.length > 0 && ["Cancels payment", cancelledPayments.map((id) => "#" + id).join(", ")],

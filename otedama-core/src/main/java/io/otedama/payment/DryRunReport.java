@@ -25,6 +25,7 @@ import java.util.stream.IntStream;
 final class DryRunReport {
     private final LedgerCopy copy;
     private final long[] before;
+    private final boolean wasDeprecatedRestore;
     private final Set<Hash256> booked = new LinkedHashSet<>();
     private final List<Long> cancelled = new ArrayList<>();
     private final List<Charge> charges = new ArrayList<>();
@@ -38,6 +39,11 @@ final class DryRunReport {
     DryRunReport(LedgerCopy copy) {
         this.copy = copy;
         this.before = copy.ask(DryRunReport::payable);
+        this.wasDeprecatedRestore = isDeprecatedRestore();
+    }
+
+    private boolean isDeprecatedRestore() {
+        return copy.ask(accounting -> accounting.restores().hasBookedPayment());
     }
 
     private static long[] payable(Accounting accounting) {
@@ -59,7 +65,8 @@ final class DryRunReport {
                 .filter(change -> change.before() != change.after() || change.received() > 0 || change.excess() > 0)
                 .sorted(Comparator.comparing(Change::account))
                 .toList();
-        return new BalancePreview(List.copyOf(booked), cancelled, changes, charges);
+        return new BalancePreview(
+                List.copyOf(booked), cancelled, changes, charges, !wasDeprecatedRestore && isDeprecatedRestore());
     }
 
     private Change change(String name, long from, long to) {

@@ -31,8 +31,9 @@ public enum Obstacle {
             "Follow the steps in the detail. Then end the hold with " + PAYOUT_RELEASE.command() + "."),
     UNKNOWN_SENDS(
             HealthCode.PAYMENTS_UNBOOKED,
-            "Run " + PAYOUT_BOOK.command("all") + " to count them as payments, or " + PAYOUT_IGNORE.command()
-                    + " for each that was not a payout. In an old copy, follow docs/appendix/old-copies.md instead."),
+            "In an old copy, book nothing and follow docs/appendix/old-copies.md. Otherwise run "
+                    + PAYOUT_BOOK.command("all") + " to count them as payments, or " + PAYOUT_IGNORE.command()
+                    + " for each that was not a payout."),
     UNSEEN_OUTFLOW(
             UNKNOWN_SENDS.code,
             "If it was your withdrawal, follow the detail. If you did not send it, secure the wallet."

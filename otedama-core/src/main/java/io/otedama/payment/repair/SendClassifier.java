@@ -17,7 +17,7 @@ final class SendClassifier {
     interface Facts {
         boolean paysOnlyOwnAddresses();
 
-        /** Whether the ledger is an old copy whose gap is still open, so that it may lack any account and any booking. */
+        /** Whether the ledger is an old copy whose gap is still open, so that it may lack the account of any payee. */
         boolean isRestoreOpen();
 
         /** Whether it was confirmed by the height at which the latest restore began. */
@@ -49,9 +49,7 @@ final class SendClassifier {
         if (send.paysOnlyOwnAddresses()) { // The sheet decides whether an old copy has its fee.
             return send.isRestoreOpen() && !send.isWitnessed() ? Verdict.HOLD : Verdict.TRANSFER;
         }
-        if (send.isRestoreOpen() || send.precedesRestore()) {
-            return Verdict.HOLD;
-        }
+
         if (send.isBookedById()) {
             return Verdict.BOOKED;
         }
@@ -60,6 +58,9 @@ final class SendClassifier {
         }
         if (send.isBookedByAmount()) {
             return Verdict.BOOKED;
+        }
+        if (send.isRestoreOpen() || send.precedesRestore()) {
+            return Verdict.HOLD;
         }
         if (!send.isWitnessed() && (send.isPoolBuilt() || send.hasHadPayoutAddresses())) {
             return Verdict.HOLD;

@@ -23,13 +23,15 @@ public final class PreviewViews {
             List<String> txids,
             List<Long> cancelledPayments,
             List<BalancePreview.Change> accounts,
-            List<Charge> charges) {
+            List<Charge> charges,
+            boolean showsOldCopy) {
         public static Balances of(BalancePreview preview) {
             return new Balances(
                     preview.transactions().stream().map(Hash256::toString).toList(),
                     preview.cancelledPayments(),
                     preview.accounts(),
-                    preview.charges());
+                    preview.charges(),
+                    preview.showsOldCopy());
         }
     }
 

@@ -174,7 +174,7 @@ class SheetCsvTest {
             7 | line       | total       | line       | not a kind of line
             3 | amount     | 3           | amount     | read-only
             4 | proposed   | withdrawal  | proposed   | fill its kind
-            4 | kind       | gift        | kind       | Write payment, withdrawal, transfer or ignore
+            4 | kind       | gift        | kind       | Write payment, withdrawal, transfer, ignore or later
             4 | account    | pool:fee    | kind       | is empty
             5 | paid       | 2           | paid       | fill its account and amount
             5 | amount     | -1          | amount     | is negative
