@@ -22,6 +22,7 @@ import java.util.stream.Stream;
  */
 @SuppressWarnings("ImmutableEnumChecker") // List.of is immutable.
 public enum HealthCode {
+    NODE_BEHIND(Area.NODES, COMPONENTS, "a node lacks blocks whose headers it has"),
     NODE_BEHIND_UPSTREAM(Area.NODES, COMPONENTS, "the nodes are at a lower block height than an upstream"),
     NODE_CLOSED(Area.NODES, COMPONENTS, "the connection to the nodes is closed"),
     NODE_NO_TEMPLATES(Area.NODES, COMPONENTS, "no node provides block templates"),

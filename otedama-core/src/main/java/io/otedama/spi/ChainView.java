@@ -30,6 +30,16 @@ public interface ChainView {
     }
 
     /**
+     * Returns whether the nodes know of no block or header above this height; false if none responds. After a restore, the
+     * pool waits for such a template before it decides what it has missed. The default trusts every template.
+     *
+     * @param tipHeight the height of the block on which the latest template builds
+     */
+    default boolean isCurrent(int tipHeight) {
+        return true;
+    }
+
+    /**
      * Returns the whole serialised block, if a node has it.
      *
      * @throws io.otedama.error.NodeException if no node is reachable

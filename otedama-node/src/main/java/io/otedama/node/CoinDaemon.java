@@ -1,6 +1,7 @@
 package io.otedama.node;
 
 import io.otedama.chain.Hash256;
+import io.otedama.chain.Network;
 import io.otedama.error.NodeException;
 import io.otedama.internal.Backoff;
 import io.otedama.node.notify.LongPollTarget;
@@ -34,6 +35,7 @@ final class CoinDaemon implements AutoCloseable {
     private final ChainGuard guard;
     private final PoolClock clock;
     private final Backoff backoff; // feed thread only
+    private final SyncWatch sync;
 
     /**
      * Whether the daemon was on the pool's chain when last checked. An outage does not clear this, so that submitting a
@@ -85,6 +87,7 @@ final class CoinDaemon implements AutoCloseable {
         this.guard = guard;
         this.clock = clock;
         this.backoff = backoff;
+        this.sync = new SyncWatch(this, timing.stuckAfter(), clock);
         this.longPollCallNs = timing.longPoll().toNanos();
         this.failureRetentionNs = 2 * timing.returnAfter().toNanos();
         this.longPollBusyUntilNs = System.nanoTime() + longPollCallNs;
@@ -318,6 +321,15 @@ final class CoinDaemon implements AutoCloseable {
 
     boolean isAvoided() {
         return !trialFailure.isEmpty();
+    }
+
+    SyncWatch sync() {
+        return sync;
+    }
+
+    boolean isRegtest() {
+        Network network = guard.identifiedNetwork();
+        return network != null && network.isRegtest();
     }
 
     Probe probe() {

@@ -83,11 +83,15 @@ public final class CoreMergedNode implements MergedNode {
 
     @Override
     public String concern() {
-        return versionWarning().map(DaemonAge.Doubt::problem).orElse("");
+        String stall = active.sync().stall();
+        return stall.isEmpty() ? versionWarning().map(DaemonAge.Doubt::problem).orElse("") : stall;
     }
 
     @Override
     public ComponentHealth explain(ComponentHealth health) {
+        if (active.sync().isStalled()) {
+            return SyncWatch.explain(health);
+        }
         return versionWarning().map(warning -> warning.kind().explain(health)).orElse(health);
     }
 
@@ -159,6 +163,7 @@ public final class CoreMergedNode implements MergedNode {
                 return false;
             }
             tip.moveTo(daemon, offered, WorkTip.parentHeader(daemon, offered));
+            daemon.sync().reset(); // Only an idle daemon is examined.
             return true;
         } catch (NodeException e) {
             LOG.debug("{}", e.getMessage()); // Retried with the next work.
@@ -210,8 +215,11 @@ public final class CoreMergedNode implements MergedNode {
 
     private static @Nullable ChainState stateOf(CoinDaemon daemon) {
         try {
-            return daemon.call(CoinRpc::chainState);
+            ChainState state = daemon.call(CoinRpc::chainState);
+            var unused = daemon.sync().update(state);
+            return state;
         } catch (NodeException e) {
+            daemon.sync().reset();
             LOG.debug("Could not get the chain state of {}: {}", daemon, e.getMessage());
             return null;
         }

@@ -133,6 +133,7 @@ public final class CoreNodeBuilder {
 
     /**
      * Sets how long a daemon's tip may stay unchanged while another daemon is ahead, before failover; 60 s by default.
+     * A daemon that is behind its own headers for this long is reported too.
      */
     public CoreNodeBuilder stuckAfter(Duration duration) {
         timing = timing.with(timing.poll(), duration, timing.returnAfter());

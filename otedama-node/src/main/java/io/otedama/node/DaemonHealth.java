@@ -14,7 +14,7 @@ final class DaemonHealth {
         CircuitState circuit = daemon.circuit();
         String failure = circuit.isClosed() ? daemon.failure(nowNs) : circuit.lastError();
         ComponentHealth health =
-                circuit.addTo(status(daemon.name(), probe, failure), nowNs).with("retriesLeft", daemon.retriesLeft());
+                circuit.addTo(status(daemon, probe, failure), nowNs).with("retriesLeft", daemon.retriesLeft());
         ChainState chain = probe.state();
         if (chain == null) {
             return health;
@@ -31,7 +31,8 @@ final class DaemonHealth {
     }
 
     /** @param failure the error because of which calls to the daemon are suspended; empty if they are not */
-    private static ComponentHealth status(String name, Probe probe, String failure) {
+    private static ComponentHealth status(CoinDaemon daemon, Probe probe, String failure) {
+        String name = daemon.name();
         if (!probe.isUsable()) {
             return ComponentHealth.down(name, probe.problem());
         }
@@ -39,8 +40,9 @@ final class DaemonHealth {
         if (!failure.isEmpty()) {
             return ComponentHealth.degraded(name, height + ", calls are suspended for now: " + failure);
         }
-        if (!probe.warning().isEmpty()) {
-            return ComponentHealth.degraded(name, height + ", " + probe.warning());
+        String warning = probe.warning(daemon.sync().stall());
+        if (!warning.isEmpty()) {
+            return ComponentHealth.degraded(name, height + ", " + warning);
         }
         if (probe.behind()) {
             return ComponentHealth.degraded(name, height + ", another node is further ahead");

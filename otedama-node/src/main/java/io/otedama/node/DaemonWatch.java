@@ -13,6 +13,7 @@ import io.otedama.node.rpc.ChainState;
 import io.otedama.node.rpc.CoinRpc;
 import io.otedama.node.rpc.ForbiddenException;
 import io.otedama.node.rpc.HeaderState;
+import io.otedama.node.rpc.SyncStatus;
 import io.otedama.spi.PoolClock;
 import java.time.Duration;
 import java.time.Instant;
@@ -114,8 +115,10 @@ final class DaemonWatch {
             long startNs = clock.nanoTime();
             ChainState state = daemon.call(rpc -> rpc.chainState());
             daemon.latencyNs(clock.nanoTime() - startNs);
-            if (isDownloading(state)) {
-                String problem = describeDownload(state, daemon.call(CoinRpc::peers));
+            SyncStatus sync = daemon.sync().update(state);
+            Network network = daemons.guard().identifiedNetwork();
+            if (!sync.allowsMining(network != null && network.test())) {
+                String problem = describeDownload(state, sync, daemon.call(CoinRpc::peers));
                 daemon.requireFullVerification();
                 daemon.probe(Probe.failed(state, daemon.name() + problem));
             } else {
@@ -125,16 +128,17 @@ final class DaemonWatch {
             if (previous.problem().isEmpty() && stop.getCount() > 0) {
                 LOG.warn("{}", e.getMessage());
             }
+            daemon.sync().reset();
             daemon.probe(Probe.failed(null, String.valueOf(e.getMessage())));
         }
     }
 
-    private static String describeDownload(ChainState state, int peers) {
+    private static String describeDownload(ChainState state, SyncStatus sync, int peers) {
         if (peers == 0) {
             return " has no peers to download the block chain from, and is at height " + state.height();
         }
         return " is still downloading the block chain, height " + state.height()
-                + (hasAllKnownBlocks(state) ? STALLED_CHAIN_HINT : " of " + state.headers());
+                + (sync == SyncStatus.OLD_TIP ? STALLED_CHAIN_HINT : " of " + state.headers());
     }
 
     /**
@@ -158,21 +162,6 @@ final class DaemonWatch {
                     versionProblem.kind().remedy());
         }
         return versionProblem;
-    }
-
-    /**
-     * Returns whether the daemon is in initial block download. Test chains can stall for days, which daemons misreport
-     * as a download.
-     */
-    private boolean isDownloading(ChainState state) {
-        Network network = daemons.guard().identifiedNetwork();
-        boolean test = network != null && network.test();
-        return state.initialDownload() && !(test && hasAllKnownBlocks(state));
-    }
-
-    /** Returns whether the daemon has validated blocks up to its best known header. */
-    private static boolean hasAllKnownBlocks(ChainState state) {
-        return state.headers() <= state.height();
     }
 
     /** Signals the thread to stop; {@link #join} waits for it. */
@@ -235,7 +224,8 @@ final class DaemonWatch {
          */
         String findProblem(ChainState state, CoinDaemon best, Network network) {
             try {
-                boolean suspect = !hasAllKnownBlocks(state) || daemon.probe().behind();
+                boolean suspect =
+                        state.headers() > state.height() || daemon.probe().behind();
                 long pauseNs = (suspect ? SUSPECT_CHECK_INTERVAL : CHECK_INTERVAL).toNanos();
                 if (!checked || clock.nanoTime() - checkedAtNs >= pauseNs) {
                     checked = true;

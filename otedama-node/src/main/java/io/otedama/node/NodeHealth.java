@@ -137,8 +137,11 @@ final class NodeHealth {
      */
     private ComponentHealth explainWorstProblem(ComponentHealth health) {
         DaemonAge.Kind version = worstVersionProblem();
-        if (probes.stream().anyMatch(probe -> !probe.branchProblem().isEmpty())) {
+        if (IntStream.range(0, daemons.size()).anyMatch(this::isSplitOff)) {
             return Cause.CHAIN_SPLIT.explain(health);
+        }
+        if (daemons.stream().anyMatch(daemon -> daemon.sync().isStalled())) {
+            return SyncWatch.explain(health);
         }
         if (version == DaemonAge.Kind.TOO_OLD) {
             return version.explain(health);
@@ -153,6 +156,11 @@ final class NodeHealth {
             return Cause.STALE_TEMPLATES.explain(health);
         }
         return version.explain(health);
+    }
+
+    private boolean isSplitOff(int daemon) {
+        return !probes.get(daemon).branchProblem().isEmpty()
+                && !daemons.get(daemon).sync().isStalled();
     }
 
     /** The kinds are declared in order of severity. */
@@ -170,7 +178,7 @@ final class NodeHealth {
         String ofDaemons = IntStream.range(0, daemons.size())
                 .boxed()
                 .flatMap(i -> Stream.of(
-                        describeProblem(daemons.get(i).name(), probes.get(i)),
+                        describeProblem(daemons.get(i), probes.get(i)),
                         daemons.get(i).trialFailure()))
                 .filter(problem -> !problem.isEmpty())
                 .collect(Collectors.joining("; "));
@@ -180,8 +188,9 @@ final class NodeHealth {
         return ofDaemons.isEmpty() ? feed.problem() : feed.problem() + "; " + ofDaemons;
     }
 
-    private static String describeProblem(String daemon, Probe probe) {
-        return probe.warning().isEmpty() ? probe.problem() : daemon + " " + probe.warning();
+    private static String describeProblem(CoinDaemon daemon, Probe probe) {
+        String warning = probe.warning(daemon.sync().stall());
+        return warning.isEmpty() ? probe.problem() : daemon.name() + " " + warning;
     }
 
     private long templateAgeSeconds() {

@@ -10,7 +10,8 @@ import java.time.Duration;
  * @param poll how often the active daemon is polled for its tip in the absence of notifications
  * @param watch how often every daemon's chain state is probed
  * @param refresh age at which a template is fetched again although the tip is unchanged
- * @param stuckAfter how long a daemon's tip may stay unchanged while another daemon is ahead
+ * @param stuckAfter how long a daemon's tip may stay unchanged while another daemon is ahead, and how long it may be behind
+ *     its own headers
  * @param returnAfter how long a preferred daemon must be healthy before failback
  * @param backoffFirst delay after the first failure
  * @param backoffMax longest delay between attempts

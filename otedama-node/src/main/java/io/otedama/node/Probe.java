@@ -39,8 +39,14 @@ record Probe(
         return state != null && state.initialDownload() ? 1L + state.height() + state.headers() : 0;
     }
 
-    /** Returns the branch problem if there is one, otherwise the version problem; empty if there is neither. */
-    String warning() {
+    /**
+     * Returns the most urgent problem of a usable daemon; empty if there is none. A stall comes first, because it also makes the
+     * tip look too old.
+     */
+    String warning(String stall) {
+        if (!stall.isEmpty()) {
+            return stall;
+        }
         return branchProblem.isEmpty() && versionProblem != null ? versionProblem.problem() : branchProblem;
     }
 

@@ -6,6 +6,7 @@ import io.otedama.internal.NotReadyException;
 import io.otedama.node.rpc.ChainState;
 import io.otedama.node.rpc.CoinRpc;
 import io.otedama.node.rpc.HeaderState;
+import io.otedama.node.rpc.SyncStatus;
 import io.otedama.spi.ChainView;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,8 +19,8 @@ import java.util.function.Supplier;
  * Thread-safe.
  *
  * <p>The first daemon that knows the block supplies the result, and a block is reported as unknown only if no
- * reachable daemon knows it. A daemon that is syncing or reindexing may simply not have the block yet, so its "not
- * found" is ignored until it reaches the height of the current template. After a chain split, a daemon's report on a
+ * reachable daemon knows it. A daemon that is syncing or reindexing may simply not have connected the block yet, so only a
+ * {@linkplain SyncStatus#CURRENT current} one can say that it is not in the chain. After a chain split, a daemon's report on a
  * known block is used only while its chain contains the block that the current template builds on.
  */
 final class RpcChainView implements ChainView {
@@ -42,9 +43,13 @@ final class RpcChainView implements ChainView {
                 if (header.isPresent()) {
                     requireSameBranch(daemon, blockHash);
                     knownToADaemon = true;
-                    return position(daemon, blockHash, header.get());
                 }
-                requireSynchronized(daemon);
+                BlockPosition position = header.filter(HeaderState::inBestChain)
+                        .map(found -> BlockPosition.inChain(found.confirmations()))
+                        .orElseGet(() -> confirmAbsence(daemon, blockHash));
+                if (position.state() != State.UNKNOWN) {
+                    return position;
+                }
             } catch (NodeException e) {
                 outages.add(e.getMessage());
                 readySoon |= e.isTransient();
@@ -73,7 +78,7 @@ final class RpcChainView implements ChainView {
      * because a daemon may receive the block between two calls.
      */
     private Optional<BlockPosition> checkReplaced(CoinDaemon daemon, Hash256 hash, int height) {
-        if (requireSynchronized(daemon).height() < height) {
+        if (requireCurrent(daemon).height() < height) {
             return Optional.empty();
         }
         requireSameBranch(daemon, hash);
@@ -94,9 +99,24 @@ final class RpcChainView implements ChainView {
         return daemons.queryInTurn(feed.get().active(), daemon -> daemon.call(query), Optional::isPresent);
     }
 
-    private ChainState requireSynchronized(CoinDaemon daemon) {
-        ChainState state = daemon.call(rpc -> rpc.chainState());
-        if (state.initialDownload() || state.height() < feed.get().height() - 1) {
+    @Override
+    public boolean isCurrent(int tipHeight) {
+        CoinDaemon daemon = daemons.startingWith(feed.get().active()).get(0);
+        try {
+            var unused = requireCurrent(daemon);
+            return daemon.call(rpc -> rpc.blockAt(tipHeight + 1)).isEmpty()
+                    && daemons.all().stream()
+                            .filter(other -> other != daemon && other.probe().isUsable())
+                            .allMatch(other -> other.probe().height() <= tipHeight);
+        } catch (NodeException e) {
+            return false;
+        }
+    }
+
+    private ChainState requireCurrent(CoinDaemon daemon) {
+        ChainState state = daemon.call(CoinRpc::chainState);
+        SyncStatus sync = state.sync(daemon.isRegtest(), () -> daemon.call(CoinRpc::tipsIfPermitted));
+        if (!sync.isCurrent() || state.height() < feed.get().height() - 1) {
             throw new NotReadyException(daemon.name() + " is not synchronized yet, it is at height " + state.height());
         }
         return state;
@@ -119,16 +139,20 @@ final class RpcChainView implements ChainView {
     }
 
     /**
-     * Derives a block's position from its header. A node also reports -1 confirmations if it has the header but not yet
-     * the blocks up to it, or is stuck on another branch. So -1 is trusted only once the node's chain has reached both
-     * the block's height and that of the current template's parent.
+     * Looks up a block that was not in the daemon's best chain a moment ago. The chain's state is read first, because a daemon
+     * that is catching up may connect the block between two calls.
      */
-    private BlockPosition position(CoinDaemon daemon, Hash256 hash, HeaderState header) {
+    private BlockPosition confirmAbsence(CoinDaemon daemon, Hash256 hash) {
+        int height = requireCurrent(daemon).height();
+        HeaderState header = daemon.call(rpc -> rpc.header(hash)).orElse(null);
+        if (header == null) {
+            return BlockPosition.UNKNOWN;
+        }
         if (header.inBestChain()) {
+            requireSameBranch(daemon, hash);
             return BlockPosition.inChain(header.confirmations());
         }
-        int height = daemon.call(rpc -> rpc.chainState()).height();
-        if (height < Math.max(header.height(), feed.get().height() - 1)) {
+        if (height < header.height()) {
             throw new NotReadyException(daemon.name() + " cannot report the status of block " + hash + " of height "
                     + header.height() + " yet, it is at height " + height);
         }

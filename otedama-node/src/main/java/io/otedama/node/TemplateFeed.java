@@ -373,6 +373,9 @@ final class TemplateFeed implements TemplateSource, RedundantTemplates {
      * If the active node cannot be kept, the choice is the first usable node that is not behind, or else the first that
      * is not stuck, or else any usable node.
      *
+     * <p>A node that has {@linkplain SyncWatch stalled} behind its own headers gives way only to one with as much work. Headers
+     * alone never leave the pool without a node.
+     *
      * <p>A node whose templates fail their trials takes part only while every other one is unusable or stuck. It is not
      * left for one that is behind, whose blocks would be stale.
      *
@@ -389,16 +392,25 @@ final class TemplateFeed implements TemplateSource, RedundantTemplates {
                 .toList();
         boolean mustFailOver =
                 current.isContested() && active != null && active.probe().behind();
-        if (active != null && usable.contains(active) && !isStuck(active, now) && !mustFailOver) {
+        if (active != null
+                && usable.contains(active)
+                && !isStuck(active, now)
+                && !active.sync().isStalled()
+                && !mustFailOver) {
             return usable.stream()
                     .takeWhile(d -> d != active)
-                    .filter(d -> !d.probe().behind() && d.isHealthyFor(returnAfterNs, now))
+                    .filter(d -> isOnBestChain(d) && d.isHealthyFor(returnAfterNs, now))
                     .findFirst()
                     .orElse(active);
         }
-        CoinDaemon chosen = firstOf(usable, d -> !d.probe().behind());
+        CoinDaemon chosen = firstOf(usable, TemplateFeed::isOnBestChain);
+        chosen = chosen != null ? chosen : firstOf(usable, d -> !d.probe().behind());
         chosen = chosen != null ? chosen : firstOf(usable, d -> !isStuck(d, now));
         return chosen != null ? chosen : firstOf(usable, d -> true);
+    }
+
+    private static boolean isOnBestChain(CoinDaemon daemon) {
+        return !daemon.probe().behind() && !daemon.sync().isStalled();
     }
 
     private static @Nullable CoinDaemon firstOf(List<CoinDaemon> candidates, Predicate<CoinDaemon> condition) {

@@ -11,7 +11,7 @@
  *   <li>{@code RpcBlockSubmitter} submits found blocks, and is never blocked by the circuit breaker.
  *   <li>{@code RpcChainView} looks up the status of blocks, and {@code NodeHealth} reports the health status.
  *   <li>{@code CoinDaemon} represents one daemon, whose state {@code DaemonWatch} checks and stores as a
- *       {@code Probe}.
+ *       {@code Probe}. {@code SyncWatch} detects one that stays behind its own headers.
  *   <li>{@code DaemonGroup} holds all daemons of one chain and knows which is furthest ahead. {@code CoreMergedNode}
  *       uses it too.
  *   <li>{@code ChainGuard} rejects daemons that are on another chain.

@@ -13,6 +13,7 @@ import io.otedama.node.regtest.RegtestChain;
 import io.otedama.node.regtest.RegtestServer;
 import io.otedama.pow.ScryptProofOfWork;
 import io.otedama.spi.ChainView.BlockPosition;
+import io.otedama.spi.ComponentHealth;
 import io.otedama.spi.MergedWork;
 import io.otedama.spi.SubmitResult.Outcome;
 import java.time.Duration;
@@ -62,6 +63,30 @@ class CoreMergedNodeTest {
 
     private static byte[] solve(MergedWork work) {
         return AuxPowSolver.solve(work, new ScryptProofOfWork());
+    }
+
+    @Test
+    void daemonThatStaysBehindItsHeadersIsReportedButStillMined() throws InterruptedException {
+        ManualClock clock = new ManualClock();
+        try (CoreMergedNode only =
+                CoreNode.builder().clock(clock).endpoint(first.url()).buildMerged()) {
+            Hash256 tip = only.work(AuxPowSolver.ADDRESS).previousBlock();
+            first.fakeAnswers(
+                    "getblockchaininfo", 2, "{\"blocks\": 0, \"headers\": 6, \"bestblockhash\": \"" + tip + "\"}");
+            only.awaitChange(tip, Duration.ZERO);
+            assertThat(only.concern()).isEmpty();
+
+            clock.advance(Duration.ofMinutes(2));
+            only.awaitChange(tip, Duration.ZERO);
+
+            assertThat(only.concern()).contains("0 of 6 blocks");
+            assertThat(only.explain(ComponentHealth.degraded("DOGE", "")).code())
+                    .isEqualTo("NODE_BEHIND");
+            assertThat(only.work(AuxPowSolver.ADDRESS).previousBlock()).isEqualTo(tip);
+
+            only.awaitChange(tip, Duration.ZERO);
+            assertThat(only.concern()).isEmpty();
+        }
     }
 
     @Test

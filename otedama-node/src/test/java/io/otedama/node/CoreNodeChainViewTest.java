@@ -91,6 +91,55 @@ class CoreNodeChainViewTest extends ChainViewContract {
     }
 
     @Test
+    void tipIsCurrentOnlyIfTheNodeKnowsOfNothingAboveIt() {
+        try (FakeNode fake = new FakeNode(Network.BITCOIN_REGTEST);
+                CoreNode node = TestNodes.builder(fake).build()) {
+            int height = fake.chain().height();
+            assertThat(node.chain().isCurrent(height)).isTrue();
+            assertThat(node.chain().isCurrent(height - 1)).isFalse();
+
+            fake.chain().headersAhead(1);
+            assertThat(node.chain().isCurrent(height)).isFalse();
+
+            fake.chain().headersAhead(0);
+            fake.stop();
+            assertThat(node.chain().isCurrent(height)).isFalse();
+        }
+    }
+
+    @Test
+    void blockThatIsConnectedBetweenTwoCallsIsNotReportedStale() {
+        try (FakeNode fake = new FakeNode(Network.BITCOIN_REGTEST);
+                CoreNode node = TestNodes.builder(fake).build()) {
+            Hash256 ours = fake.chain().tip();
+            fake.chain().invalidate(1);
+            fake.fault("getblockchaininfo", request -> {
+                fake.chain().reconsider();
+                return FakeNode.reply(request, 200, fake.chain().call("getblockchaininfo", request), null);
+            });
+
+            assertThat(node.chain().find(ours)).isEqualTo(BlockPosition.inChain(1));
+        }
+    }
+
+    @Test
+    void nodeThatKnowsOfABetterChainConfirmsBlocksButRejectsNone() {
+        try (FakeNode fake = new FakeNode(Network.BITCOIN_REGTEST);
+                CoreNode node = TestNodes.builder(fake).build()) {
+            Hash256 ours = fake.chain().tip();
+            fake.chain().invalidate(1);
+            fake.chain().mine(1);
+            fake.chain().headersAhead(2);
+
+            assertThatThrownBy(() -> node.chain().find(ours)).isInstanceOf(NodeException.class);
+            assertThat(node.chain().find(fake.chain().tip())).isEqualTo(BlockPosition.inChain(1));
+
+            fake.chain().headersAhead(0);
+            assertThat(node.chain().find(ours)).isEqualTo(BlockPosition.STALE);
+        }
+    }
+
+    @Test
     void laggingNodeCannotDeclareBlockStale() {
         try (FakeNode good = new FakeNode(Network.BITCOIN_REGTEST);
                 FakeNode behind = new FakeNode(Network.BITCOIN_REGTEST);
@@ -133,7 +182,7 @@ class CoreNodeChainViewTest extends ChainViewContract {
             fake.chain().mine(20);
             assertThat(node.chain().find(ours)).isEqualTo(BlockPosition.UNKNOWN);
 
-            fake.chain().initialDownload(true);
+            fake.chain().headersAhead(1);
             assertThatThrownBy(() -> node.chain().find(ours)).isInstanceOf(NodeException.class);
         }
     }
@@ -154,7 +203,7 @@ class CoreNodeChainViewTest extends ChainViewContract {
             fake.chain().mine(1);
             assertThat(node.chain().find(ours, height)).isEqualTo(BlockPosition.STALE);
 
-            fake.chain().initialDownload(true);
+            fake.chain().headersAhead(1);
             assertThatThrownBy(() -> node.chain().find(ours, height)).isInstanceOf(NodeException.class);
         }
     }

@@ -180,7 +180,7 @@ public final class FakeChain {
                         "blocks",
                         height(),
                         "headers",
-                        height() + headersAhead,
+                        bestHeader(),
                         "initialblockdownload",
                         initialDownload,
                         "chainwork",
@@ -255,10 +255,19 @@ public final class FakeChain {
         return "%064x".formatted(2 * (height + 1));
     }
 
+    private int bestHeader() {
+        return staleBlocks.values().stream()
+                .filter(height -> !forkStatus.equals("invalid"))
+                .reduce(height() + headersAhead, Math::max);
+    }
+
     private List<Map<String, Object>> tips() {
         List<Map<String, Object>> tips = new ArrayList<>();
         tips.add(Map.of("height", height(), "hash", tip().toString(), "status", "active"));
         staleBlocks.forEach((hash, h) -> tips.add(Map.of("height", h, "hash", hash.toString(), "status", forkStatus)));
+        if (headersAhead > 0) {
+            tips.add(Map.of("height", height() + headersAhead, "hash", "ab".repeat(32), "status", "headers-only"));
+        }
         return tips;
     }
 

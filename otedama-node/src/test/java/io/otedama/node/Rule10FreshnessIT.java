@@ -108,6 +108,7 @@ class Rule10FreshnessIT {
     void rule10_nodeThatCatchesUpDuringQueryIsNotAReorg() {
         start(TestNodes.builder(first));
         Hash256 tip = first.chain().tip();
+        first.chain().forkStatus("valid-fork");
         // By the time of this response the node has caught up.
         first.fault("getchaintips", request -> {
             first.chain().reconsider();

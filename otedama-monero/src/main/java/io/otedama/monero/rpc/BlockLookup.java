@@ -39,9 +39,8 @@ public final class BlockLookup {
         if (!position.equals(BlockPosition.UNKNOWN)) {
             return position;
         }
-        JsonNode info = result(daemon, "get_info", Map.of());
-        int tip = info.path("height").asInt() - 1;
-        if (!info.path("synchronized").asBoolean() || tip < height) {
+        SyncState sync = SyncState.of(result(daemon, "get_info", Map.of()));
+        if (!sync.synced() || sync.height() < height) {
             return position;
         }
         BlockPosition secondLookup = find(daemon, block); // It may have arrived between the two calls.

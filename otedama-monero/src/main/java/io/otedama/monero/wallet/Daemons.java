@@ -5,6 +5,7 @@ import io.otedama.error.ConfigurationException;
 import io.otedama.error.NodeException;
 import io.otedama.error.WalletException;
 import io.otedama.error.WalletException.Reason;
+import io.otedama.internal.WalletBehindException;
 import io.otedama.monero.rpc.MoneroRpc;
 import io.otedama.monero.rpc.SyncState;
 import java.net.URI;
@@ -39,14 +40,17 @@ final class Daemons implements AutoCloseable {
      */
     Daemon select() {
         List<String> failures = new ArrayList<>();
+        boolean isAnySyncing = false;
         for (int tried = 0; tried < all.size(); tried++) {
             MoneroRpc rpc = all.get(current);
             try {
                 JsonNode info = rpc.call("get_info", Map.of());
+                SyncState sync = SyncState.of(info);
                 if (!info.path("nettype").asText().equals(networkType)) {
                     failures.add(rpc.name() + " is not on " + networkType);
-                } else if (!info.path("synchronized").asBoolean()) {
-                    failures.add(rpc.name() + " " + SyncState.of(info).problem());
+                } else if (!sync.synced()) {
+                    failures.add(rpc.name() + " " + sync.problem());
+                    isAnySyncing = true;
                 } else {
                     return new Daemon(rpc, info.required("height").asInt() - 1);
                 }
@@ -55,8 +59,10 @@ final class Daemons implements AutoCloseable {
             }
             current = (current + 1) % all.size();
         }
-        throw new WalletException(
-                Reason.NOT_ASKED, "no daemon is available to track payments: " + String.join("; ", failures));
+        String problem = "no daemon is available to track payments: " + String.join("; ", failures);
+        throw isAnySyncing
+                ? new WalletBehindException(Reason.NOT_ASKED, problem)
+                : new WalletException(Reason.NOT_ASKED, problem);
     }
 
     @Override

@@ -1,8 +1,10 @@
 package io.otedama.node.rpc;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.otedama.annotation.Internal;
 import io.otedama.chain.Hash256;
 import java.math.BigInteger;
+import java.util.function.Supplier;
 
 /**
  * A daemon's chain state, from {@code getblockchaininfo}.
@@ -19,6 +21,11 @@ public record ChainState(
     /** Creates the state of a daemon that does not report chain work. */
     public ChainState(Hash256 tip, int height, int headers, boolean initialDownload, String warnings) {
         this(tip, height, headers, initialDownload, warnings, BigInteger.ZERO);
+    }
+
+    /** See {@link SyncStatus#of}. */
+    public SyncStatus sync(boolean regtest, Supplier<JsonNode> tips) {
+        return SyncStatus.of(height, headers, initialDownload, regtest, tips);
     }
 
     /**

@@ -191,18 +191,20 @@ public final class CoinRpc {
 
     /**
      * Returns whether the daemon knows a better chain that it has not connected yet, so that "not in the best chain"
-     * may be temporary. Such a chain is either higher and not yet validated, or was valid before a restart and has more
-     * work. Returns false if {@code getchaintips} cannot be called.
+     * may be temporary.
      */
     public boolean isCatchingUp() {
-        JsonNode tips;
+        SyncStatus status = chainState().sync(false, this::tipsIfPermitted);
+        return status == SyncStatus.BEHIND || status == SyncStatus.DOWNLOADING;
+    }
+
+    /** Returns the daemon's chain tips; none if {@code getchaintips} is unknown or forbidden. */
+    public JsonNode tipsIfPermitted() {
         try {
-            tips = tips();
+            return tips();
         } catch (ForbiddenException e) {
-            return false;
+            return MissingNode.getInstance();
         }
-        JsonNode active = highest(tips, "active");
-        return Streams.of(tips).anyMatch(tip -> heightOf(tip) > heightOf(active) && isPending(tip, active));
     }
 
     /** Returns the highest chain tip with this status, or a {@code MissingNode} if there is none. */
@@ -221,15 +223,6 @@ public final class CoinRpc {
     private JsonNode tips() {
         return emptyOnError(RpcException.UNKNOWN_METHOD, () -> client.ask(GET_CHAIN_TIPS))
                 .orElse(MissingNode.getInstance());
-    }
-
-    private boolean isPending(JsonNode higher, JsonNode active) {
-        return switch (higher.path("status").asText()) {
-            case "headers-only", "valid-headers" -> true;
-            // If the node does not report chain work, height decides.
-            case "valid-fork" -> chainWork(higher).compareTo(chainWork(active)) >= 0;
-            default -> false; // The node has rejected the branch.
-        };
     }
 
     /**

@@ -12,7 +12,7 @@
  *
  * <p>{@code CoinRpc} adds typed methods for the calls that a pool makes. They return {@code ChainState},
  * {@code HeaderState} or {@code NodeTemplate}; the last is parsed by {@code TemplateParser}, with {@code DemandReader}
- * reading the coinbase outputs that the chain requires.
+ * reading the coinbase outputs that the chain requires. {@code SyncStatus} says whether the daemon is current.
  *
  * <p>Every error message names the daemon and the method, and none reveals a password or cookie.
  */

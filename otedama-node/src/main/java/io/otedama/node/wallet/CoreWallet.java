@@ -10,6 +10,7 @@ import io.otedama.chain.Network;
 import io.otedama.error.WalletException;
 import io.otedama.error.WalletException.Reason;
 import io.otedama.health.HealthCode;
+import io.otedama.internal.WalletBehindException;
 import io.otedama.node.DaemonAge;
 import io.otedama.node.rpc.CallCircuit;
 import io.otedama.node.rpc.CallGate.Kind;
@@ -330,12 +331,12 @@ public final class CoreWallet implements Wallet, AutoCloseable {
 
     @Override
     public boolean isOrphaned(Hash256 block) {
-        return execute(() -> rpc.isOrphaned(block));
+        return execute(() -> lag.isOrphaned(block));
     }
 
     @Override
     public boolean isOrphaned(Hash256 block, int height) {
-        return execute(() -> rpc.isOrphaned(block) || (lag.hasReached(height) && !rpc.knowsBlock(block)));
+        return execute(() -> lag.isOrphaned(block) || (lag.hasReached(height) && !rpc.knowsBlock(block)));
     }
 
     @Override
@@ -420,7 +421,7 @@ public final class CoreWallet implements Wallet, AutoCloseable {
         if (verified) {
             return;
         }
-        Hash256 genesis = rpc.blockAt(0);
+        Hash256 genesis = blockAt(0);
         Landmark landmark = network.rules().landmark();
         boolean onExpectedNetwork = genesis.equals(network.genesis())
                 && (landmark == null || blockAt(landmark.height()).equals(landmark.hash()));
@@ -447,7 +448,9 @@ public final class CoreWallet implements Wallet, AutoCloseable {
             String syncingMessage = "the wallet's daemon " + rpc.daemonName()
                     + " is still syncing the block chain (initial block download) and does not have block " + height
                     + " yet";
-            throw e.code() == RpcException.BAD_PARAMETER ? new WalletException(Reason.NOT_ASKED, syncingMessage, e) : e;
+            throw e.code() == RpcException.BAD_PARAMETER
+                    ? new WalletBehindException(Reason.NOT_ASKED, syncingMessage, e)
+                    : e;
         }
     }
 

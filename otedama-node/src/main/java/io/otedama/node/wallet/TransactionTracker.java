@@ -4,8 +4,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.otedama.chain.CoinbaseHeight;
 import io.otedama.chain.Hash256;
 import io.otedama.chain.Hex;
-import io.otedama.error.WalletException;
 import io.otedama.error.WalletException.Reason;
+import io.otedama.internal.WalletBehindException;
 import io.otedama.spi.TransactionState;
 import io.otedama.spi.TxOutPoint;
 import java.util.ArrayList;
@@ -65,7 +65,7 @@ final class TransactionTracker {
             return TransactionState.IN_MEMPOOL;
         }
         if (spentInputs.stream().allMatch(this::hasUnconfirmedParent) && lag.lacksBlocks()) {
-            throw new WalletException(
+            throw new WalletBehindException(
                     Reason.UNREACHABLE,
                     "the wallet's daemon " + rpc.daemonName()
                             + " is still syncing or reindexing and does not have the inputs of transaction " + txid

@@ -3,6 +3,9 @@ package io.otedama.node.wallet;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import io.otedama.chain.Hash256;
+import io.otedama.error.WalletException.Reason;
+import io.otedama.internal.WalletBehindException;
+import io.otedama.node.rpc.SyncStatus;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -33,11 +36,12 @@ final class WalletLag {
             return Optional.of("the wallet's daemon " + rpc.daemonName()
                     + " has no peers: payouts wait until it has one, so check its network connection");
         }
-        if (lacksBlocks(chain)) {
+        SyncStatus sync = sync(chain);
+        if (!sync.isCurrent()) {
             int headers = chain.path("headers").asInt();
             return Optional.of(BEHIND
                     + rpc.daemonName()
-                    + (headers > blocks
+                    + (sync != SyncStatus.OLD_TIP
                             ? " has synced; it has " + blocks + " of " + headers + " blocks"
                             : " has a recent block; it is in initial block download, and knows of no block after "
                                     + blocks));
@@ -59,20 +63,37 @@ final class WalletLag {
      */
     boolean hasReached(int height) {
         JsonNode chain = callIfPermitted("getblockchaininfo");
-        return chain.path("blocks").asInt(-1) >= height && !lacksBlocks(chain);
+        return chain.path("blocks").asInt(-1) >= height && sync(chain).isCurrent();
     }
 
     boolean lacksBlocks() {
-        return lacksBlocks(callIfPermitted("getblockchaininfo"));
+        return !sync(callIfPermitted("getblockchaininfo")).isCurrent();
     }
 
-    private boolean lacksBlocks(JsonNode chain) {
-        int blocks = chain.path("blocks").asInt();
-        return (!isRegtest(chain) && chain.path("initialblockdownload").asBoolean())
-                || (blocks < chain.path("headers").asInt() && isLongerChainKnown(blocks));
+    private SyncStatus sync(JsonNode chain) {
+        return SyncStatus.of(
+                chain.path("blocks").asInt(),
+                chain.path("headers").asInt(),
+                chain.path("initialblockdownload").asBoolean(),
+                isRegtest(chain),
+                () -> callIfPermitted("getchaintips"));
     }
 
-    /** Regtest may have old blocks without being behind. */
+    /** Returns whether the daemon has this block outside its best chain, and not merely has yet to connect it. */
+    boolean isOrphaned(Hash256 block) {
+        if (!rpc.isOrphaned(block)) {
+            return false;
+        }
+        if (lacksBlocks()) {
+            throw new WalletBehindException(
+                    Reason.NOT_ASKED,
+                    "the wallet's daemon " + rpc.daemonName()
+                            + " is still syncing or reindexing, and cannot report the status of block " + block
+                            + " yet");
+        }
+        return rpc.isOrphaned(block); // It may have connected the block meanwhile.
+    }
+
     private static boolean isRegtest(JsonNode chain) {
         return chain.path("chain").asText().equals("regtest");
     }
@@ -90,21 +111,6 @@ final class WalletLag {
     /** Returns whether the daemon has no peers, in which case it cannot know whether newer blocks exist. */
     private boolean hasNoPeers() {
         return callIfPermitted("getnetworkinfo").path("connections").asInt(1) == 0;
-    }
-
-    /**
-     * Returns whether the daemon has headers of a longer chain that may be valid. Its header count alone also includes
-     * invalid chains, which must not be waited for.
-     */
-    private boolean isLongerChainKnown(int blocks) {
-        JsonNode tips = callIfPermitted("getchaintips");
-        boolean isLonger = tips.isEmpty();
-        for (JsonNode tip : tips) {
-            String status = tip.path("status").asText();
-            isLonger |= tip.path("height").asInt() > blocks
-                    && (status.equals("headers-only") || status.equals("valid-headers"));
-        }
-        return isLonger;
     }
 
     /** Makes a call, returning a {@code MissingNode} if it is forbidden. */

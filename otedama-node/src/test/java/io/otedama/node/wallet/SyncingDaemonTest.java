@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.otedama.chain.Hash256;
 import io.otedama.chain.Network;
-import io.otedama.error.WalletException;
 import io.otedama.error.WalletException.Reason;
+import io.otedama.internal.WalletBehindException;
 import io.otedama.node.FakeNode;
 import io.otedama.node.rpc.JsonRpcClient;
 import io.otedama.node.rpc.RpcException;
@@ -42,7 +42,8 @@ class SyncingDaemonTest {
                 .build()) {
             assertThatThrownBy(wallet::spendable)
                     .isInstanceOfSatisfying(
-                            WalletException.class, e -> assertThat(e.reason()).isEqualTo(Reason.NOT_ASKED))
+                            WalletBehindException.class,
+                            e -> assertThat(e.reason()).isEqualTo(Reason.NOT_ASKED))
                     .hasMessageContaining("initial block download")
                     .hasCauseInstanceOf(RpcException.class);
         }
@@ -64,11 +65,27 @@ class SyncingDaemonTest {
             node.chain().initialDownload(true);
             assertThatThrownBy(() -> tracker.find(PAYMENT, List.of(COIN)))
                     .isInstanceOfSatisfying(
-                            WalletException.class, e -> assertThat(e.reason()).isEqualTo(Reason.UNREACHABLE))
+                            WalletBehindException.class,
+                            e -> assertThat(e.reason()).isEqualTo(Reason.UNREACHABLE))
                     .hasMessageContaining("does not have the inputs of transaction " + PAYMENT);
 
             setFundingConfirmations(120);
             assertThat(tracker.find(PAYMENT, List.of(COIN))).isEqualTo(TransactionState.conflicted(null));
+        }
+    }
+
+    @Test
+    void blockThatAReindexHasYetToConnectIsNotOrphaned() {
+        Hash256 block = node.chain().tip();
+        node.chain().forkStatus("valid-fork");
+        node.chain().invalidate(1);
+        try (JsonRpcClient client = new JsonRpcClient(node.endpoint(), RpcLimits.DEFAULT)) {
+            WalletLag lag = new WalletLag(new WalletRpc(client, Network.BITCOIN.rules(), PoolClock.system()));
+
+            assertThatThrownBy(() -> lag.isOrphaned(block)).isInstanceOf(WalletBehindException.class);
+
+            node.chain().mine(2);
+            assertThat(lag.isOrphaned(block)).isTrue();
         }
     }
 

@@ -16,6 +16,7 @@ import io.otedama.node.rpc.NodeTemplate;
 import io.otedama.node.rpc.RpcException;
 import io.otedama.node.rpc.RpcLimits;
 import io.otedama.node.rpc.RpcRights;
+import io.otedama.node.rpc.SyncStatus;
 import io.otedama.node.rpc.UnauthorizedException;
 import io.otedama.pool.input.Problems;
 import java.util.Collection;
@@ -37,7 +38,7 @@ record NodeReport(
         String name,
         @Nullable Network network,
         int height,
-        boolean synced,
+        SyncStatus sync,
         int peers,
         Work work,
         @Nullable NodeException failure,
@@ -90,7 +91,7 @@ record NodeReport(
             NodeException failure = e instanceof UnauthorizedException
                     ? new NodeException("the node rejects the user and password or cookie", e.remedy(), e)
                     : e;
-            return new NodeReport(endpoint.name(), null, 0, false, 0, Work.UNKNOWN, failure, null);
+            return new NodeReport(endpoint.name(), null, 0, SyncStatus.DOWNLOADING, 0, Work.UNKNOWN, failure, null);
         }
     }
 
@@ -108,6 +109,7 @@ record NodeReport(
                     "its chain is unknown (" + genesisDetail + ")", UnknownChain.remedy(rpc, genesis), null);
         }
         ChainState state = rpc.chainState();
+        SyncStatus sync = state.sync(network.isRegtest(), rpc::tipsIfPermitted);
         Work work = Work.UNKNOWN;
         NodeException failure = null;
         try {
@@ -119,22 +121,14 @@ record NodeReport(
             }
         } catch (NodeException e) {
             if (e.isTransient()) {
-                String notReadyReason =
-                        e.getMessage() + ". " + e.remedy() + (isIsolated(e, state) ? ISOLATED_HINT : "");
+                String notReadyReason = e.getMessage() + ". " + e.remedy() + (isIsolated(e, sync) ? ISOLATED_HINT : "");
                 work = new Work(List.of(), notReadyReason, null, "");
             } else {
                 failure = e;
             }
         }
         return new NodeReport(
-                name,
-                network,
-                state.height(),
-                !state.initialDownload(),
-                rpc.peers(),
-                work,
-                failure,
-                DaemonAge.doubt(rpc, network));
+                name, network, state.height(), sync, rpc.peers(), work, failure, DaemonAge.doubt(rpc, network));
     }
 
     /** Finds out whether the pool's settings are the reason why the node has rejected its block. */
@@ -144,10 +138,10 @@ record NodeReport(
                 : "Use another node: this one would reject every block that the pool finds";
     }
 
-    private static boolean isIsolated(NodeException failure, ChainState state) {
+    private static boolean isIsolated(NodeException failure, SyncStatus sync) {
         return failure instanceof RpcException rpcError
                 && rpcError.code() == RpcException.INITIAL_DOWNLOAD
-                && state.headers() <= state.height();
+                && sync != SyncStatus.DOWNLOADING;
     }
 
     boolean suppliesTemplates() {
@@ -155,7 +149,7 @@ record NodeReport(
     }
 
     boolean isSyncing() {
-        return !synced && failure == null;
+        return !sync.isCurrent() && failure == null;
     }
 
     /** Returns a line for scripts about each node that has reported its chain. */
@@ -167,7 +161,8 @@ record NodeReport(
     }
 
     String line() {
-        return name + " chain=" + (network == null ? "?" : network.name()) + " height=" + height + " synced=" + synced
+        return name + " chain=" + (network == null ? "?" : network.name()) + " height=" + height + " synced="
+                + sync.isCurrent()
                 + " peers=" + (peers < 0 ? "?" : peers) + " algorithm="
                 + (network == null ? "?" : network.algorithm()) + " rules=" + String.join(",", work.rules()) + " work="
                 + (suppliesTemplates() ? "yes" : "no") + " block="
@@ -185,6 +180,12 @@ record NodeReport(
                         "nodes[" + i + "]",
                         problem.startsWith(report.name()) ? problem : report.name() + ": " + problem,
                         failure.remedy());
+            }
+            if (report.sync() == SyncStatus.BEHIND) {
+                hints.add(
+                        "nodes[" + i + "]",
+                        report.name() + " is behind its own headers, at height " + report.height(),
+                        "If its height does not rise, look in its log for disk or network errors");
             }
             addVersionWarning(report.age(), "nodes[" + i + "]", report.name(), problems, hints);
         }

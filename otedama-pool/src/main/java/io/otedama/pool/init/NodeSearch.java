@@ -7,7 +7,6 @@ import io.otedama.error.ConfigProblem;
 import io.otedama.error.ConfigurationException;
 import io.otedama.error.NodeException;
 import io.otedama.node.ChainSearch;
-import io.otedama.node.rpc.ChainState;
 import io.otedama.node.rpc.CoinRpc;
 import io.otedama.node.rpc.ForbiddenException;
 import io.otedama.node.rpc.JsonRpcClient;
@@ -181,9 +180,7 @@ final class NodeSearch {
             Hash256 genesis = rpc.genesis();
             Network chain = new ChainSearch(rpc).find(genesis, null).orElseThrow(() -> new UnsupportedChain(endpoint));
             List<String> advice = new ArrayList<>();
-            ChainState state = rpc.chainState();
-            // A new private chain counts as downloading until its first block.
-            if (state.initialDownload() && !chain.isRegtest() && (state.headers() > state.height() || !chain.test())) {
+            if (!rpc.chainState().sync(chain.isRegtest(), rpc::tipsIfPermitted).allowsMining(chain.test())) {
                 advice.add("The node is still synchronising. You can start the pool now; it waits for the node.");
             }
             Optional<List<String>> listed = blockPublishers(client);
