@@ -10,6 +10,7 @@ import io.otedama.error.PoolException;
 import io.otedama.internal.FailureStreak;
 import io.otedama.internal.Log;
 import io.otedama.internal.Plurals;
+import io.otedama.internal.WalletBehindException;
 import io.otedama.payment.context.Obstacle;
 import io.otedama.payment.context.Obstacle.Occurrence;
 import io.otedama.payment.context.ObstacleException;
@@ -93,7 +94,7 @@ final class RewardDivider {
     void divideBeforePaying() {
         divideAll();
         if (failure != null
-                && failure.obstacle() == Obstacle.WALLET_UNREACHABLE
+                && failure.obstacle() != Obstacle.UNDIVIDED
                 && streak.lasting().isEmpty()) {
             throw new ObstacleException(failure.obstacle(), failure.detail());
         }
@@ -109,9 +110,9 @@ final class RewardDivider {
         } catch (RuntimeException e) {
             LOG.debug("{} cannot be divided at the signer", subject, e);
             if (failure == null) {
-                Obstacle cause = Obstacle.of(e) == Obstacle.WALLET_UNREACHABLE
-                        ? Obstacle.WALLET_UNREACHABLE
-                        : Obstacle.UNDIVIDED;
+                Obstacle found = Obstacle.of(e);
+                boolean isOutage = found == Obstacle.WALLET_UNREACHABLE || e instanceof WalletBehindException;
+                Obstacle cause = isOutage ? found : Obstacle.UNDIVIDED;
                 failure = cause.withDetail(subject + " cannot be divided at the signer: " + e.getMessage());
             }
         }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.otedama.error.WalletException;
 import io.otedama.error.WalletException.Reason;
+import io.otedama.internal.WalletBehindException;
 import io.otedama.payment.context.PaymentTransactions;
 import io.otedama.spi.ComponentHealth;
 import io.otedama.spi.ComponentHealth.Status;
@@ -64,6 +65,14 @@ class PayoutHealthTest {
     void reportsInsufficientFunds() throws Exception {
         rig.credit(2, 50_000_000);
         assertDegraded("insufficient funds", "Fund");
+    }
+
+    @Test
+    void reindexingDaemonIsBehindRatherThanUnreachable() {
+        rig.wallet.before = call -> {
+            throw new WalletBehindException(Reason.UNREACHABLE, "reindexing");
+        };
+        assertDegraded("not caught up", "Wait");
     }
 
     @Test

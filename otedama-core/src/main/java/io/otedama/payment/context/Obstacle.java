@@ -16,6 +16,7 @@ import io.otedama.error.NodeException;
 import io.otedama.error.PaymentTooDearException;
 import io.otedama.error.WalletException;
 import io.otedama.health.HealthCode;
+import io.otedama.internal.WalletBehindException;
 import io.otedama.spi.ComponentHealth;
 import java.nio.file.FileSystemException;
 
@@ -102,7 +103,7 @@ public enum Obstacle {
      */
     CHANGE_PENDING(WALLET_BUSY.code, WALLET_BUSY.remedy),
     CHANGE_OVERDUE(WALLET_BUSY.code, "Wait for your transaction to confirm, or bump its fee in the wallet."),
-    /** Routine after the start of a main pool. If it lasts, the health of the regions says why. */
+    /** Routine after a restore, or the start of a main pool. If it lasts, the health of the regions, restore or node says why. */
     LISTENING(WALLET_BUSY.code, WALLET_BUSY.remedy),
     WALLET_LOCKED(
             HealthCode.WALLET_LOCKED,
@@ -207,6 +208,9 @@ public enum Obstacle {
         }
         if (failure.getCause() instanceof FileSystemException) {
             return DISK;
+        }
+        if (failure instanceof WalletBehindException) {
+            return WALLET_BEHIND;
         }
         if (failure instanceof WalletException wallet) {
             return switch (wallet.reason()) {
