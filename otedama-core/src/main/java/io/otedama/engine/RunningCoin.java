@@ -88,7 +88,8 @@ public final class RunningCoin {
                         accounts,
                         accounting.schemeUpdates(),
                         accounting.fundsAudit(),
-                        Objects.requireNonNullElse(accounting.fundsAudit(), SurplusSource.NO_WALLET)),
+                        Objects.requireNonNullElse(accounting.fundsAudit(), SurplusSource.NO_WALLET),
+                        accounting.coin().view()),
                 activity);
         Optional.ofNullable(accounting.payouts()).ifPresent(payouts -> payouts.recordTo(activity));
         this.restoreWatch = new RestoreWatch(accounting, restores, operatorLedger);

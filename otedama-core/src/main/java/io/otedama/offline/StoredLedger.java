@@ -122,7 +122,7 @@ public final class StoredLedger {
                 setup.rejectsNames(),
                 OwnerLimits.ofStoppedPool(setup.selfService()));
         return new OperatorLedger(new CoinLedger(
-                chain, gate, replay(records), PoolClock.system(), null, () -> scope, null, null, surplus));
+                chain, gate, replay(records), PoolClock.system(), null, () -> scope, null, null, surplus, null));
     }
 
     /** Returns a replay of this coin's records in the pool's journal. */

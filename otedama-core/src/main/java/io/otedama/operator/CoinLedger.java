@@ -13,6 +13,7 @@ import io.otedama.internal.FutureResults;
 import io.otedama.internal.JournalEndedException;
 import io.otedama.payment.PayoutRun;
 import io.otedama.pipeline.BooksGate;
+import io.otedama.spi.ChainView;
 import io.otedama.spi.PoolClock;
 import io.otedama.spi.RecordView;
 import java.util.List;
@@ -31,6 +32,7 @@ import org.jspecify.annotations.Nullable;
  * @param schemeUpdates null for the ledger of a stopped pool
  * @param fundsAudit compares this ledger with its wallet; null unless a running pool has one
  * @param surplus reads the wallet for the actions that must agree with it
+ * @param node null for the ledger of a stopped pool
  */
 public record CoinLedger(
         Network chain,
@@ -41,7 +43,8 @@ public record CoinLedger(
         Supplier<AccountScope> accounts,
         @Nullable SchemeUpdates schemeUpdates,
         @Nullable FundsAudit fundsAudit,
-        SurplusSource surplus) {
+        SurplusSource surplus,
+        @Nullable ChainView node) {
 
     /** Creates the ledger of a stopped pool. */
     public CoinLedger(
@@ -51,7 +54,7 @@ public record CoinLedger(
             PoolClock clock,
             @Nullable PayoutRun payouts,
             Supplier<AccountScope> accounts) {
-        this(chain, gate, replay, clock, payouts, accounts, null, null, SurplusSource.UNKNOWN);
+        this(chain, gate, replay, clock, payouts, accounts, null, null, SurplusSource.UNKNOWN, null);
     }
 
     public boolean isRunning() {

@@ -6,17 +6,19 @@ import io.otedama.activity.Details;
 import io.otedama.chain.Network;
 import io.otedama.coin.ReversalPlan;
 import io.otedama.coin.UnpaidCredits;
+import io.otedama.error.NodeException;
 import io.otedama.error.PoolException;
 import io.otedama.ledger.AccountTable;
 import io.otedama.ledger.BlockBook;
 import io.otedama.operation.Operation;
 import io.otedama.spi.BlockRecord;
+import io.otedama.spi.ChainView;
 import io.otedama.spi.ReversalRecord;
 import io.otedama.spi.ReversalRecord.Credit;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Takes back the unpaid credits of a lost block. Replays the journal from before the block matured. */
+/** Takes back the unpaid credits of a lost block, once the node of a running pool has confirmed the loss. Replays the journal from before the block matured. */
 public record ReversalAction(Reversal reversal) implements OperatorAction<Reversal.Report> {
     @Override
     public Operation operation() {
@@ -51,7 +53,10 @@ public record ReversalAction(Reversal reversal) implements OperatorAction<Revers
     }
 
     private ReversalPlan plan(CoinLedger ledger) {
-        var unused = ledger.gate().ask(this::requireLostBlock);
+        BlockBook.Entry block = ledger.gate().ask(this::requireLostBlock);
+        if (ledger.node() != null) {
+            requireStillLost(block, ledger.node());
+        }
         ReversalPlan plan = UnpaidCredits.of(ledger.replay(), reversal.block(), ledger.chain());
         if (plan.isEmpty()) {
             throw new PoolException("block " + reversal.block() + " has no credits left to reverse");
@@ -70,6 +75,26 @@ public record ReversalAction(Reversal reversal) implements OperatorAction<Revers
                     + " block can be reversed; a running pool sets that status when a mature block leaves the chain");
         }
         return block;
+    }
+
+    /** The ledger's status is only as recent as the tracker's last round. */
+    private static void requireStillLost(BlockBook.Entry block, ChainView node) {
+        String unconfirmed = "the node cannot confirm that block " + block.hash() + " is lost: ";
+        ChainView.State state;
+        try {
+            state = node.find(block.hash(), block.height()).state();
+        } catch (NodeException e) {
+            throw new PoolException(unconfirmed + e.problem() + ". Try again when a node is synchronized", e);
+        }
+        if (state == ChainView.State.IN_CHAIN) {
+            throw new PoolException(
+                    "block " + block.hash()
+                            + " is in the node's best chain again, so there is nothing to reverse. The pool will record that shortly");
+        }
+        if (state == ChainView.State.UNKNOWN) {
+            throw new PoolException(
+                    unconfirmed + "it has no other block at height " + block.height() + ". Try again when it has");
+        }
     }
 
     private Reversal.Report report(ReversalPlan plan, @Nullable Long record) {

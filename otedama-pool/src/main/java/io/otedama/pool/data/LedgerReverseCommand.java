@@ -18,7 +18,7 @@ import picocli.CommandLine.Parameters;
         footer = {
             "",
             "The pool bears the credits that were already paid. If the block returns to the chain, the credits are restored."
-                    + " Exit code 1 if the block is not LOST.",
+                    + " Exit code 1 if the block is not LOST, or the running pool's node does not confirm that.",
             "",
             "Example:",
             "  ledger reverse BLOCK --reason reorganisation --dry-run",
