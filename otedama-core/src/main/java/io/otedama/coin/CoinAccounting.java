@@ -59,6 +59,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongPredicate;
 import java.util.function.LongSupplier;
+import java.util.function.ObjIntConsumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -103,6 +104,7 @@ public final class CoinAccounting implements BlockStatusListener, AutoCloseable 
     private final List<RecordView> startupRecords = new ArrayList<>();
     private volatile long boot;
     private volatile int tipHeight;
+    private volatile boolean hasCaughtUp;
     private volatile boolean journalsLosses;
     private volatile Set<String> previousEarningsAddresses = Set.of();
     private volatile Set<Hash256> resolvedLosses = Set.of();
@@ -287,10 +289,30 @@ public final class CoinAccounting implements BlockStatusListener, AutoCloseable 
     /** Reports a new tip of this coin's chain. */
     public void onTip(int height, boolean reorg) {
         tipHeight = height;
-        if (accounting.reconciliations().lacksHeight()) {
+        if (accounting.reconciliations().lacksHeight() && hasCaughtUp(height)) {
             var unused = gate.publish(ReconciliationRecord.boundary(clock.epochMillis(), height));
         }
         tracker.onTip(height, reorg);
+    }
+
+    /**
+     * Returns whether the node has been current in this run, and asks it until it has. A tip from before then would hide the last
+     * blocks that a restored ledger has missed.
+     */
+    private boolean hasCaughtUp(int height) {
+        if (!hasCaughtUp && coin.view().isCurrent(height)) {
+            hasCaughtUp = true;
+        }
+        return hasCaughtUp;
+    }
+
+    private void followTip(CoinNode node, ObjIntConsumer<Hash256> search) {
+        node.templates().subscribe(update -> {
+            int height = update.template().height() - 1;
+            if (hasCaughtUp(height)) {
+                search.accept(update.template().previousBlock(), height);
+            }
+        });
     }
 
     /**
@@ -455,15 +477,13 @@ public final class CoinAccounting implements BlockStatusListener, AutoCloseable 
         }
         MissingCoinbases search =
                 new MissingCoinbases(new CoinRestoreAdapter(context, lateBlocks, this::onFound), poolScript);
-        node.templates()
-                .subscribe(update -> search.onTip(
-                        update.template().previousBlock(), update.template().height() - 1));
+        followTip(node, search::onTip);
         missingCoinbases = search;
     }
 
     /** After a restore from the continuous backup, prepares the check for its lost blocks; {@link #startPayments} starts it. */
     public void noteCutRuns(BackupGap gap) {
-        if (gate.ask(state -> !state.registry().backupStatus().uncheckedRuns().isEmpty())) {
+        if (hasUncheckedRuns()) {
             cutRunBlocks = new CutRunBlocks(context, gap, lateBlocks, payouts, this::lackedRewards);
         }
     }
@@ -472,8 +492,15 @@ public final class CoinAccounting implements BlockStatusListener, AutoCloseable 
     public void checkCutRuns(CoinNode node, byte[] poolScript) {
         CutRunBlocks search = cutRunBlocks;
         if (search != null && FamilyTraits.of(coin.chain()).supports(Feature.COINBASE_PAYOUTS)) {
-            search.searchChain(node, poolScript);
+            search.searchChain(poolScript);
+            followTip(node, search::onTip);
         }
+    }
+
+    /** Returns whether that check may yet show the backup to be an old copy. */
+    public boolean hasUncheckedRuns() {
+        return gate.ask(
+                state -> !state.registry().backupStatus().uncheckedRuns().isEmpty());
     }
 
     private List<WalletReceipt> lackedRewards() {

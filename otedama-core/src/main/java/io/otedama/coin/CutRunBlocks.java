@@ -23,7 +23,6 @@ import io.otedama.payment.WalletAccess;
 import io.otedama.payout.PayoutTerms;
 import io.otedama.pipeline.BooksGate;
 import io.otedama.registry.BackupStatus.CutRun;
-import io.otedama.spi.CoinNode;
 import io.otedama.spi.CoinbaseSplitSource;
 import io.otedama.spi.ComponentHealth;
 import io.otedama.spi.FundsRecord;
@@ -98,11 +97,12 @@ final class CutRunBlocks implements AutoCloseable {
                 ledger.blocks().list().stream().map(BlockBook.Entry::hash).collect(Collectors.toSet()));
     }
 
-    void searchChain(CoinNode node, byte[] script) {
+    void searchChain(byte[] script) {
         poolScript = script;
-        node.templates()
-                .subscribe(update -> tip = new Tip(
-                        update.template().previousBlock(), update.template().height() - 1));
+    }
+
+    void onTip(Hash256 hash, int height) {
+        tip = new Tip(hash, height);
     }
 
     void start() {
@@ -123,6 +123,9 @@ final class CutRunBlocks implements AutoCloseable {
             }
             failure = null;
             scheduler.shutdown();
+            if (payouts != null) {
+                var unused = payouts.refresh(); // A run may be waiting.
+            }
         } catch (RuntimeException | Error e) { // Either would cancel the scheduled retries.
             failure = closed ? null : String.valueOf(e.getMessage());
         }

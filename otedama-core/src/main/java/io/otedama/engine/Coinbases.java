@@ -9,6 +9,7 @@ import io.otedama.spi.Admission;
 import io.otedama.spi.CoinNode;
 import io.otedama.spi.CoinbaseSplitSource;
 import io.otedama.spi.MinerAuthenticator;
+import io.otedama.upstream.NoNode;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -45,7 +46,9 @@ record Coinbases(
                         .map(split -> split.toSource(poolScript)))
                 .orElse(settings.splits);
         primary.checkCoinbases(node, poolScript);
-        primary.checkCutRuns(node, poolScript);
+        if (!(node instanceof NoNode)) {
+            primary.checkCutRuns(node, poolScript);
+        }
         if (settings.config.payoutAddress() == null && !splits.perOwner() && settings.upstreams.usesOwnNodes()) {
             throw PayoutSchemeChange.addressNeeded();
         }

@@ -508,6 +508,7 @@ final class EngineAssembly {
     }
 
     private void startPayouts(PoolAccounting accounting) {
+        accounting.forEachCoin(coin -> coin.holds().confirmDelaysBy(work::latestNodeMillis));
         accounting.forEachCoin(coin -> coin.startPayments(work::nodeMillis));
         BackupHeartbeat heartbeat = new BackupHeartbeat(settings.journal, accounting.pipeline(), settings.clock);
         shutdown.add(Phase.STOP_PAYOUTS, heartbeat);

@@ -322,6 +322,14 @@ final class PoolAccounting {
         forEachCoin(coin -> gates.add(coin.gate()));
         BackupGap gap = new BackupGap(gates, settings.clock);
         forEachCoin(coin -> coin.noteCutRuns(gap));
+        List<CoinAccounting> restored = coins.stream()
+                .map(RunningCoin::accounting)
+                .filter(CoinAccounting::hasUncheckedRuns)
+                .toList();
+        forEachCoin(coin -> coin.holds() // Evidence from any coin makes all ledgers old copies.
+                .waitWhile(
+                        () -> restored.stream().anyMatch(CoinAccounting::hasUncheckedRuns),
+                        "payouts wait until the restored backup has been checked for later blocks and payments"));
         gap.openIfStale();
     }
 

@@ -14,6 +14,7 @@ import io.otedama.spi.ComponentHealth;
 import io.otedama.spi.PoolClock;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -39,10 +40,17 @@ public final class PayoutHolds {
         }
     }
 
-    /** Delays the wallet's runs while a main pool cannot yet tell whether it is the only one. */
-    public void waitWhile(BooleanSupplier isListening) {
+    /** Delays the wallet's runs until a check after the start has ended. That check reports its own health. */
+    public void waitWhile(BooleanSupplier isChecking, String reason) {
         if (payouts != null) {
-            payouts.rounds().waitWhile(isListening);
+            payouts.rounds().readiness().waitWhile(isChecking, reason);
+        }
+    }
+
+    /** Withholds transfers until an address delay has also ended by this clock, in epoch milliseconds. */
+    public void confirmDelaysBy(LongSupplier secondClock) {
+        if (payouts != null) {
+            payouts.rounds().transfers().confirmDelaysBy(secondClock);
         }
     }
 

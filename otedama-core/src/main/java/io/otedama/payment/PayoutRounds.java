@@ -22,7 +22,6 @@ import io.otedama.payment.repair.SendsNotInJournal;
 import io.otedama.spi.ComponentHealth;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -73,7 +72,6 @@ final class PayoutRounds {
     private volatile PayoutStatus status = new PayoutStatus(State.IDLE, "", 0, 0, 0);
     private volatile PayoutPlan lastMade = new PayoutPlan(List.of(), List.of());
     private volatile boolean closed;
-    private volatile BooleanSupplier isListening = () -> false;
     private volatile Supplier<Optional<String>> unstartedCopyHold = Optional::empty;
 
     /** The problems of individual open payments, which do not stop the others. */
@@ -235,10 +233,8 @@ final class PayoutRounds {
         readiness.requireSigningKeys();
         try {
             readiness.requireAgreement(approval != null || isDue());
-            if ((approval != null || isDue()) && isListening.getAsBoolean()) {
-                throw new PaymentsWaitException(
-                        Obstacle.LISTENING,
-                        "payouts wait until the regional servers can tell whether a second main pool is running");
+            if (approval != null || isDue()) {
+                readiness.requireStartupChecks();
             }
             transfers.returnStopped(); // Only now is it certain that the wallet has not paid them.
             Optional<String> oldCopy = ledger.query(
@@ -497,9 +493,12 @@ final class PayoutRounds {
         return previews;
     }
 
-    /** See {@link PayoutHolds#waitWhile}. */
-    void waitWhile(BooleanSupplier condition) {
-        isListening = condition;
+    WalletReadiness readiness() {
+        return readiness;
+    }
+
+    TransferWriter transfers() {
+        return transfers;
     }
 
     /** See {@link PayoutHolds#holdUnstartedCopy}. */

@@ -27,6 +27,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
+import java.util.function.LongSupplier;
 import java.util.stream.IntStream;
 
 /** Journals the transfers of a payout run or of a booking, and the returns of stopped ones. Methods block. */
@@ -38,26 +39,48 @@ final class TransferWriter {
 
     private final PaymentLedger ledger;
     private final String ticker;
+    private volatile LongSupplier secondClock = () -> Long.MAX_VALUE;
 
     TransferWriter(PaymentLedger ledger) {
         this.ledger = ledger;
         this.ticker = ledger.network().rules().ticker();
     }
 
+    /** See {@link PayoutHolds#confirmDelaysBy}. */
+    void confirmDelaysBy(LongSupplier clock) {
+        secondClock = clock;
+    }
+
     /**
-     * Journals a run's transfers. One whose account has changed since it was planned is left to the next run.
+     * Journals a run's transfers. One whose account has changed since it was planned, or may still be in its address delay, is
+     * left to the next run.
      *
      * @throws JournalException if one may not have been stored
      */
     void write(List<Transfer> transfers) {
         Customers customers = ledger.query(Accounting::customers);
         long now = ledger.clock().epochMillis();
-        for (Transfer unwritten : write(transfers, transfer -> recordOf(transfer, customers, now))) {
+        List<Transfer> allowed = transfers.stream()
+                .filter(transfer -> !isStillDelayed(transfer, customers))
+                .toList();
+        for (Transfer unwritten : write(allowed, transfer -> recordOf(transfer, customers, now))) {
             if (ledger.query(accounting -> isCurrent(accounting, unwritten))) {
                 throw new JournalException("the journal did not store the transfer of " + unwritten.account()
                         + "; check the journal's health");
             }
         }
+    }
+
+    private boolean isStillDelayed(Transfer transfer, Customers customers) {
+        RegisteredAccount account = Objects.requireNonNull(customers.find(transfer.account()));
+        boolean isDelayed =
+                account.pendingChange(ticker, secondClock.getAsLong()).isPresent();
+        if (isDelayed) {
+            LOG.warn(
+                    "{} is not paid yet: its address delay has ended by this host's clock, but not by the node's",
+                    account.name());
+        }
+        return isDelayed;
     }
 
     /**

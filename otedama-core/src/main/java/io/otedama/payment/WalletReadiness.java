@@ -3,13 +3,17 @@ package io.otedama.payment;
 import io.otedama.error.ConfigurationException;
 import io.otedama.payment.context.Obstacle;
 import io.otedama.payment.context.ObstacleException;
+import io.otedama.payment.context.ObstacleException.PaymentsWaitException;
 import io.otedama.payment.repair.WalletComparison;
 import io.otedama.spi.Wallet;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.BooleanSupplier;
 
 /**
  * Verifies that the wallet is fit to pay: it can sign, and it agrees with the journal about who has been paid. The
  * comparison reads the wallet's history, so an idle pool makes it only at startup and for as long as the two disagree.
- * Confined to the payment thread, except for {@link #lacksSigningKeys}.
+ * Confined to the payment thread, except for {@link #lacksSigningKeys} and {@link #waitWhile}.
  */
 final class WalletReadiness {
     private enum SigningKeys {
@@ -23,6 +27,9 @@ final class WalletReadiness {
         PASSED
     }
 
+    private record StartupCheck(BooleanSupplier isRunning, String reason) {}
+
+    private final List<StartupCheck> startupChecks = new CopyOnWriteArrayList<>();
     private final Wallet wallet;
     private final WalletComparison walletComparison;
     private volatile SigningKeys keys = SigningKeys.UNCHECKED;
@@ -70,6 +77,20 @@ final class WalletReadiness {
         if (comparison == Comparison.REQUIRED) {
             walletComparison.checkBeforeRun();
             comparison = Comparison.PASSED;
+        }
+    }
+
+    /** See {@link PayoutHolds#waitWhile}. */
+    void waitWhile(BooleanSupplier isChecking, String reason) {
+        startupChecks.add(new StartupCheck(isChecking, reason));
+    }
+
+    /** @throws PaymentsWaitException while a check after the start may still forbid a run */
+    void requireStartupChecks() {
+        for (StartupCheck check : startupChecks) {
+            if (check.isRunning().getAsBoolean()) {
+                throw new PaymentsWaitException(Obstacle.LISTENING, check.reason());
+            }
         }
     }
 

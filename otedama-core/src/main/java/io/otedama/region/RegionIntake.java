@@ -128,7 +128,12 @@ public final class RegionIntake implements AutoCloseable {
                         settings.mergedAddresses()
                                 .getOrDefault(coin.coin().chain().name(), "")));
         ledger.coins().forEach(this::noteMaturity);
-        ledger.coins().forEach(coin -> coin.holds().waitWhile(secondPool::isListening));
+        ledger.coins()
+                .forEach(
+                        coin -> coin.holds()
+                                .waitWhile(
+                                        secondPool::isListening,
+                                        "payouts wait until the regional servers can tell whether a second main pool is running"));
         refreshMonitors();
         var unused = scheduler.scheduleWithFixedDelay(this::tick, 0, TICK_MS, TimeUnit.MILLISECONDS);
     }

@@ -42,6 +42,9 @@ public final class WorkWatch {
     private volatile @Nullable Long skewSeconds;
     private volatile long nodeMillis;
 
+    /** The node's wall clock minus this host's monotonic clock, in milliseconds; null before the node has reported a time. */
+    private volatile @Nullable Long nodeOffsetMillis;
+
     /** Since when every template has shown the pool's clock too far ahead; null if the latest has not. */
     private volatile @Nullable Long aheadSinceNs;
 
@@ -68,6 +71,7 @@ public final class WorkWatch {
         // Otherwise the chain's minimum time set curTime, not the node's clock.
         if (template.curTime() > template.minTime()) {
             nodeMillis = TimeUnit.SECONDS.toMillis(template.curTime());
+            nodeOffsetMillis = nodeMillis - TimeUnit.NANOSECONDS.toMillis(now);
             onSkew(clock.epochMillis() / 1000 - template.curTime(), now);
         }
     }
@@ -75,6 +79,19 @@ public final class WorkWatch {
     /** Returns the latest time that the node's clock has given a template, in epoch milliseconds; 0 if there is none. */
     public long nodeMillis() {
         return nodeMillis;
+    }
+
+    /**
+     * Returns the latest that the time can be by the node's clock, in epoch milliseconds; {@link Long#MAX_VALUE} if that is unknown.
+     * Unlike health, it needs no new template to reveal a jump of this host's wall clock.
+     */
+    public long latestNodeMillis() {
+        Long offset = nodeOffsetMillis;
+        return offset == null
+                ? Long.MAX_VALUE
+                : offset
+                        + TimeUnit.NANOSECONDS.toMillis(clock.nanoTime())
+                        + TimeUnit.SECONDS.toMillis(MAX_SKEW_SECONDS);
     }
 
     /** A template that arrives late looks as if the pool's clock had jumped ahead, so a later one must confirm a jump. */

@@ -41,6 +41,9 @@ public final class FakeNode implements CoinNode, TemplateSource, BlockSubmitter,
     public volatile SubmitResult submitResult = SubmitResult.ACCEPTED;
     public volatile boolean unreachable;
 
+    /** Whether the node knows of blocks above those of its templates. */
+    public volatile boolean isBehind;
+
     /** The trial blocks that were proposed. */
     public final List<byte[]> proposed = new CopyOnWriteArrayList<>();
 
@@ -188,6 +191,11 @@ public final class FakeNode implements CoinNode, TemplateSource, BlockSubmitter,
     @Override
     public BlockPosition find(Hash256 blockHash) {
         return positions.getOrDefault(blockHash, BlockPosition.UNKNOWN);
+    }
+
+    @Override
+    public boolean isCurrent(int tipHeight) {
+        return !isBehind;
     }
 
     @Override

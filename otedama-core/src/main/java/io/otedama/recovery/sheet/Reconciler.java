@@ -238,7 +238,7 @@ public final class Reconciler {
         boolean lacksHeight =
                 coin.ledger().ask(accounting -> accounting.reconciliations().lacksHeight());
         if (lacksHeight) {
-            findings.waitFor("The pool has had no block template from its node since the restore.");
+            findings.waitFor("The pool has had no block template from a synchronized node since the restore.");
         }
         if (wallet.isEmpty() || funds == null || lacksHeight) {
             return new LostPeriod(LostIncome.inLedger(coin), List.of(), null);
