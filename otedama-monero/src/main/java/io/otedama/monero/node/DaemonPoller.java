@@ -22,6 +22,12 @@ final class DaemonPoller {
     /** A daemon whose poll has been outstanding for this long is not used. */
     private static final long HUNG_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(15);
 
+    /**
+     * Fifteen block intervals, which chance exceeds once in three million blocks. It is the only sign of a stall, because
+     * {@code monerod} reports no target height once it has synchronized.
+     */
+    private static final long OLD_TIP_NS = TimeUnit.MINUTES.toNanos(30);
+
     private final MoneroDaemon daemon;
     private final String networkType;
     private final String poolAddress;
@@ -31,6 +37,7 @@ final class DaemonPoller {
     private volatile @Nullable UnsupportedForkException fork;
     private volatile @Nullable SyncState download;
     private volatile long polledNs = System.nanoTime();
+    private volatile long tipSinceNs = polledNs;
     private long fetchedNs;
 
     /** A template, with the status of the daemon just before it was fetched. */
@@ -53,6 +60,9 @@ final class DaemonPoller {
             sync = status.sync();
             requireUsable(sync);
             Work cached = work;
+            if (cached == null || !cached.status().tip().equals(status.tip())) {
+                tipSinceNs = System.nanoTime();
+            }
             if (cached == null
                     || !cached.template().parent().equals(status.tip())
                     || System.nanoTime() - fetchedNs >= TEMPLATE_REFRESH_NS) {
@@ -121,6 +131,11 @@ final class DaemonPoller {
     @Nullable
     NodeException unsupportedFork() {
         return fork;
+    }
+
+    /** Returns whether a usable daemon has had no block for too long. A test chain can stall for days. */
+    boolean hasOldTip(long nowNs) {
+        return networkType.equals(DaemonStatus.MAINNET) && work() != null && nowNs - tipSinceNs > OLD_TIP_NS;
     }
 
     /** See {@link io.otedama.spi.CoinNode#syncProgress}. */

@@ -12,6 +12,7 @@ import java.math.BigInteger;
  * @param chainWork the cumulative difficulty of its chain
  */
 record DaemonStatus(String networkType, Hash256 tip, BigInteger chainWork, SyncState sync) {
+    static final String MAINNET = "mainnet";
     static final String REGTEST = "fakechain";
 
     /** @throws IllegalArgumentException if a field is missing or malformed */

@@ -216,6 +216,10 @@ public final class MoneroNode implements CoinNode {
 
     @Override
     public ComponentHealth health() {
+        return health(System.nanoTime());
+    }
+
+    ComponentHealth health(long nowNs) {
         List<ComponentHealth> parts = pollers.stream().map(DaemonPoller::health).toList();
         long usable = parts.stream()
                 .filter(part -> part.status() == ComponentHealth.Status.UP)
@@ -224,10 +228,10 @@ public final class MoneroNode implements CoinNode {
                 .filter(part -> part.status() != ComponentHealth.Status.UP)
                 .map(part -> "; " + part.detail())
                 .collect(Collectors.joining());
-        return overallHealth(usable, problems).withParts(parts);
+        return overallHealth(usable, problems, nowNs).withParts(parts);
     }
 
-    private ComponentHealth overallHealth(long usable, String problems) {
+    private ComponentHealth overallHealth(long usable, String problems, long nowNs) {
         NodeException fork = pollers.stream()
                 .map(DaemonPoller::unsupportedFork)
                 .filter(Objects::nonNull)
@@ -242,6 +246,16 @@ public final class MoneroNode implements CoinNode {
                     .dueTo(HealthCode.TEMPLATES_UNPUBLISHED, "See the log for the error.");
         }
         String detail = usable + " of " + daemons.size() + " daemons are usable" + problems;
+        for (DaemonPoller poller : pollers) {
+            if (poller.hasOldTip(nowNs)) {
+                return ComponentHealth.degraded(
+                                NAME,
+                                detail + "; " + poller.daemon().name() + " has had no block for too long to be chance")
+                        .dueTo(
+                                HealthCode.NODE_CHAIN_SPLIT,
+                                "Compare its best block with a block explorer, and upgrade or repair the daemon that differs.");
+            }
+        }
         if (usable == daemons.size()) {
             return ComponentHealth.up(NAME, detail);
         }

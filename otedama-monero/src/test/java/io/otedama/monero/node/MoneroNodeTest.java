@@ -51,6 +51,7 @@ class MoneroNodeTest {
         private volatile ObjectNode template;
         private volatile boolean synced = true;
         private volatile boolean flooding;
+        private volatile String networkType = "fakechain";
 
         ScriptedDaemon() throws IOException {
             serve(0);
@@ -79,7 +80,9 @@ class MoneroNodeTest {
                     "status",
                     "OK",
                     "nettype",
-                    "fakechain",
+                    networkType,
+                    "outgoing_connections_count",
+                    8,
                     "synchronized",
                     synced,
                     "top_block_hash",
@@ -162,6 +165,23 @@ class MoneroNodeTest {
             await().until(() -> node.health().parts().get(0).detail().contains("synchronizing"));
             assertThat(node.health().detail()).contains("version 17");
             assertThat(work.isWithdrawn()).isTrue();
+        }
+    }
+
+    @Test
+    @Tag(Tags.DAEMON)
+    void aMainnetDaemonWithoutNewBlocksIsReported() throws IOException {
+        MoneroPrograms.randomX().close();
+        try (ScriptedDaemon only = new ScriptedDaemon();
+                MoneroNode node = (MoneroNode) new MoneroFamily().node(List.of(only.url()), MoneroSamples.POOL)) {
+            only.networkType = "mainnet";
+            node.templates().subscribe(newest::set);
+            node.start();
+            awaitWorkFrom(only);
+            await().until(() -> node.health().status() == Status.UP);
+
+            long later = System.nanoTime() + Duration.ofMinutes(31).toNanos();
+            await().until(() -> node.health(later).code().equals("NODE_CHAIN_SPLIT"));
         }
     }
 
