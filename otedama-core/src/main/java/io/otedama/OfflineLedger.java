@@ -19,7 +19,6 @@ import io.otedama.ledger.Bucket;
 import io.otedama.ledger.HistoryGap;
 import io.otedama.ledger.PaymentBook;
 import io.otedama.offline.BlockStatements;
-import io.otedama.operation.PrintedCommand;
 import io.otedama.payment.Payables;
 import io.otedama.payment.PaymentPlanner.Owed;
 import io.otedama.payout.PayoutTerms;
@@ -338,7 +337,7 @@ public final class OfflineLedger {
     @Internal
     public Payables payables(long rejectedSinceMillis, Network chain) {
         SafetyHold.whyBalancesWait(accounting).ifPresent(reason -> {
-            throw new PoolException(PrintedCommand.forCoin(chain, reason));
+            throw new PoolException(reason.apply(chain));
         });
         return Payables.read(accounting, rejectedSinceMillis, PoolClock.system().epochMillis());
     }

@@ -76,7 +76,7 @@ public record CoinbaseClaims(List<Claim> claims, long computedAt) {
         List<Claim> claims = new ArrayList<>();
         boolean paysDebts = includeDebts
                 && accounting.restoreStatus().uncheckedSince() == 0
-                && SafetyHold.whyPayoutsWait(accounting).isEmpty();
+                && !SafetyHold.holdsPayouts(accounting);
         for (int account = AccountTable.FIRST_MINER;
                 account < accounting.accounts().size();
                 account++) {

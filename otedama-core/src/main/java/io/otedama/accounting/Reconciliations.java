@@ -5,6 +5,7 @@ import static io.otedama.operation.Operation.LEDGER_RECONCILE;
 import io.otedama.accounting.RestoreGap.Source;
 import io.otedama.accounting.SheetApproval.Line;
 import io.otedama.chain.Hash256;
+import io.otedama.chain.Network;
 import io.otedama.ledger.AccountTable;
 import io.otedama.ledger.BlockBook;
 import io.otedama.ledger.Bucket;
@@ -32,6 +33,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -378,10 +380,10 @@ public final class Reconciliations {
     }
 
     /** Describes the hold of an old copy that {@linkplain #awaitsFirstSheet awaits its first sheet}. Thread-safe. */
-    public Optional<String> oldCopyHold() {
+    public Optional<String> oldCopyHold(Network chain) {
         return awaitsFirstSheet
                 ? Optional.of("payouts are on hold until the sheet of this old copy is approved. Run "
-                        + LEDGER_RECONCILE.command())
+                        + LEDGER_RECONCILE.command().coin(chain))
                 : Optional.empty();
     }
 
@@ -394,16 +396,19 @@ public final class Reconciliations {
         return gap == null ? List.of() : restoredSchemes.updates(heights, gap, isMerged, nowMillis);
     }
 
-    /** Returns why no balance may be paid now, as the end of the sentence "payouts are …". */
-    public Optional<String> whyBalancesWait() {
+    /** Returns why no balance may be paid now, as the end of the sentence "payouts are …" for the ledger's coin. */
+    public Optional<Function<Network, String>> whyBalancesWait() {
         if (!bookings.isEmpty()) {
-            return Optional.of("on hold: the payments of an approved reconciliation"
+            String sheet = lastId;
+            return Optional.of(chain -> "on hold: the payments of an approved reconciliation"
                     + " sheet are not all booked. If this lasts, repeat "
-                    + LEDGER_RECONCILE.command().with("--approve", lastId) + ", or restart the pool");
+                    + LEDGER_RECONCILE.command().with("--approve", sheet).coin(chain) + ", or restart the pool");
         }
-        return Optional.of("on hold: income from before the restore has arrived since a"
-                        + " sheet was approved, and may have been credited twice. Run " + LEDGER_RECONCILE.command())
-                .filter(reason -> isReopened);
+        return !isReopened
+                ? Optional.empty()
+                : Optional.of(chain -> "on hold: income from before the restore has arrived since a"
+                        + " sheet was approved, and may have been credited twice. Run "
+                        + LEDGER_RECONCILE.command().coin(chain));
     }
 
     /**

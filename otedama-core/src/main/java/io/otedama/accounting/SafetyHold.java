@@ -5,19 +5,21 @@ import static io.otedama.operation.Operation.LEDGER_REVERSE;
 import static io.otedama.operation.Operation.LEDGER_VERIFY;
 import static io.otedama.operation.Operation.PAYOUT_IGNORE;
 import static io.otedama.operation.Operation.PAYOUT_PAID;
-import static io.otedama.operation.Operation.PAYOUT_RELEASE;
 
 import io.otedama.chain.Hash256;
+import io.otedama.chain.Network;
 import io.otedama.ledger.BlockBook;
 import io.otedama.operation.Operation;
 import io.otedama.spi.BlockRecord;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * The reasons for which the pool stops a coin's payouts by itself, until the operator releases them. Such a hold is journaled
- * as the operator's pause, with a mark before its reason, so every version that knows the pause stops its wallet. The pause
+ * as a {@link PayoutPause}, so every version that knows the pause stops its wallet. The operator's pause
  * exists for paying by other means, whereas this hold stops those too.
  */
 public enum SafetyHold {
@@ -32,73 +34,70 @@ public enum SafetyHold {
             "Hold them, or take that credit back with %s",
             LEDGER_CORRECT);
 
-    /** Stored in journals. */
-    private static final String MARK = "[pool] ";
-
     /** Identifies the hold in journals, so it must never be reworded. */
     private final String reason;
 
-    /** Older cluster nodes compare this text too. It only names the command, so that all holds fit into one record. */
-    private final String storedRemedy;
-
-    private final String printedRemedy;
+    private final String remedy;
+    private final Operation operation;
 
     SafetyHold(String reason, String remedy, Operation operation) {
         this.reason = reason;
-        this.storedRemedy = remedy.formatted("`" + String.join(" ", operation.commandWords()) + "`");
-        this.printedRemedy = remedy.formatted(operation.command());
+        this.remedy = remedy;
+        this.operation = operation;
     }
 
-    /** Returns the text of the pause that places this hold. It keeps an earlier reason, because one release ends both. */
-    public String addedTo(Optional<String> pause) {
-        return MARK + reason + ". " + storedRemedy
-                + pause.map(earlier -> ". Payouts were already paused"
-                                + (earlier.isBlank() ? "" : ": " + earlier.replace(MARK, "")))
-                        .orElse("");
+    static Optional<SafetyHold> atStartOf(String stored) {
+        return Stream.of(values())
+                .filter(hold -> stored.startsWith(hold.reason))
+                .findAny();
     }
 
-    public boolean isIn(Optional<String> pause) {
-        return pause.filter(text -> text.startsWith(MARK) && isNamedIn(text)).isPresent();
+    /** Older cluster nodes compare the remedy too. It only names the command, so that all holds fit into one record. */
+    String stored() {
+        return reason + ". " + remedy.formatted("`" + String.join(" ", operation.commandWords()) + "`");
     }
 
-    /** Returns whether a pause, or a text that quotes one, includes this hold. */
-    public boolean isNamedIn(String text) {
-        return text.contains(reason);
+    String describe(Network chain) {
+        return reason + ". " + remedy.formatted(operation.command().coin(chain));
     }
 
-    /** Describes a pause that the pool has placed; empty for the operator's own. */
-    public static Optional<String> describe(Optional<String> pause) {
-        return pause.filter(text -> text.startsWith(MARK))
-                .map(SafetyHold::withCompleteCommands)
-                .map(text -> "on hold until " + PAYOUT_RELEASE.command() + ": " + text.substring(MARK.length()));
+    public boolean isIn(Optional<PayoutPause> pause) {
+        return pause.filter(found -> found.holds().contains(this)).isPresent();
     }
 
-    private static String withCompleteCommands(String pause) {
-        String text = pause;
-        for (SafetyHold hold : values()) {
-            text = text.replace(hold.storedRemedy, hold.printedRemedy);
-        }
-        return text;
-    }
-
-    /** Returns why no coinbase, settlement or manual payment may pay a balance now. Call on the ledger's thread. */
-    public static Optional<String> whyBalancesWait(Accounting accounting) {
-        return describe(accounting.payments().hold())
-                .or(accounting.reconciliations()::whyBalancesWait)
-                .or(() -> undecidedLosses(accounting).stream()
-                        .findFirst()
-                        .map(block -> "on hold: mature block " + block.hash() + " has left the chain. Run "
-                                + LEDGER_REVERSE.command(block.hash()).with("--reason", "lost-block") + " or "
-                                + PAYOUT_IGNORE.command(block.hash()).with("--reason", "lost-block")))
-                .map(hold -> "payouts are " + hold);
+    /** Returns whether a message names this hold. For tests: an operator's reason can name it too. */
+    public boolean isNamedIn(String message) {
+        return message.contains(reason);
     }
 
     /**
-     * Like {@link #whyBalancesWait}, and also for an old copy. That one accepts settlements, because the deprecated procedure repeats
-     * them while its restore is open, and a repeated total pays nobody twice.
+     * Returns why no coinbase, settlement or manual payment may pay a balance now, as a message for the ledger's coin. Call on the
+     * ledger's thread.
      */
-    public static Optional<String> whyPayoutsWait(Accounting accounting) {
-        return whyBalancesWait(accounting).or(accounting.reconciliations()::oldCopyHold);
+    public static Optional<Function<Network, String>> whyBalancesWait(Accounting accounting) {
+        return PayoutPause.of(accounting)
+                .filter(PayoutPause::isByPool)
+                .<Function<Network, String>>map(pause -> pause::describe)
+                .or(accounting.reconciliations()::whyBalancesWait)
+                .or(() -> undecidedLosses(accounting).stream()
+                        .findFirst()
+                        .<Function<Network, String>>map(block -> chain -> describeLoss(block.hash(), chain)))
+                .map(hold -> hold.andThen("payouts are "::concat));
+    }
+
+    private static String describeLoss(Hash256 block, Network chain) {
+        return "on hold: mature block " + block + " has left the chain. Run "
+                + LEDGER_REVERSE.command(block).with("--reason", "lost-block").coin(chain) + " or "
+                + PAYOUT_IGNORE.command(block).with("--reason", "lost-block").coin(chain);
+    }
+
+    /**
+     * Returns whether balances wait, or an old copy awaits its sheet. That copy accepts settlements, because the deprecated procedure
+     * repeats them while its restore is open, and a repeated total pays nobody twice.
+     */
+    public static boolean holdsPayouts(Accounting accounting) {
+        return whyBalancesWait(accounting).isPresent()
+                || accounting.reconciliations().awaitsFirstSheet();
     }
 
     /** Returns the lost blocks whose credits the operator has neither taken back nor accepted. */

@@ -6,6 +6,7 @@ import static io.otedama.operation.Operation.PAYOUT_IGNORE;
 import io.otedama.annotation.Internal;
 import io.otedama.block.BlockListener.TrackedBlock;
 import io.otedama.chain.Hash256;
+import io.otedama.chain.Network;
 import io.otedama.error.ErrorHandler;
 import io.otedama.error.NodeException;
 import io.otedama.error.PoolException;
@@ -30,6 +31,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Tracks each found block until it matures or is orphaned, judging only by the node's view of the chain. A block in the
@@ -238,6 +240,11 @@ public final class BlockTracker implements AutoCloseable {
      * @param isResolved called only for lost blocks
      */
     public ComponentHealth health(Predicate<Hash256> isResolved) {
+        return health(isResolved, null);
+    }
+
+    /** Like {@link #health(Predicate)}, with commands that select this coin; null leaves their placeholder. */
+    public ComponentHealth health(Predicate<Hash256> isResolved, @Nullable Network coin) {
         List<Hash256> lost;
         synchronized (watched) {
             lost = watched.values().stream()
@@ -254,12 +261,14 @@ public final class BlockTracker implements AutoCloseable {
                                         + LOSS_CONSEQUENCE + ". To take the credits back: "
                                         + LEDGER_REVERSE
                                                 .command(unresolved.get(0))
-                                                .with("--reason", "lost-block"))
+                                                .with("--reason", "lost-block")
+                                                .coin(coin))
                         .dueTo(
                                 HealthCode.BLOCKS_LOST,
                                 "Check that the node is on the right chain. Then take back the unpaid credits with "
-                                        + LEDGER_REVERSE.command() + ", or pay them at the pool's expense with "
-                                        + PAYOUT_IGNORE.command("BLOCK") + ".");
+                                        + LEDGER_REVERSE.command().coin(coin)
+                                        + ", or pay them at the pool's expense with "
+                                        + PAYOUT_IGNORE.command("BLOCK").coin(coin) + ".");
     }
 
     /** Returns an issue while a block has been impossible to look up for minutes. */

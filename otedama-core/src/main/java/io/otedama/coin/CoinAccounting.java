@@ -1,6 +1,7 @@
 package io.otedama.coin;
 
 import io.otedama.accounting.Accounting;
+import io.otedama.accounting.PayoutPause;
 import io.otedama.accounting.Reconciliations;
 import io.otedama.accounting.SafetyHold;
 import io.otedama.block.BlockClaim;
@@ -182,7 +183,8 @@ public final class CoinAccounting implements BlockStatusListener, AutoCloseable 
             startupRecords.addAll(mergeAddressSpellings(accounting, coin.chain(), now));
         }
         if (coin.wallet() == null) {
-            untrackedPayments = LedgerWarnings.untrackedPayments(accounting, coin.manualPayments(), clock);
+            untrackedPayments =
+                    LedgerWarnings.untrackedPayments(accounting, coin.chain(), coin.manualPayments(), clock);
         }
         ConfigRecord terms = PayoutSchemeChange.record(accounting, coin.terms(), coin.chain(), now);
         PayoutSchemeChange.requireFormat(accounting, coin.terms(), terms, bootFormat);
@@ -503,7 +505,7 @@ public final class CoinAccounting implements BlockStatusListener, AutoCloseable 
 
     /** Returns whether the journal has this hold. Does not block. */
     public boolean isHeldFor(SafetyHold hold) {
-        return hold.isIn(accounting.payments().hold());
+        return hold.isIn(PayoutPause.of(accounting));
     }
 
     /** Returns the ledger's reconciliations, of which only the thread-safe methods may be called. */
@@ -531,7 +533,7 @@ public final class CoinAccounting implements BlockStatusListener, AutoCloseable 
         health.accept(() -> coin.labelled(blocksHealth(isNodeDown)));
         health.accept(this::lateBlocksHealth);
         health.accept(() -> cutRunBlocks == null ? null : coin.labelled(cutRunBlocks.health()));
-        health.accept(() -> coin.labelled(NewLedgerCheck.health(accounting.origin())));
+        health.accept(() -> coin.labelled(NewLedgerCheck.health(accounting.origin(), coin.chain())));
         health.accept(() -> fundsAudit == null ? null : coin.labelled(fundsAudit.addressHealth()));
         health.accept(() -> coin.labelled(remoteCoinbases.health()));
         health.accept(() -> missingCoinbases == null ? null : missingCoinbases.health());
@@ -547,14 +549,15 @@ public final class CoinAccounting implements BlockStatusListener, AutoCloseable 
 
     /** Failed lookups are no issue of their own while the node's outage is reported. */
     private ComponentHealth blocksHealth(BooleanSupplier isNodeDown) {
-        ComponentHealth losses = tracker.health(this::isLossResolved);
+        ComponentHealth losses = tracker.health(this::isLossResolved, coin.chain());
         return tracker.lookupHealth()
                 .filter(unknown -> losses.status() == ComponentHealth.Status.UP && !isNodeDown.getAsBoolean())
                 .orElse(losses);
     }
 
     private @Nullable ComponentHealth walletlessHealth() {
-        ComponentHealth held = PayoutHolds.health(accounting.payments().hold()).orElse(null);
+        ComponentHealth held =
+                PayoutHolds.health(PayoutPause.of(accounting), coin.chain()).orElse(null);
         return held == null ? untrackedPayments.get() : held;
     }
 

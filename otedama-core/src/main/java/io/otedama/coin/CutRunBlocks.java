@@ -293,9 +293,14 @@ final class CutRunBlocks implements AutoCloseable {
                         .dueTo(
                                 HealthCode.RESTORE_BLOCK_UNCREDITED,
                                 "Once it is mature, credit what miners are owed of that part with "
-                                        + LEDGER_CORRECT.command()
+                                        + LEDGER_CORRECT
+                                                .command()
+                                                .coin(context.coin().chain())
                                         + ". If the pool lists the block, the part is in pool:rounding; otherwise book it with "
-                                        + LEDGER_DEPOSIT.command() + " first. A restart clears this notice.");
+                                        + LEDGER_DEPOSIT
+                                                .command()
+                                                .coin(context.coin().chain())
+                                        + " first. A restart clears this notice.");
     }
 
     /** Stops the search. An unfinished one is repeated at the next start. */

@@ -185,7 +185,10 @@ final class LateBlocks implements AutoCloseable {
                             + "Any part of the reward that its coinbase is not known to have paid goes to pool:rounding",
                     HealthCode.BLOCK_UNCREDITED,
                     "Once it is mature, move its reward from pool:rounding to the miners with "
-                            + LEDGER_CORRECT.command().with("--from", "pool:rounding")
+                            + LEDGER_CORRECT
+                                    .command()
+                                    .with("--from", "pool:rounding")
+                                    .coin(context.coin().chain())
                             + ". A restart clears this notice.");
         } else if (isTimeUnknown) {
             context.coin()

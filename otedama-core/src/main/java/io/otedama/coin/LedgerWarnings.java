@@ -84,7 +84,7 @@ public final class LedgerWarnings {
      *     once the oldest has waited longer than a payment should take
      */
     static Supplier<@Nullable ComponentHealth> untrackedPayments(
-            Accounting accounting, boolean paysManually, PoolClock clock) {
+            Accounting accounting, Network network, boolean paysManually, PoolClock clock) {
         List<Payment> open = accounting.payments().open().stream()
                 .filter(payment -> !payment.isByHand())
                 .toList();
@@ -94,13 +94,14 @@ public final class LedgerWarnings {
         long sinceMillis = open.stream().mapToLong(Payment::sinceMillis).min().orElseThrow();
         String detail = "pending payments that no wallet is tracking: " + open.size()
                 + ". They are not rebroadcast if a node drops them. Configure the wallet"
-                + " that made them until they are confirmed, or stop the pool and use " + PAYOUT_RUN.command();
+                + " that made them until they are confirmed, or stop the pool and use "
+                + PAYOUT_RUN.command().coin(network);
         return () -> !paysManually || clock.epochMillis() - sinceMillis > MEMPOOL_EXPIRY_MILLIS
                 ? ComponentHealth.degraded("payments", detail)
                         .dueTo(
                                 HealthCode.PAYMENTS_UNTRACKED,
                                 "Configure the wallet that made them until they are confirmed, or stop the pool and use "
-                                        + PAYOUT_RUN.command() + ".")
+                                        + PAYOUT_RUN.command().coin(network) + ".")
                 : ComponentHealth.up("payments", detail);
     }
 

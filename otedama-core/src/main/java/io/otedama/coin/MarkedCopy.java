@@ -1,6 +1,7 @@
 package io.otedama.coin;
 
 import io.otedama.accounting.Accounting;
+import io.otedama.chain.Network;
 import io.otedama.operation.Operation;
 import io.otedama.pipeline.BooksGate;
 import io.otedama.spi.JournalSource;
@@ -22,11 +23,11 @@ public final class MarkedCopy {
     }
 
     /** Describes the hold that the first start will place. It places none once the deprecated procedure has booked a payment. */
-    public static Optional<String> hold(BooksGate coin) {
+    public static Optional<String> hold(BooksGate coin, Network chain) {
         return awaitsFirstStart(coin) && !hasBookedPayment(coin)
                 ? Optional.of(
                         "payouts are on hold until the sheet of this old copy is approved. Start the pool, and run "
-                                + Operation.LEDGER_RECONCILE.command())
+                                + Operation.LEDGER_RECONCILE.command().coin(chain))
                 : Optional.empty();
     }
 

@@ -2,7 +2,6 @@ package io.otedama.coin;
 
 import io.otedama.chain.Network;
 import io.otedama.internal.Log;
-import io.otedama.operation.PrintedCommand;
 import io.otedama.payment.PaymentPolicy;
 import io.otedama.payout.PayoutTerms;
 import io.otedama.spi.ChainView;
@@ -54,9 +53,9 @@ public record MinedCoin(
         return name + label.suffix;
     }
 
-    /** Prefixes a message with this coin's label, and selects the coin in its commands. */
+    /** Prefixes a message with this coin's label. */
     String message(Object text) {
-        return PrintedCommand.forCoin(chain, label.prefix + text);
+        return label.prefix + text;
     }
 
     void warn(Log log, String text) {
@@ -64,10 +63,6 @@ public record MinedCoin(
     }
 
     public @Nullable ComponentHealth labelled(@Nullable ComponentHealth health) {
-        return health == null
-                ? null
-                : health.named(labelled(health.component()))
-                        .saying(health.status(), PrintedCommand.forCoin(chain, health.detail()))
-                        .withRemedy(PrintedCommand.forCoin(chain, health.remedy()));
+        return health == null ? null : health.named(labelled(health.component()));
     }
 }

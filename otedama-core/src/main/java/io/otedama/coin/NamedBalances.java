@@ -70,7 +70,7 @@ record NamedBalances(List<Balance> due, boolean isPaidByCoinbase) {
                 + (named.size() > LedgerWarnings.MAX_SHOWN ? ", …" : "");
         ComponentHealth health = isPaidByCoinbase && !coin.manualPayments()
                 ? ComponentHealth.degraded(COMPONENT, detail)
-                        .dueTo(HealthCode.NAMED_BALANCES_UNPAID, Remedies.REGISTER_OWNER)
+                        .dueTo(HealthCode.NAMED_BALANCES_UNPAID, Remedies.registerOwner(coin.chain()))
                 : ComponentHealth.up(COMPONENT, detail);
         return health.with("unpayable", named.size());
     }

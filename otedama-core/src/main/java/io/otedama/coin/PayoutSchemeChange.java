@@ -34,14 +34,6 @@ import org.jspecify.annotations.Nullable;
 public final class PayoutSchemeChange {
     private static final int MAX_RECORD_BYTES = 2_048;
 
-    /** A scheme has debts because the reserve is empty, and a correction cannot overdraw it. */
-    private static final PrintedCommand CORRECTION =
-            LEDGER_CORRECT.command().with("--from", "pool:reserve").with("--reason", "scheme-change");
-
-    private static final String FUNDING =
-            ", or from pool:fee. If neither has enough mature funds," + " send coins to the wallet and book them with "
-                    + LEDGER_DEPOSIT.command().with("--to", "pool:reserve") + " first";
-
     private PayoutSchemeChange() {}
 
     /**
@@ -112,8 +104,7 @@ public final class PayoutSchemeChange {
         return forecast(accounting, terms, chain)
                 .filter(PayoutSchemeChange::needsWarning)
                 .flatMap(forecast -> describe(accounting, terms, chain, forecast)
-                        .map(effect -> new ConfigProblem(
-                                "payout", "has changed: " + effect, PrintedCommand.forCoin(chain, remedy(forecast)))));
+                        .map(effect -> new ConfigProblem("payout", "has changed: " + effect, remedy(forecast, chain))));
     }
 
     /** Returns a warning if these terms have another fee, which applies to work that is not settled yet. */
@@ -124,13 +115,28 @@ public final class PayoutSchemeChange {
                 .map(effect -> new ConfigProblem("payout", "changes the pool's fee. " + effect, FeeChange.REMEDY));
     }
 
-    private static String remedy(ChangeForecast forecast) {
+    private static String remedy(ChangeForecast forecast, Network chain) {
         boolean hasOnlyGains = forecast.work() == UnpaidWork.GOES_ON
                 && forecast.losses().values().stream().allMatch(loss -> loss < 0);
         return hasOnlyGains // A miner's balance cannot be taken back.
                 ? "Keep the previous value until the scheme has paid its debts, or let the reserve bear the difference"
-                : "Keep the previous value, or pay the difference with " + CORRECTION + FUNDING
+                : "Keep the previous value, or pay the difference with " + correction(chain) + funding(chain)
                         + ". The start logs each account's amount, if that is known";
+    }
+
+    /** A scheme has debts because the reserve is empty, and a correction cannot overdraw it. */
+    private static PrintedCommand correction(Network chain) {
+        return LEDGER_CORRECT
+                .command()
+                .with("--from", "pool:reserve")
+                .with("--reason", "scheme-change")
+                .coin(chain);
+    }
+
+    private static String funding(Network chain) {
+        return ", or from pool:fee. If neither has enough mature funds,"
+                + " send coins to the wallet and book them with "
+                + LEDGER_DEPOSIT.command().with("--to", "pool:reserve").coin(chain) + " first";
     }
 
     private static boolean needsWarning(ChangeForecast forecast) {
@@ -150,23 +156,25 @@ public final class PayoutSchemeChange {
             forecast.losses()
                     .forEach((account, loss) -> coin.warn(
                             log,
-                            "payout scheme change: " + account + effectOnAccount(accounting, forecast, account, loss)));
+                            "payout scheme change: " + account
+                                    + effectOnAccount(accounting, forecast, account, loss, coin.chain())));
         });
     }
 
-    private static String effectOnAccount(Accounting accounting, ChangeForecast forecast, String account, long loss) {
+    private static String effectOnAccount(
+            Accounting accounting, ChangeForecast forecast, String account, long loss, Network chain) {
         if (loss < 0) {
             return " gains " + -loss + " base units from the reserve";
         }
         // With a reference, the command pays once however often it is pasted.
         String reference = "scheme-change-" + accounting.lastSequence() + "-"
                 + accounting.accounts().find(account);
-        PrintedCommand correction = CORRECTION.with("--to", account).with("--reference", reference);
+        PrintedCommand correction = correction(chain).with("--to", account).with("--reference", reference);
         return forecast.mayStillPay()
                 ? " may lose up to " + loss + " base units. Once the old scheme has ended, pay what "
-                        + LEDGER_STATEMENT.command(account) + " lacks with " + correction
-                        + FUNDING
-                : " loses " + loss + " base units. Pay that with " + correction.with("--amount", loss) + FUNDING;
+                        + LEDGER_STATEMENT.command(account).coin(chain) + " lacks with " + correction
+                        + funding(chain)
+                : " loses " + loss + " base units. Pay that with " + correction.with("--amount", loss) + funding(chain);
     }
 
     /** Returns the effect of these terms; empty if they already apply. */

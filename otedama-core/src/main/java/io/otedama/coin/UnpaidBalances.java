@@ -167,7 +167,8 @@ final class UnpaidBalances implements AutoCloseable {
                         (coin.terms() == null ? "Set payout and wallet" : "Set wallet")
                                 + ", fund that wallet with what the pool's address has received for"
                                 + " them, and restart the pool. If you pay miners yourself, with "
-                                + PAYOUT_PLAN.command() + " and " + PAYOUT_PAID.command()
+                                + PAYOUT_PLAN.command().coin(coin.chain()) + " and "
+                                + PAYOUT_PAID.command().coin(coin.chain())
                                 + ", set manualPayments to true.");
     }
 

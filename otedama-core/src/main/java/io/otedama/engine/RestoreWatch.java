@@ -5,6 +5,7 @@ import static io.otedama.operation.Operation.LEDGER_CLOSE_RESTORE;
 import io.otedama.OpenRestore;
 import io.otedama.accounting.Accounting;
 import io.otedama.accounting.RestoreHistory;
+import io.otedama.chain.Network;
 import io.otedama.coin.BackupGap;
 import io.otedama.coin.CoinAccounting;
 import io.otedama.coin.MarkedCopy;
@@ -30,8 +31,6 @@ import org.jspecify.annotations.Nullable;
  */
 final class RestoreWatch {
 
-    private static final String DEPRECATED_REMEDY =
-            "Finish the steps of the restore, then run " + LEDGER_CLOSE_RESTORE.command() + ".";
     private static final Log LOG = Log.of(RestoreWatch.class);
 
     private final CoinAccounting coin;
@@ -97,12 +96,20 @@ final class RestoreWatch {
 
     private @Nullable ComponentHealth issue(HistoryGap gap, String detail) {
         boolean awaitsSheet = coin.reconciliations().hasGap();
+        Network chain = coin.coin().chain();
         return coin.coin()
                 .labelled(ComponentHealth.degraded("restore", detail)
                         .with("fromMillis", gap.fromMillis())
                         .with("toMillis", gap.toMillis())
                         .with(Obstacle.AWAITS_SHEET, awaitsSheet)
-                        .dueTo(HealthCode.RESTORE_OPEN, awaitsSheet ? Remedies.RECONCILE : DEPRECATED_REMEDY));
+                        .dueTo(
+                                HealthCode.RESTORE_OPEN,
+                                awaitsSheet ? Remedies.reconcile(chain) : deprecatedRemedy(chain)));
+    }
+
+    private static String deprecatedRemedy(Network chain) {
+        return "Finish the steps of the restore, then run "
+                + LEDGER_CLOSE_RESTORE.command().coin(chain) + ".";
     }
 
     private CompletableFuture<?> refresh() {

@@ -12,7 +12,6 @@ import io.otedama.health.HealthCode;
 import io.otedama.internal.FutureResults;
 import io.otedama.internal.Log;
 import io.otedama.ledger.PaymentBook.Payment;
-import io.otedama.operation.PrintedCommand;
 import io.otedama.payment.PayoutHolds;
 import io.otedama.payment.PayoutRun;
 import io.otedama.payment.WalletAccess;
@@ -119,11 +118,7 @@ public final class FundsAudit implements SurplusSource {
                     .dueTo(
                             HealthCode.FUNDS_ADDRESS_FOREIGN,
                             "Set address to one of that wallet, and restart the pool. If you fund the wallet yourself, set payments.externalAddress to true.");
-            LOG.warn(
-                    "{}: {}. {}",
-                    coin.chain().rules().ticker(),
-                    issue.detail(),
-                    PrintedCommand.forCoin(coin.chain(), issue.remedy()));
+            LOG.warn("{}: {}. {}", coin.chain().rules().ticker(), issue.detail(), issue.remedy());
             addressHealth = issue;
         }
     }

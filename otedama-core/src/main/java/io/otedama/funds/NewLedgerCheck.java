@@ -4,6 +4,7 @@ import static io.otedama.operation.Operation.LEDGER_CONFIRM_NEW;
 
 import io.otedama.accounting.LedgerOrigin;
 import io.otedama.chain.Hash256;
+import io.otedama.chain.Network;
 import io.otedama.health.HealthCode;
 import io.otedama.internal.Log;
 import io.otedama.payment.context.EarlierLedger;
@@ -19,9 +20,6 @@ import org.jspecify.annotations.Nullable;
  * the static methods.
  */
 public final class NewLedgerCheck {
-    private static final String REMEDY = "If the pool has a ledger, stop it, and mount its data directory or restore"
-            + " a backup. If you mean to start without the earlier balances, run " + LEDGER_CONFIRM_NEW.command() + ".";
-
     private static final Log LOG = Log.of(NewLedgerCheck.class);
 
     private final AuditedCoin coin;
@@ -53,7 +51,7 @@ public final class NewLedgerCheck {
 
     private void record(String evidence) {
         coin.ledger().write(FundsRecord.earlierLedger(coin.clock().epochMillis(), evidence));
-        LOG.warn("{}: {}. {}", coin.chain().rules().ticker(), describe(evidence), REMEDY);
+        LOG.warn("{}: {}. {}", coin.chain().rules().ticker(), describe(evidence), remedy(coin.chain()));
     }
 
     private static String describe(String evidence) {
@@ -61,12 +59,18 @@ public final class NewLedgerCheck {
                 + " from an earlier pool, whose miners may still be owed money";
     }
 
+    private static String remedy(Network chain) {
+        return "If the pool has a ledger, stop it, and mount its data directory or restore"
+                + " a backup. If you mean to start without the earlier balances, run "
+                + LEDGER_CONFIRM_NEW.command().coin(chain) + ".";
+    }
+
     /** Returns the health issue of an unconfirmed new ledger, or null if there is none. Does not block. */
-    public static @Nullable ComponentHealth health(LedgerOrigin origin) {
+    public static @Nullable ComponentHealth health(LedgerOrigin origin, Network chain) {
         String evidence = origin.unconfirmedEvidence();
         return evidence.isEmpty()
                 ? null
                 : ComponentHealth.degraded("ledger", describe(evidence))
-                        .dueTo(HealthCode.LEDGER_NEW_BESIDE_USED_WALLET, REMEDY);
+                        .dueTo(HealthCode.LEDGER_NEW_BESIDE_USED_WALLET, remedy(chain));
     }
 }

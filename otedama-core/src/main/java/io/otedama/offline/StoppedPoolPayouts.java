@@ -61,7 +61,7 @@ public record StoppedPoolPayouts(
                 errors);
         errors.run = run;
         run.replayFrom(history::stateBefore);
-        PayoutHolds.holdUnstartedCopy(run, () -> MarkedCopy.hold(writer.gate()));
+        PayoutHolds.holdUnstartedCopy(run, () -> MarkedCopy.hold(writer.gate(), writer.chain()));
         run.start();
         AccountScope noAccounts = new AccountScope(List.of(), Duration.ZERO);
         CoinLedger coin = new CoinLedger(

@@ -6,8 +6,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A command that the operator can paste into a shell. {@link Operation#command} returns it complete, with a placeholder for each
@@ -17,7 +17,7 @@ public final class PrintedCommand {
     static final String CONFIG = "--config";
     static final String DATA = "--data";
     private static final String COIN = "--coin";
-    private static final String ANY_COIN = COIN + " COIN";
+
     private static final Pattern PLAIN = Pattern.compile("[\\w@%+:,./-][\\w@%+=:,./-]*");
     private static final Pattern SPECIAL_IN_DOUBLE_QUOTES = Pattern.compile("[$`\"!]|\\\\(\\\\|\\R|$)");
 
@@ -79,9 +79,13 @@ public final class PrintedCommand {
         return withOptions(all -> all.remove(option));
     }
 
-    /** Selects a coin, which may be the primary one. A command that covers all coins stays as it is. */
-    public PrintedCommand coin(Network chain) {
-        return coin(nameOf(chain));
+    /**
+     * Selects a coin, which may be the primary one. A command that covers all coins stays as it is.
+     *
+     * @param chain null if the coin is unknown, which leaves the placeholder
+     */
+    public PrintedCommand coin(@Nullable Network chain) {
+        return chain == null ? this : coin(nameOf(chain));
     }
 
     /** A ticker selects the primary coin first, so a merge-mined chain that borrows a parent chain's is selected by its name. */
@@ -101,13 +105,6 @@ public final class PrintedCommand {
 
     public PrintedCommand primaryCoin() {
         return without(COIN);
-    }
-
-    /** Selects the coin in the commands of a text that was written for any coin, such as a fixed remedy. */
-    public static String forCoin(Network chain, String text) {
-        return text.contains(ANY_COIN)
-                ? text.replaceAll(ANY_COIN + "\\b", Matcher.quoteReplacement(COIN + " " + quote(nameOf(chain))))
-                : text;
     }
 
     /** @param program what the operator types in place of {@code otedama}, already quoted */

@@ -1,7 +1,7 @@
 package io.otedama.operator;
 
 import io.otedama.accounting.Accounting;
-import io.otedama.accounting.SafetyHold;
+import io.otedama.accounting.PayoutPause;
 import io.otedama.activity.Details;
 import io.otedama.chain.Network;
 import io.otedama.operation.Operation;
@@ -50,10 +50,10 @@ public record PayoutHoldAction(boolean held, String reason) implements OperatorA
         if (payouts != null) {
             var unused = submit(payouts);
         } else if (held) {
-            if (SafetyHold.describe(ledger.gate()
-                            .ask(accounting -> accounting.payments().hold()))
-                    .isEmpty()) {
-                ledger.write(PaymentNoteRecord.payoutsHeld(ledger.clock().epochMillis(), reason));
+            if (ledger.gate().ask(PayoutPause::of).filter(PayoutPause::isByPool).isEmpty()) {
+                ledger.write(PaymentNoteRecord.payoutsHeld(
+                        ledger.clock().epochMillis(),
+                        PayoutPause.byOperator(reason).encode()));
             }
         } else if (wasHeld) {
             ledger.write(PaymentNoteRecord.payoutsReleased(ledger.clock().epochMillis()));

@@ -18,7 +18,6 @@ import io.otedama.error.ConfigurationException;
 import io.otedama.error.PoolException;
 import io.otedama.internal.FutureResults;
 import io.otedama.operation.Operation;
-import io.otedama.operation.PrintedCommand;
 import io.otedama.payment.PayoutRun;
 import io.otedama.spi.FundsRecord;
 import java.util.List;
@@ -95,8 +94,7 @@ public record RewardSharingAction(RewardSharing sharing) implements OperatorActi
                         + LEDGER_RECONCILE.command().coin(ledger.chain()));
             }
             accounting.reconciliations().whyBalancesWait().ifPresent(hold -> {
-                throw new PoolException(
-                        "no reward can be shared while payouts are " + PrintedCommand.forCoin(ledger.chain(), hold));
+                throw new PoolException("no reward can be shared while payouts are " + hold.apply(ledger.chain()));
             });
             List<Reward> rewards = select(accounting, ledger.chain());
             Map<String, Long> listed = resolveList(accounting, ledger.chain());

@@ -15,7 +15,6 @@ import io.otedama.internal.ConfigChecks;
 import io.otedama.internal.FutureResults;
 import io.otedama.ledger.Bucket;
 import io.otedama.operation.Operation;
-import io.otedama.operation.PrintedCommand;
 import io.otedama.payment.PayoutHolds;
 import io.otedama.spi.SettlementRecord;
 import java.time.Instant;
@@ -102,9 +101,10 @@ public record SettlementAction(String account, long total) implements OperatorAc
     private static void requireNoHold(CoinLedger ledger) {
         ledger.gate()
                 .ask(SafetyHold::whyBalancesWait)
+                .map(hold -> hold.apply(ledger.chain()))
                 .or(() -> Optional.ofNullable(ledger.payouts()).flatMap(PayoutHolds::forLostIncome))
                 .ifPresent(reason -> {
-                    throw new PoolException(PrintedCommand.forCoin(ledger.chain(), reason));
+                    throw new PoolException(reason);
                 });
     }
 

@@ -1,8 +1,8 @@
 package io.otedama.payment;
 
 import io.otedama.accounting.Accounting;
+import io.otedama.accounting.PayoutPause;
 import io.otedama.accounting.SafetyHold;
-import io.otedama.operation.PrintedCommand;
 import io.otedama.payment.context.Obstacle;
 import io.otedama.payment.context.Obstacle.Occurrence;
 import io.otedama.payment.context.ObstacleException.PaymentsWaitException;
@@ -21,8 +21,8 @@ final class OperatorHold {
 
     private final PaymentLedger ledger;
 
-    /** The reason for a hold that is not in the journal. */
-    private Optional<String> unsaved = Optional.empty();
+    /** A pause that is not in the journal. */
+    private Optional<PayoutPause> unsaved = Optional.empty();
 
     OperatorHold(PaymentLedger ledger) {
         this.ledger = ledger;
@@ -30,30 +30,28 @@ final class OperatorHold {
 
     /** See {@link PayoutRun#hold}. */
     synchronized void place(String reason) {
-        if (SafetyHold.describe(unsaved).isEmpty()) {
-            unsaved = Optional.of(reason); // It applies even if the ledger does not respond.
+        if (unsaved.filter(PayoutPause::isByPool).isEmpty()) {
+            unsaved = Optional.of(PayoutPause.byOperator(reason)); // It applies even if the ledger does not respond.
         }
         // The operator's reason must not replace the pool's, which stops more.
-        Optional<String> ofPool =
-                saved().filter(text -> SafetyHold.describe(Optional.of(text)).isPresent());
-        write(ofPool.or(() -> unsaved).orElse(reason));
+        write(saved().filter(PayoutPause::isByPool).or(() -> unsaved).orElseThrow());
     }
 
     /** Places a hold of the pool's own, and returns false if it was in force already. */
     synchronized boolean place(SafetyHold hold) {
-        Optional<String> saved = saved();
+        Optional<PayoutPause> saved = saved();
         boolean isNew = !hold.isIn(unsaved.or(() -> saved));
         if (isNew || unsaved.isPresent()) {
-            write(isNew ? hold.addedTo(unsaved.or(() -> saved)) : unsaved.get());
+            write(isNew ? PayoutPause.byPool(hold, unsaved.or(() -> saved)) : unsaved.get());
         }
         return isNew;
     }
 
-    private void write(String reason) {
-        unsaved = Optional.of(reason);
+    private void write(PayoutPause pause) {
+        unsaved = Optional.of(pause);
         if (ledger.query(Accounting::tracksFunds)) {
             ledger.writeDurably(
-                    PaymentNoteRecord.payoutsHeld(ledger.clock().epochMillis(), reason),
+                    PaymentNoteRecord.payoutsHeld(ledger.clock().epochMillis(), pause.encode()),
                     "the hold, which therefore ends with the next restart");
             unsaved = Optional.empty();
         }
@@ -70,19 +68,14 @@ final class OperatorHold {
 
     /** Describes the hold for the status, once a change in progress is complete; empty if there is none. */
     synchronized Optional<Occurrence> describe() {
-        Optional<String> pause = unsaved.or(this::saved);
         String duration = unsaved.isPresent() ? UNSAVED : "";
-        return SafetyHold.describe(pause)
-                .map(hold -> Obstacle.SAFETY_HOLD.withDetail(PrintedCommand.forCoin(ledger.network(), hold) + duration))
-                .or(() -> pause.map(reason -> Obstacle.OPERATOR.withDetail(describe(reason) + duration)));
+        return unsaved.or(this::saved)
+                .map(pause -> (pause.isByPool() ? Obstacle.SAFETY_HOLD : Obstacle.OPERATOR)
+                        .withDetail(pause.describe(ledger.network()) + duration));
     }
 
-    static String describe(String reason) {
-        return reason.isBlank() ? "held by the operator" : "held by the operator: " + reason;
-    }
-
-    private Optional<String> saved() {
-        return ledger.query(accounting -> accounting.payments().hold());
+    private Optional<PayoutPause> saved() {
+        return ledger.query(PayoutPause::of);
     }
 
     /**

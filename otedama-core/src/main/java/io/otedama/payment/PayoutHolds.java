@@ -1,11 +1,11 @@
 package io.otedama.payment;
 
 import io.otedama.accounting.Accounting;
+import io.otedama.accounting.PayoutPause;
 import io.otedama.accounting.SafetyHold;
 import io.otedama.annotation.Internal;
 import io.otedama.chain.Network;
 import io.otedama.ledger.BlockBook;
-import io.otedama.operation.PrintedCommand;
 import io.otedama.payment.context.Obstacle;
 import io.otedama.payment.context.PaymentLedger;
 import io.otedama.payment.repair.BlocksNotInChain;
@@ -47,19 +47,21 @@ public final class PayoutHolds {
     }
 
     /** Returns the issue of a coin without a wallet, if the pool has placed this pause. */
-    public static Optional<ComponentHealth> health(Optional<String> pause) {
-        return SafetyHold.describe(pause)
-                .map(hold -> Obstacle.SAFETY_HOLD.explain(ComponentHealth.degraded(PayoutRun.NAME, hold)));
+    public static Optional<ComponentHealth> health(Optional<PayoutPause> pause, Network chain) {
+        return pause.filter(PayoutPause::isByPool)
+                .map(hold -> Obstacle.SAFETY_HOLD.explain(
+                        ComponentHealth.degraded(PayoutRun.NAME, hold.describe(chain)), chain));
     }
 
     /** Returns the status of a coin without a wallet. Call on the ledger's thread. */
     public static PayoutStatus status(Accounting accounting, Network chain, int explained) {
         Optional<String> hold = SafetyHold.whyBalancesWait(accounting)
-                .or(() -> accounting.payments().hold().map(OperatorHold::describe))
-                .or(accounting.reconciliations()::oldCopyHold);
+                .map(reason -> reason.apply(chain))
+                .or(() -> PayoutPause.of(accounting).map(pause -> pause.describe(chain)))
+                .or(() -> accounting.reconciliations().oldCopyHold(chain));
         return new PayoutStatus(
                 hold.isPresent() ? PayoutStatus.State.HELD : PayoutStatus.State.IDLE,
-                PrintedCommand.forCoin(chain, hold.orElse("")),
+                hold.orElse(""),
                 0,
                 0,
                 0,

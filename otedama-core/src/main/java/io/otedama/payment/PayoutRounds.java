@@ -9,7 +9,6 @@ import io.otedama.internal.FailureStreak;
 import io.otedama.internal.Log;
 import io.otedama.internal.Plurals;
 import io.otedama.operation.Operation;
-import io.otedama.operation.PrintedCommand;
 import io.otedama.payment.PayoutStatus.State;
 import io.otedama.payment.context.Obstacle;
 import io.otedama.payment.context.Obstacle.Occurrence;
@@ -242,10 +241,10 @@ final class PayoutRounds {
             }
             transfers.returnStopped(); // Only now is it certain that the wallet has not paid them.
             Optional<String> oldCopy = ledger.query(
-                            accounting -> accounting.reconciliations().oldCopyHold())
+                            accounting -> accounting.reconciliations().oldCopyHold(ledger.network()))
                     .or(unstartedCopyHold);
             if (oldCopy.isPresent()) {
-                setHeld(Obstacle.OLD_COPY.withDetail(PrintedCommand.forCoin(ledger.network(), oldCopy.get())));
+                setHeld(Obstacle.OLD_COPY.withDetail(oldCopy.get()));
                 return Optional.empty();
             }
             if (approval != null && !startRun(approval)) {
@@ -529,7 +528,7 @@ final class PayoutRounds {
         return unverifiedReceipts
                 .lasting()
                 .filter(reason -> health.status() == ComponentHealth.Status.UP)
-                .map(reason -> Obstacle.UNVERIFIED_RECEIPTS.explain(ComponentHealth.degraded(name, reason)))
+                .map(reason -> explain(Obstacle.UNVERIFIED_RECEIPTS, ComponentHealth.degraded(name, reason)))
                 .orElse(health);
     }
 
@@ -550,7 +549,7 @@ final class PayoutRounds {
 
     /** Adds an obstacle's cause, and the remedy that suits this wallet. */
     ComponentHealth explain(Obstacle cause, ComponentHealth health) {
-        return (divider.isPresent() ? cause.behindSigner() : cause).explain(health);
+        return (divider.isPresent() ? cause.behindSigner() : cause).explain(health, ledger.network());
     }
 
     private ComponentHealth runHealth(String name) {
@@ -565,7 +564,9 @@ final class PayoutRounds {
                         : explain(cause, ComponentHealth.degraded(name, current.reason()));
             case AWAITING_APPROVAL ->
                 stuck.map(problem -> problem.obstacle()
-                                .explain(ComponentHealth.degraded(name, join(problem.detail(), current.reason()))))
+                                .explain(
+                                        ComponentHealth.degraded(name, join(problem.detail(), current.reason())),
+                                        ledger.network()))
                         .orElseGet(() -> ComponentHealth.up(name, current.reason())
                                 .withRemedy("Approve the run with "
                                         + Operation.PAYOUT_APPROVE.command().coin(ledger.network()) + "."));
@@ -581,7 +582,7 @@ final class PayoutRounds {
         return stuck.map(Occurrence::obstacle)
                 .or(skipWarnings::obstacle)
                 .or(() -> Optional.of(Obstacle.OWN_ADDRESS).filter(problem -> ownAddresses.isAnyWithheld()))
-                .map(problem -> problem.explain(ComponentHealth.degraded(name, detail)))
+                .map(problem -> problem.explain(ComponentHealth.degraded(name, detail), ledger.network()))
                 .orElseGet(() -> ComponentHealth.up(name, detail));
     }
 }

@@ -693,7 +693,8 @@ public final class PayoutRun implements PoolComponent {
         if (busy.compareTo(STALL_TIMEOUT) <= 0) {
             return rounds.health(NAME);
         }
-        return Obstacle.STALLED.explain(
+        return rounds.explain(
+                Obstacle.STALLED,
                 ComponentHealth.degraded(NAME, "no payout check has finished for " + busy.toMinutes() + " minutes"));
     }
 

@@ -2,7 +2,9 @@ package io.otedama.accounting;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.otedama.chain.Network;
 import io.otedama.spi.PaymentNoteRecord;
+import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -17,8 +19,33 @@ class ReleasedHoldsTest {
         "CREDITS_DOUBLED, the accounts that the log names may have been credited twice"
     })
     void aJournaledHoldIsRecognised(SafetyHold hold, String reason) {
-        Optional<String> pause = Optional.of("[pool] " + reason + ". An older remedy");
-        assertThat(SafetyHold.values()).filteredOn(known -> known.isIn(pause)).containsExactly(hold);
+        assertThat(PayoutPause.decode("[pool] " + reason + ". An older remedy").holds())
+                .containsExactly(hold);
+    }
+
+    @Test
+    void theHoldsAndTheReasonOfAReleaseAreReadAndWrittenAlike() {
+        String released =
+                "[pool] the ledger has differed from the journal. Stop the pool, run `ledger verify`, and start it again"
+                        + ". Payouts were already paused: the accounts that the log names may have been credited twice"
+                        + ". Hold them, or take that credit back with `ledger correct`. Payouts were already paused";
+        for (String reason : List.of("", "audit")) {
+            String stored = released + (reason.isEmpty() ? "" : ": " + reason);
+            PayoutPause pause = PayoutPause.decode(stored);
+
+            assertThat(pause.holds()).containsExactly(SafetyHold.LEDGER_DIVERGED, SafetyHold.CREDITS_DOUBLED);
+            assertThat(pause.reason()).contains(reason);
+            assertThat(pause.encode()).isEqualTo(stored);
+        }
+    }
+
+    @Test
+    void anUnknownHoldStaysThePools() {
+        PayoutPause pause = PayoutPause.decode("[pool] another reason");
+
+        assertThat(pause.isByPool()).isTrue();
+        assertThat(pause.describe(Network.BITCOIN)).endsWith("`: another reason");
+        assertThat(pause.encode()).isEqualTo("[pool] another reason");
     }
 
     @ParameterizedTest
@@ -28,19 +55,19 @@ class ReleasedHoldsTest {
             CREDITS_DOUBLED  | Hold them, or take that credit back with `ledger correct` | ledger correct --from
             """)
     void theJournalHasTheReleasedTextAndTheOperatorACompleteCommand(SafetyHold hold, String released, String command) {
-        String pause = hold.addedTo(Optional.empty());
+        PayoutPause pause = PayoutPause.byPool(hold, Optional.empty());
 
-        assertThat(pause).endsWith(". " + released);
-        assertThat(SafetyHold.describe(Optional.of(pause)).orElseThrow()).contains("`otedama " + command);
+        assertThat(pause.encode()).endsWith(". " + released);
+        assertThat(pause.describe(Network.BITCOIN)).contains("`otedama " + command);
     }
 
     @Test
     void allHoldsFitIntoOneRecord() {
-        Optional<String> pause = Optional.empty();
+        Optional<PayoutPause> pause = Optional.empty();
         for (SafetyHold hold : SafetyHold.values()) {
-            pause = Optional.of(hold.addedTo(pause));
+            pause = Optional.of(PayoutPause.byPool(hold, pause));
         }
 
-        assertThat(pause.orElseThrow()).hasSizeLessThanOrEqualTo(PaymentNoteRecord.MAX_TEXT_CHARS);
+        assertThat(pause.orElseThrow().encode()).hasSizeLessThanOrEqualTo(PaymentNoteRecord.MAX_TEXT_CHARS);
     }
 }

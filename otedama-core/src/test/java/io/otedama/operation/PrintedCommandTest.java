@@ -24,9 +24,7 @@ class PrintedCommandTest {
                     chainId: 77
                     """.formatted("0a".repeat(32))).get(0);
 
-            assertThat(RELEASE.coin(sidechain).toString())
-                    .endsWith("--coin sidechain`")
-                    .isEqualTo(PrintedCommand.forCoin(sidechain, RELEASE.toString()));
+            assertThat(RELEASE.coin(sidechain).toString()).endsWith("--coin sidechain`");
             assertThat(OfflineCoin.of(sidechain).isCalled("sidechain")).isTrue();
             assertThat(RELEASE.coin(Network.BITCOIN).line()).endsWith("--coin BTC");
         });

@@ -3,6 +3,7 @@ package io.otedama.payment;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.otedama.accounting.SafetyHold;
 import io.otedama.error.JournalException;
 import io.otedama.payment.PayoutStatus.State;
 import io.otedama.spi.PaymentNoteRecord;
@@ -11,6 +12,8 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The operator's pause of payouts lasts until the operator ends it. */
 @Timeout(60)
@@ -49,6 +52,34 @@ class OperatorHoldTest {
         rig.run.release();
         rig.reboot();
         rig.settle(1);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"[pool] audit", "[pool] the ledger has differed from the journal"})
+    void noReasonTurnsAPauseIntoASafetyHold(String reason) throws Exception {
+        startAndOwe();
+        rig.run.hold(reason);
+        rig.reboot();
+
+        assertHeld("held by the operator: " + reason);
+        assertThat(rig.run.health().code()).isEqualTo("PAYMENTS_PAUSED");
+        assertThat(rig.run.plan().total()).isEqualTo(50_000);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "[pool] ", "maybe ", "a. Payouts were already paused: "})
+    void noReasonTakesThePlaceOfASafetyHold(String prefix) throws Exception {
+        String reason = prefix + "the ledger has differed from the journal";
+        startAndOwe();
+        rig.run.hold(reason);
+        OperatorHold hold = rig.run.rounds().operatorHold();
+
+        assertThat(hold.place(SafetyHold.CREDITS_DOUBLED)).isTrue();
+        assertThat(hold.place(SafetyHold.LEDGER_DIVERGED)).isTrue();
+        assertThat(hold.place(SafetyHold.CREDITS_DOUBLED)).isFalse();
+        assertThat(rig.dueRound().reason())
+                .contains("`otedama ledger verify`", "`otedama ledger correct ")
+                .endsWith("already paused: " + reason);
     }
 
     @Test

@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.otedama.Finances;
 import io.otedama.Trouble;
+import io.otedama.accounting.PayoutPause;
 import io.otedama.accounting.SafetyHold;
 import io.otedama.chain.Hash256;
 import io.otedama.gateway.http.PublicAccess;
@@ -248,7 +249,9 @@ class RemediesIT extends BrowserSession {
                 .listen(0, "127.0.0.1")
                 .await()
                 .actualPort();
-        journal(PaymentNoteRecord.payoutsHeld(1, SafetyHold.LEDGER_DIVERGED.addedTo(Optional.empty())));
+        journal(PaymentNoteRecord.payoutsHeld(
+                1,
+                PayoutPause.byPool(SafetyHold.LEDGER_DIVERGED, Optional.empty()).encode()));
         await().until(() -> issues().contains("PAYMENTS_HELD_BY_POOL"));
         String url = "http://127.0.0.1:" + port + "/mining/";
 
@@ -300,7 +303,9 @@ class RemediesIT extends BrowserSession {
     @Test
     void aPoolWithoutAWalletHasItsHoldReleased() {
         GatewayRig rig = serve();
-        journal(PaymentNoteRecord.payoutsHeld(1, SafetyHold.LEDGER_DIVERGED.addedTo(Optional.empty())));
+        journal(PaymentNoteRecord.payoutsHeld(
+                1,
+                PayoutPause.byPool(SafetyHold.LEDGER_DIVERGED, Optional.empty()).encode()));
         await().until(() -> issues().contains("PAYMENTS_HELD_BY_POOL"));
         page.signIn(rig.uri("/").toString(), rig.adminKey, "payouts");
         page.awaitText("main", "Resume payouts");

@@ -32,6 +32,12 @@ final class MessageSource extends TreeScanner<Void, Void> {
     /** A value that is known only at run time keeps its placeholder, or is {@code VALUE} if it has none. */
     final List<PrintedCommand> commands = new ArrayList<>();
 
+    /** The source code of the commands that leave the coin to their reader. */
+    final List<String> withoutCoin = new ArrayList<>();
+
+    /** Whether the scan is inside {@code DirectoryCommand.suggest}, which selects the coin that was given. */
+    private boolean isSuggested;
+
     private MessageSource(CompilationUnitTree unit) {
         name = Path.of(unit.getSourceFile().getName()).getFileName().toString();
         scan(unit, null);
@@ -65,8 +71,20 @@ final class MessageSource extends TreeScanner<Void, Void> {
 
     @Override
     public Void visitMethodInvocation(MethodInvocationTree call, Void unused) {
-        evaluate(call).ifPresentOrElse(commands::add, () -> super.visitMethodInvocation(call, null));
+        boolean wasSuggested = isSuggested;
+        isSuggested |= call.getMethodSelect().toString().equals("suggest");
+        evaluate(call)
+                .ifPresentOrElse(
+                        command -> add(command, call.toString()), () -> super.visitMethodInvocation(call, null));
+        isSuggested = wasSuggested;
         return null;
+    }
+
+    private void add(PrintedCommand command, String code) {
+        commands.add(command);
+        if (command.line().contains("--coin COIN") && !code.contains(".coin(") && !isSuggested) {
+            withoutCoin.add(name + ": " + code);
+        }
     }
 
     /** Repeats a chain of calls that begins with {@code SOME_OPERATION.command(...)} on the real builder. */

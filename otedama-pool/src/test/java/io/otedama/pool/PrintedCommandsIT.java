@@ -125,6 +125,14 @@ class PrintedCommandsIT {
                 .isEmpty();
     }
 
+    @Test
+    @Tag(Tags.SLOW)
+    void everyCommandSelectsItsCoin() {
+        assertThat(sources.stream().flatMap(source -> source.withoutCoin.stream()))
+                .as("Add .coin(chain). Only an upload is rejected before its coin is known")
+                .allMatch(command -> command.startsWith("Uploads.java"));
+    }
+
     private static List<String> consoleLiterals() throws IOException {
         Pattern literal = Pattern.compile("\"((?:\\\\.|[^\"\\\\\\n])*+)\"");
         try (Stream<Path> files =

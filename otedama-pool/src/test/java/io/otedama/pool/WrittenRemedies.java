@@ -4,7 +4,9 @@ import com.sun.source.tree.BinaryTree;
 import com.sun.source.tree.ConditionalExpressionTree;
 import com.sun.source.tree.ExpressionTree;
 import com.sun.source.tree.IdentifierTree;
+import com.sun.source.tree.LambdaExpressionTree;
 import com.sun.source.tree.LiteralTree;
+import com.sun.source.tree.MemberReferenceTree;
 import com.sun.source.tree.MemberSelectTree;
 import com.sun.source.tree.MethodInvocationTree;
 import com.sun.source.tree.MethodTree;
@@ -26,9 +28,9 @@ import java.util.stream.Stream;
 
 /**
  * Reads the remedies of health codes from the sources that report them, so that the manual needs no copy. A remedy is the
- * last argument of a call that also has the code. It may consist of literals, printed commands, and variables or getters
- * that consist of those. An enum constant may borrow the {@code code} or the {@code remedy} of an earlier one. A remedy
- * that depends on anything else is left out, and so is a constant named {@code DEPRECATED_…}.
+ * last argument of a call that also has the code. It may consist of literals, printed commands, and variables, lambdas or
+ * one-line methods that consist of those and take at most the coin. An enum constant may borrow the {@code code} or the {@code remedy} of an earlier one. A remedy
+ * that depends on anything else is left out, and so is a method named {@code deprecated…}.
  */
 final class WrittenRemedies extends TreeScanner<Void, Void> {
     private static final String CODE = "HealthCode.";
@@ -87,7 +89,9 @@ final class WrittenRemedies extends TreeScanner<Void, Void> {
     @Override
     public Void visitMethod(MethodTree method, Void unused) {
         if (method.getBody() != null
-                && method.getParameters().isEmpty()
+                && method.getParameters().stream()
+                        .allMatch(parameter -> parameter.getType().toString().equals("Network"))
+                && !method.getName().toString().startsWith("deprecated")
                 && method.getBody().getStatements().size() == 1
                 && method.getBody().getStatements().get(0) instanceof ReturnTree result) {
             define(method.getName() + "()", result.getExpression());
@@ -97,7 +101,7 @@ final class WrittenRemedies extends TreeScanner<Void, Void> {
 
     @Override
     public Void visitVariable(VariableTree variable, Void unused) {
-        if (variable.getInitializer() != null && !variable.getName().toString().startsWith("DEPRECATED")) {
+        if (variable.getInitializer() != null) {
             define(variable.getName().toString(), variable.getInitializer());
         }
         return super.visitVariable(variable, null);
@@ -171,8 +175,16 @@ final class WrittenRemedies extends TreeScanner<Void, Void> {
             return valuesOf(file, name.getName());
         } else if (tree instanceof MemberSelectTree field) {
             return valuesOf(field.getExpression().toString(), field.getIdentifier());
-        } else if (tree instanceof MethodInvocationTree call && call.getMethodSelect() instanceof IdentifierTree) {
-            return valuesOf(file, call.toString());
+        } else if (tree instanceof LambdaExpressionTree lambda && lambda.getBody() instanceof ExpressionTree body) {
+            return texts(file, body);
+        } else if (tree instanceof MemberReferenceTree method) {
+            return valuesOf(method.getQualifierExpression().toString(), method.getName() + "()");
+        } else if (tree instanceof MethodInvocationTree call && call.getMethodSelect() instanceof IdentifierTree name) {
+            return valuesOf(file, name + "()");
+        } else if (tree instanceof MethodInvocationTree call
+                && call.getMethodSelect() instanceof MemberSelectTree method
+                && variables.containsKey(method + "()")) {
+            return valuesOf(method.getExpression().toString(), method.getIdentifier() + "()");
         } else if (tree instanceof MethodInvocationTree call
                 && call.getMethodSelect() instanceof MemberSelectTree method
                 && method.getIdentifier().contentEquals("toString")) {

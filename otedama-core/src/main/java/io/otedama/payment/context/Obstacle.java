@@ -11,6 +11,7 @@ import static io.otedama.operation.Operation.PAYOUT_PLAN;
 import static io.otedama.operation.Operation.PAYOUT_RAISE;
 import static io.otedama.operation.Operation.PAYOUT_RELEASE;
 
+import io.otedama.chain.Network;
 import io.otedama.error.JournalException;
 import io.otedama.error.NodeException;
 import io.otedama.error.PaymentTooDearException;
@@ -18,6 +19,7 @@ import io.otedama.error.WalletException;
 import io.otedama.health.HealthCode;
 import io.otedama.spi.ComponentHealth;
 import java.nio.file.FileSystemException;
+import java.util.function.Function;
 
 /**
  * The reasons why payouts can stall, each with the fixed cause and remedy that {@link ComponentHealth#because} reports.
@@ -25,13 +27,16 @@ import java.nio.file.FileSystemException;
 public enum Obstacle {
     OPERATOR(
             HealthCode.PAYMENTS_PAUSED,
-            "Release the hold with " + PAYOUT_RELEASE.command() + ", or POST admin/payout/release."),
+            chain -> "Release the hold with " + PAYOUT_RELEASE.command().coin(chain)
+                    + ", or POST admin/payout/release."),
     SAFETY_HOLD(
             HealthCode.PAYMENTS_HELD_BY_POOL,
-            "Follow the steps in the detail. Then end the hold with " + PAYOUT_RELEASE.command() + "."),
+            chain -> "Follow the steps in the detail. Then end the hold with "
+                    + PAYOUT_RELEASE.command().coin(chain) + "."),
     UNKNOWN_SENDS(
             HealthCode.PAYMENTS_UNBOOKED,
-            "Run " + PAYOUT_BOOK.command("all") + " to count them as payments, or " + PAYOUT_IGNORE.command()
+            chain -> "Run " + PAYOUT_BOOK.command("all").coin(chain) + " to count them as payments, or "
+                    + PAYOUT_IGNORE.command().coin(chain)
                     + " for each that was not a payout. In an old copy, follow docs/appendix/old-copies.md instead."),
     UNSEEN_OUTFLOW(
             UNKNOWN_SENDS.code,
@@ -39,22 +44,24 @@ public enum Obstacle {
                     + " In an old copy, follow docs/appendix/old-copies.md instead."),
     UNKNOWN_PAYEES(
             HealthCode.PAYMENT_PAYEES_UNKNOWN,
-            "Wait until it is confirmed, or remove it as the detail"
-                    + " says. If it paid miners, book their amounts with " + PAYOUT_PAID.command() + ". Then run "
-                    + PAYOUT_IGNORE.command() + ". In an old copy, follow docs/appendix/old-copies.md instead."),
-    RESTORED_SENDS(UNKNOWN_SENDS.code, Remedies.RECONCILE),
-    RESTORED_UNKNOWN_PAYEES(UNKNOWN_PAYEES.code, Remedies.RECONCILE),
-    SHEET_OPEN(SAFETY_HOLD.code, Remedies.RECONCILE),
+            chain -> "Wait until it is confirmed, or remove it as the detail"
+                    + " says. If it paid miners, book their amounts with "
+                    + PAYOUT_PAID.command().coin(chain) + ". Then run "
+                    + PAYOUT_IGNORE.command().coin(chain)
+                    + ". In an old copy, follow docs/appendix/old-copies.md instead."),
+    RESTORED_SENDS(UNKNOWN_SENDS.code, Remedies::reconcile),
+    RESTORED_UNKNOWN_PAYEES(UNKNOWN_PAYEES.code, Remedies::reconcile),
+    SHEET_OPEN(SAFETY_HOLD.code, Remedies::reconcile),
     /** The restore reports this issue itself, so the health of the payments is not degraded. */
-    OLD_COPY(HealthCode.RESTORE_OPEN, Remedies.RECONCILE),
+    OLD_COPY(HealthCode.RESTORE_OPEN, Remedies::reconcile),
     LOST_BLOCKS(
             HealthCode.PAYMENTS_HELD_FOR_LOST_BLOCKS,
-            "Run " + LEDGER_REVERSE.command() + " to take back the unpaid credits, or " + PAYOUT_IGNORE.command("BLOCK")
-                    + " to pay them at the pool's expense."),
+            chain -> "Run " + LEDGER_REVERSE.command().coin(chain) + " to take back the unpaid credits, or "
+                    + PAYOUT_IGNORE.command("BLOCK").coin(chain) + " to pay them at the pool's expense."),
     LOST_RECEIPTS(
             HealthCode.PAYMENTS_HELD_FOR_LOST_RECEIPTS,
-            "Wait until they are confirmed again, or run " + PAYOUT_IGNORE.command()
-                    + " to pay the miners at the pool's expense."),
+            chain -> "Wait until they are confirmed again, or run "
+                    + PAYOUT_IGNORE.command().coin(chain) + " to pay the miners at the pool's expense."),
     UNVERIFIED_RECEIPTS(
             HealthCode.EARNINGS_UNVERIFIED,
             "Restore the connection to a node and to the wallet, and check that both are synced and allow the call in the detail."),
@@ -67,19 +74,23 @@ public enum Obstacle {
                     + " synced."),
     ABANDONED(
             HealthCode.PAYMENT_ABANDONED,
-            "Run " + PAYOUT_BOOK.command() + " if you paid its miners manually. Otherwise run "
-                    + PAYOUT_CANCEL.command() + ", or " + PAYOUT_RAISE.command()
-                    + " to send it again. While a restore is open, follow " + LEDGER_RECONCILE.command() + " instead."),
+            chain -> "Run " + PAYOUT_BOOK.command().coin(chain) + " if you paid its miners manually. Otherwise run "
+                    + PAYOUT_CANCEL.command().coin(chain) + ", or "
+                    + PAYOUT_RAISE.command().coin(chain)
+                    + " to send it again. While a restore is open, follow "
+                    + LEDGER_RECONCILE.command().coin(chain) + " instead."),
     SPENT_ELSEWHERE(
             HealthCode.PAYMENT_INPUT_SPENT,
-            "When that transaction is final, run " + PAYOUT_BOOK.command()
+            chain -> "When that transaction is final, run "
+                    + PAYOUT_BOOK.command().coin(chain)
                     + " if it pays the same miners. Otherwise find out who else has the wallet's keys, and run "
-                    + PAYOUT_CANCEL.command() + ". While a restore is open, follow " + LEDGER_RECONCILE.command()
+                    + PAYOUT_CANCEL.command().coin(chain) + ". While a restore is open, follow "
+                    + LEDGER_RECONCILE.command().coin(chain)
                     + " instead."),
     COIN_GONE(
             HealthCode.PAYMENT_INPUT_REORGANISED,
-            "When the new branch is deep enough, run " + PAYOUT_CANCEL.command()
-                    + " to return the amounts to the miners' balances."),
+            chain -> "When the new branch is deep enough, run "
+                    + PAYOUT_CANCEL.command().coin(chain) + " to return the amounts to the miners' balances."),
     CANCELLED_MAY_CONFIRM(
             HealthCode.CANCELLED_PAYMENT_MAY_CONFIRM,
             "Wait for the next blocks to confirm the transaction that created that input. If it has left the mempool,"
@@ -87,14 +98,16 @@ public enum Obstacle {
     OTHER_WALLET(HealthCode.PAYMENT_FROM_OTHER_WALLET, "Configure that wallet until the payment is final."),
     UNCONFIRMED(
             HealthCode.PAYMENT_UNCONFIRMED,
-            "Wait for the next blocks, or bump its fee with " + PAYOUT_RAISE.command()
-                    + ". The detail says why the pool could not."),
+            chain -> "Wait for the next blocks, or bump its fee with "
+                    + PAYOUT_RAISE.command().coin(chain) + ". The detail says why the pool could not."),
     STUCK(HealthCode.PAYMENT_STUCK, "Follow the instructions in the detail, which the log repeats."),
-    HALF_BOOKED(HealthCode.MANUAL_PAYMENT_INTERRUPTED, "Repeat " + PAYOUT_PAID.command() + "."),
+    HALF_BOOKED(
+            HealthCode.MANUAL_PAYMENT_INTERRUPTED,
+            chain -> "Repeat " + PAYOUT_PAID.command().coin(chain) + "."),
     WRONG_BOOKING(
             HealthCode.MANUAL_PAYMENT_OVERBOOKED,
-            "Run " + PAYOUT_BOOK.command() + " to correct the ledger, or " + PAYOUT_IGNORE.command()
-                    + " if the miners received the rest in another way."),
+            chain -> "Run " + PAYOUT_BOOK.command().coin(chain) + " to correct the ledger, or "
+                    + PAYOUT_IGNORE.command().coin(chain) + " if the miners received the rest in another way."),
     WALLET_BEHIND(HealthCode.WALLET_BEHIND, "Wait until its daemon has finished syncing or rescanning."),
     WALLET_BUSY(HealthCode.WALLET_BUSY, "No action is needed; they resume automatically."),
     /**
@@ -131,16 +144,18 @@ public enum Obstacle {
     WALLET_REJECTS(HealthCode.WALLET_REJECTS_PAYMENT, "See the daemon's error in the detail."),
     PAYEE_REJECTED(
             HealthCode.PAYEE_REJECTED,
-            "Look up the node's reason in the log, and update the node or its relay"
-                    + " policy; the pool retries once a day. Or pay the accounts that " + PAYOUT_PLAN.command()
-                    + " skips from another wallet, and book that with " + PAYOUT_PAID.command() + "."),
+            chain -> "Look up the node's reason in the log, and update the node or its relay"
+                    + " policy; the pool retries once a day. Or pay the accounts that "
+                    + PAYOUT_PLAN.command().coin(chain)
+                    + " skips from another wallet, and book that with "
+                    + PAYOUT_PAID.command().coin(chain) + "."),
     OWN_ADDRESS(
             HealthCode.PAYOUT_ADDRESS_IN_WALLET,
-            "Replace that address with " + ACCOUNT_SET.command()
+            chain -> "Replace that address with " + ACCOUNT_SET.command().coin(chain)
                     + ". For a commission, set the account's fee instead."),
     NO_ADDRESS(
             HealthCode.PAYEE_WITHOUT_ADDRESS,
-            "Run " + PAYOUT_PLAN.command() + " to list them. " + Remedies.REGISTER_OWNER),
+            chain -> "Run " + PAYOUT_PLAN.command().coin(chain) + " to list them. " + Remedies.registerOwner(chain)),
     FEE_LIMIT(
             HealthCode.PAYMENT_FEE_TOO_HIGH,
             "Wait for lower fees, or raise payments.maxFeeRate or payments.maxFee, whichever the detail names."),
@@ -161,9 +176,13 @@ public enum Obstacle {
     public static final String AWAITS_SHEET = "awaitsSheet";
 
     private final HealthCode code;
-    private final String remedy;
+    private final Function<Network, String> remedy;
 
     Obstacle(HealthCode code, String remedy) {
+        this(code, chain -> remedy);
+    }
+
+    Obstacle(HealthCode code, Function<Network, String> remedy) {
         this.code = code;
         this.remedy = remedy;
     }
@@ -184,9 +203,9 @@ public enum Obstacle {
         return new Occurrence(this, detail);
     }
 
-    public ComponentHealth explain(ComponentHealth health) {
+    public ComponentHealth explain(ComponentHealth health, Network chain) {
         boolean awaitsSheet = this == RESTORED_SENDS || this == RESTORED_UNKNOWN_PAYEES || this == SHEET_OPEN;
-        return (awaitsSheet ? health.with(AWAITS_SHEET, true) : health).dueTo(code, remedy);
+        return (awaitsSheet ? health.with(AWAITS_SHEET, true) : health).dueTo(code, remedy.apply(chain));
     }
 
     /** Returns this obstacle with the remedy for a wallet behind a signer. */

@@ -1,6 +1,6 @@
 package io.otedama.payment.context;
 
-import io.otedama.accounting.SafetyHold;
+import io.otedama.accounting.PayoutPause;
 import io.otedama.chain.Hash256;
 import io.otedama.error.NodeException;
 import io.otedama.internal.StoredTimes;
@@ -84,9 +84,7 @@ public final class PaymentContext {
     }
 
     public boolean isPausedByOperator() {
-        Optional<String> pause =
-                ledger.query(accounting -> accounting.payments().hold());
-        return pause.isPresent() && SafetyHold.describe(pause).isEmpty();
+        return ledger.query(PayoutPause::of).filter(pause -> !pause.isByPool()).isPresent();
     }
 
     public Wallet wallet() {

@@ -6,7 +6,6 @@ import static io.otedama.operation.Operation.PAYOUT_PAID;
 import io.otedama.chain.CoinUnit;
 import io.otedama.chain.Hash256;
 import io.otedama.ledger.BlockBook;
-import io.otedama.operation.PrintedCommand;
 import io.otedama.payment.context.Obstacle;
 import io.otedama.payment.context.ObstacleException.PaymentsHeldException;
 import io.otedama.payment.context.PaymentContext;
@@ -140,11 +139,10 @@ public final class WalletComparison {
             throw new PaymentsHeldException(obstacleOf(first), sends.explain(unknown) + feeAdvice(first));
         }
         Optional<String> sheet = context.ledger()
-                .query(accounting -> accounting.reconciliations().whyBalancesWait());
+                .query(accounting -> accounting.reconciliations().whyBalancesWait())
+                .map(hold -> hold.apply(context.ledger().network()));
         if (isForNewPayment && sheet.isPresent()) {
-            throw new PaymentsHeldException(
-                    Obstacle.SHEET_OPEN,
-                    "payouts are " + PrintedCommand.forCoin(context.ledger().network(), sheet.get()));
+            throw new PaymentsHeldException(Obstacle.SHEET_OPEN, "payouts are " + sheet.get());
         }
         context.ledger().markReconciled();
     }

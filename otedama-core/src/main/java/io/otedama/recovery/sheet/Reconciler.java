@@ -17,7 +17,6 @@ import io.otedama.funds.FundsAudit;
 import io.otedama.internal.FutureResults;
 import io.otedama.internal.Plurals;
 import io.otedama.operation.Operation;
-import io.otedama.operation.PrintedCommand;
 import io.otedama.payment.PayoutRun;
 import io.otedama.payment.WalletAccess;
 import io.otedama.payment.repair.ApprovedBookings;
@@ -220,9 +219,11 @@ public final class Reconciler {
     private boolean hasGap(Accounting accounting) {
         if (accounting.reconciliations().nextBooking().isPresent()) {
             throw new PoolException("payouts are "
-                    + PrintedCommand.forCoin(
-                            coin.chain(),
-                            accounting.reconciliations().whyBalancesWait().orElseThrow()));
+                    + accounting
+                            .reconciliations()
+                            .whyBalancesWait()
+                            .orElseThrow()
+                            .apply(coin.chain()));
         }
         boolean hasGap = accounting.reconciliations().gap().isPresent();
         if (!hasGap && accounting.restores().openGap().isPresent()) {

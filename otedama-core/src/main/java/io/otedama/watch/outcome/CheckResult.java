@@ -1,6 +1,5 @@
 package io.otedama.watch.outcome;
 
-import io.otedama.operation.PrintedCommand;
 import io.otedama.spi.ComponentHealth;
 import java.util.Comparator;
 import java.util.List;
@@ -40,8 +39,8 @@ record CheckResult(Check check, CheckedCoin coin, String summary, List<Finding> 
                 .flatMap(finding -> finding.accounts().keySet().stream())
                 .distinct()
                 .count();
-        ComponentHealth issue = worst.problem().explain(ComponentHealth.degraded(name, detail));
-        return issue.withRemedy(PrintedCommand.forCoin(coin.chain(), issue.remedy()))
+        return worst.problem()
+                .explain(ComponentHealth.degraded(name, detail), coin.chain())
                 .with("atStake", atStake())
                 .with("affectedAccounts", accounts);
     }

@@ -26,7 +26,7 @@ final class OutflowReport {
         String booking = outflows.bookable() == 0
                 ? ". To end this report: "
                 : ". To book " + (outflows.bookable() < oldest.unbooked() ? "their part as withdrawn" : "it") + ": "
-                        + booking(outflows).coin(coin.chain())
+                        + booking(coin, outflows)
                         + ". If it is booked already, or the coins belonged to no account: ";
         // The remedy of a shortfall may take the place of this finding's.
         String excess = outflows.bookable() < oldest.unbooked()
@@ -44,13 +44,14 @@ final class OutflowReport {
         return new Finding(Problem.OUTFLOW_UNEXPLAINED, detail, total, Map.of(), true);
     }
 
-    private static PrintedCommand booking(Outflows outflows) {
+    private static PrintedCommand booking(CheckedCoin coin, Outflows outflows) {
         return LEDGER_WITHDRAW
                 .command()
                 .with("--amount", outflows.bookable())
                 .with("--reason", "outflow")
                 .with("--from", outflows.account())
-                .with("--reference", outflows.reference());
+                .with("--reference", outflows.reference())
+                .coin(coin.chain());
     }
 
     private static String describe(CheckedCoin coin, List<OutsideSend> sends) {

@@ -10,11 +10,13 @@ import static io.otedama.operation.Operation.PAYOUT_APPROVE;
 import static io.otedama.operation.Operation.PAYOUT_PAID;
 import static io.otedama.operation.Operation.PAYOUT_RUN;
 
+import io.otedama.chain.Network;
 import io.otedama.coin.SuspendedTransfers;
 import io.otedama.health.HealthCode;
 import io.otedama.payment.context.Remedies;
 import io.otedama.spi.AccountIssue.Kind;
 import io.otedama.spi.ComponentHealth;
+import java.util.function.Function;
 
 /**
  * The ways in which an outcome check can fail, each with its public cause and remedy. A check sees the effect only, so
@@ -86,7 +88,7 @@ enum Problem {
             Kind.UNPAYABLE,
             HealthCode.UNPAYABLE_CANNOT_SIGN,
             "Set wallet to one that has its private keys, and restart the pool."),
-    NO_ADDRESS(Kind.UNPAYABLE, HealthCode.UNPAYABLE_NO_ADDRESS, Remedies.REGISTER_OWNER),
+    NO_ADDRESS(Kind.UNPAYABLE, HealthCode.UNPAYABLE_NO_ADDRESS, Remedies::registerOwner),
     SCHEME_REMOVED(
             Kind.UNPAYABLE,
             HealthCode.UNPAYABLE_SCHEME_REMOVED,
@@ -94,8 +96,9 @@ enum Problem {
     COIN_REMOVED(
             Kind.UNPAYABLE,
             HealthCode.UNPAYABLE_COIN_REMOVED,
-            "Add the coin to merged again until they are paid, or stop the pool and use " + PAYOUT_RUN.command()
-                    + " or " + PAYOUT_PAID.command() + "."),
+            chain -> "Add the coin to merged again until they are paid, or stop the pool and use "
+                    + PAYOUT_RUN.command().coin(chain) + " or "
+                    + PAYOUT_PAID.command().coin(chain) + "."),
     UNASSIGNED(
             Kind.UNPAYABLE,
             HealthCode.UNPAYABLE_UNASSIGNED,
@@ -114,7 +117,8 @@ enum Problem {
     NOT_APPROVED(
             Kind.OVERDUE,
             HealthCode.OVERDUE_APPROVAL,
-            "If payments reports an issue, apply its remedy. Then approve the run with " + PAYOUT_APPROVE.command()
+            chain -> "If payments reports an issue, apply its remedy. Then approve the run with "
+                    + PAYOUT_APPROVE.command().coin(chain)
                     + ". If you approve runs less often than they are due, raise payments.interval."),
     TRANSFERS_SUSPENDED(Kind.OVERDUE, HealthCode.TRANSFERS_SUSPENDED, SuspendedTransfers.REMEDY),
     ADDRESS_DELAY_TOO_LONG(
@@ -140,8 +144,8 @@ enum Problem {
     UNSPENDABLE(
             Kind.UNPAYABLE,
             HealthCode.FUNDS_UNSPENDABLE,
-            "Make them spendable as the detail says. If you have set your own fees aside, book them with "
-                    + LEDGER_WITHDRAW.command() + "."),
+            chain -> "Make them spendable as the detail says. If you have set your own fees aside, book them with "
+                    + LEDGER_WITHDRAW.command().coin(chain) + "."),
     OUTFLOW_UNBOOKED(
             Kind.UNPAYABLE,
             HealthCode.FUNDS_OUTFLOW_UNBOOKED,
@@ -169,9 +173,10 @@ enum Problem {
     REWARDS_UNASSIGNED(
             Kind.UNPAYABLE,
             HealthCode.FUNDS_REWARDS_UNASSIGNED,
-            "While a restore is open, its reconciliation sheet divides them. Otherwise wait"
+            chain -> "While a restore is open, its reconciliation sheet divides them. Otherwise wait"
                     + " until any regional servers have caught up. Then list the rewards with "
-                    + LEDGER_REWARDS.command() + ", and share them with " + LEDGER_SHARE.command()
+                    + LEDGER_REWARDS.command().coin(chain) + ", and share them with "
+                    + LEDGER_SHARE.command().coin(chain)
                     + ". To write them off, replace --by-scheme with --write-off."),
     REWARDS_UNBOOKED(
             Kind.UNPAYABLE,
@@ -182,9 +187,13 @@ enum Problem {
 
     private final Kind effect;
     private final HealthCode code;
-    private final String remedy;
+    private final Function<Network, String> remedy;
 
     Problem(Kind effect, HealthCode code, String remedy) {
+        this(effect, code, chain -> remedy);
+    }
+
+    Problem(Kind effect, HealthCode code, Function<Network, String> remedy) {
         this.effect = effect;
         this.code = code;
         this.remedy = remedy;
@@ -195,7 +204,7 @@ enum Problem {
         return effect;
     }
 
-    ComponentHealth explain(ComponentHealth health) {
-        return health.dueTo(code, remedy);
+    ComponentHealth explain(ComponentHealth health, Network chain) {
+        return health.dueTo(code, remedy.apply(chain));
     }
 }

@@ -18,6 +18,7 @@ import io.otedama.Withdrawal;
 import io.otedama.WriteOff;
 import io.otedama.account.Account;
 import io.otedama.account.Payout;
+import io.otedama.accounting.PayoutPause;
 import io.otedama.accounting.SafetyHold;
 import io.otedama.chain.BlockTemplate;
 import io.otedama.chain.Difficulty;
@@ -304,7 +305,9 @@ class OperationPathsIT {
                 new Step(Operation.PAYOUT_RELEASE)
                         .given(pool -> pool.ledger()
                                 .write(PaymentNoteRecord.payoutsHeld(
-                                        1, SafetyHold.LEDGER_DIVERGED.addedTo(Optional.empty()))))
+                                        1,
+                                        PayoutPause.byPool(SafetyHold.LEDGER_DIVERGED, Optional.empty())
+                                                .encode())))
                         .java((pool, id) -> pool.treasury().releasePayouts())
                         .changes(pool ->
                                 pool.ledger().ask(state -> state.payments().hold())),

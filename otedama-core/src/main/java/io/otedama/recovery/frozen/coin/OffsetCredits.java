@@ -19,9 +19,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class OffsetCredits {
     private static final String COMPONENT = "offset credits";
-    private static final String REMEDY = "Check the accounts that the log names. If a credit was new, and no"
-            + " repeat of one that the backup lacks, credit that amount again with "
-            + LEDGER_CORRECT.command().with("--additional") + ". Otherwise this report ends after a day.";
     private static final String REDUCED_CAUSE = "the wallet had paid that money to other miners before a restore";
     private static final Log LOG = Log.of(OffsetCredits.class);
 
@@ -104,7 +101,8 @@ public final class OffsetCredits {
                         HealthCode.CREDITS_REDUCED,
                         "First share or assign all that is in pool:unassigned, which may refund them. To have"
                                 + " the pool bear what is left, credit the base units that the log names with "
-                                + LEDGER_CORRECT.command().with("--additional") + ", after " + LEDGER_DEPOSIT.command()
+                                + LEDGER_CORRECT.command().with("--additional").coin(chain) + ", after "
+                                + LEDGER_DEPOSIT.command().coin(chain)
                                 + " if pool:fee is too low. Otherwise this report ends after a day.");
     }
 
@@ -116,7 +114,8 @@ public final class OffsetCredits {
                 .dueTo(
                         HealthCode.CREDITS_DOUBLED,
                         "Hold the accounts that the log names. If the additional"
-                                + " credit made up for the offset, take it back with " + LEDGER_CORRECT.command()
+                                + " credit made up for the offset, take it back with "
+                                + LEDGER_CORRECT.command().coin(chain)
                                 + ". Otherwise this report ends after a day.");
     }
 
@@ -127,7 +126,13 @@ public final class OffsetCredits {
         }
         String detail = formatSum(current) + " of the credits to " + Plurals.count(current.size(), "named account")
                 + " went to pool:fee, because the payout addresses were overpaid before a restore";
-        return ComponentHealth.degraded(COMPONENT, detail).dueTo(HealthCode.CREDITS_OFFSET, REMEDY);
+        return ComponentHealth.degraded(COMPONENT, detail)
+                .dueTo(
+                        HealthCode.CREDITS_OFFSET,
+                        "Check the accounts that the log names. If a credit was new, and no"
+                                + " repeat of one that the backup lacks, credit that amount again with "
+                                + LEDGER_CORRECT.command().with("--additional").coin(chain)
+                                + ". Otherwise this report ends after a day.");
     }
 
     private String formatSum(Map<String, Long> byAccount) {
