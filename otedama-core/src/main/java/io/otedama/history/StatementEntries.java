@@ -10,6 +10,7 @@ import io.otedama.spi.BlockRecord;
 import io.otedama.spi.CorrectionRecord;
 import io.otedama.spi.EntryEvent;
 import io.otedama.spi.EntryKind;
+import io.otedama.spi.PaidDays;
 import io.otedama.spi.PaymentStatusRecord;
 import io.otedama.spi.RecordType;
 import io.otedama.spi.RecordView;
@@ -36,7 +37,7 @@ public final class StatementEntries implements PostingListener {
         this(false);
     }
 
-    /** @param notesPaidDays whether a receipt's event carries its {@link io.otedama.spi.PaidDays} */
+    /** @param notesPaidDays whether a receipt's event carries its {@link PaidDays} */
     public StatementEntries(boolean notesPaidDays) {
         this.notesPaidDays = notesPaidDays;
     }
@@ -180,13 +181,9 @@ public final class StatementEntries implements PostingListener {
         }
         RecordSubject subject = RecordSubject.of(record, accounting);
         long number = kind != EntryKind.CORRECTION || confirmsOrUndoesPayment(record) ? subject.number() : 0;
-        String reason = accounting
-                .earnings()
-                .daysPaidBy(record.sequence())
-                .filter(days -> notesPaidDays && kind == EntryKind.RECEIPT)
-                .map(days -> days.appendTo(subject.reason()))
-                .orElse(subject.reason());
-        return new EntryEvent(record.epochMillis(), record.sequence(), kind, subject.reference(), number, reason);
+        EntryEvent event = new EntryEvent(
+                record.epochMillis(), record.sequence(), kind, subject.reference(), number, subject.reason());
+        return notesPaidDays ? PaidDays.store(event, accounting.earnings().daysPaidBy(record.sequence())) : event;
     }
 
     /**

@@ -163,7 +163,7 @@ public interface PoolQuery {
     /** Like {@link #statement}, with the {@link PaidDays} of receipts if this store keeps them. */
     @Internal
     default Optional<Statement> statementWithPaidDays(String account, long fromMillis, long toMillis) {
-        return statement(account, fromMillis, toMillis);
+        return statement(account, fromMillis, toMillis).map(PaidDays::noneIn);
     }
 
     /**

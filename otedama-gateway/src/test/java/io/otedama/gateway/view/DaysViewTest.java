@@ -47,6 +47,11 @@ class DaysViewTest {
     @Test
     void theOperatorsReasonIsKeptApartFromTheDays() {
         assertThat(PaidDays.operatorsReason(receipt(1, 2, 5).event())).isEqualTo("a bonus");
+        String lookalike = "[2026-01-30/2026-01-31]";
+        EntryEvent withBoth = line(EntryKind.RECEIPT, 3, new PaidDays(1, 2).appendTo(lookalike), 5)
+                .event();
+        assertThat(PaidDays.of(withBoth)).contains(new PaidDays(1, 2));
+        assertThat(PaidDays.operatorsReason(withBoth)).isEqualTo(lookalike);
         for (String older : List.of("", "a bonus", "[2026-02-30/2026-02-31]")) {
             EntryEvent event = line(EntryKind.RECEIPT, 1, older, 5).event();
             assertThat(PaidDays.of(event)).isEmpty();

@@ -4,12 +4,38 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.otedama.spi.EntryEvent;
 import io.otedama.spi.EntryKind;
+import io.otedama.spi.PoolQuery;
 import io.otedama.spi.Statement;
 import io.otedama.spi.StatementLine;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Proxy;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class StatementViewTest {
+    @Test
+    void aReasonFromAnApplicationsStoreIsNeverReadAsDays() {
+        for (String reason : List.of("bonus [2026-01-30/2026-01-31]", "[2026-01-30/2026-01-31] ")) {
+            StatementLine line = new StatementLine(new EntryEvent(5, 1, EntryKind.RECEIPT, "txid", 152, reason), 30);
+            Statement stored = new Statement("alice", 0, 10, true, 0, List.of(line));
+            PoolQuery store = (PoolQuery) Proxy.newProxyInstance(
+                    PoolQuery.class.getClassLoader(),
+                    new Class<?>[] {PoolQuery.class},
+                    (proxy, method, arguments) -> method.getName().equals("statement")
+                            ? Optional.of(stored)
+                            : InvocationHandler.invokeDefault(proxy, method, arguments));
+
+            StatementView.Item item = StatementView.of(
+                            store.statementWithPaidDays("alice", 0, 10).orElseThrow(), List.of(), "BTC", true)
+                    .items()
+                    .get(0);
+
+            assertThat(item.description()).doesNotContain("2026");
+            assertThat(item.reason()).isEqualTo(reason);
+        }
+    }
+
     @Test
     void anOffsetFollowsTheCreditThatItReduces() {
         List<StatementLine> lines = List.of(
