@@ -81,6 +81,9 @@ final class PayoutRounds {
     /** Why all payouts are held or being retried. Written before the status. */
     private volatile Obstacle obstacle = Obstacle.OTHER;
 
+    /** Whether the latest failure is the signer's refusal of the run, which the status then describes. Written before the status. */
+    private volatile boolean isRunRefused;
+
     // Confined to the payment thread.
     private Optional<String> receiptFailure = Optional.empty();
     private Optional<String> loggedHold = Optional.empty();
@@ -218,6 +221,7 @@ final class PayoutRounds {
         Obstacle direct = Obstacle.of(failure);
         boolean lacksFunds =
                 direct == Obstacle.WALLET_BUSY || direct == Obstacle.CHANGE_PENDING || direct == Obstacle.WALLET_EMPTY;
+        isRunRefused = direct == Obstacle.SIGNER_REFUSES;
         obstacle = lacksFunds ? paymentProblems.map(Occurrence::obstacle).orElse(direct) : direct;
         status = status.with(
                 State.RETRYING,
@@ -535,8 +539,8 @@ final class PayoutRounds {
     /** A missing division comes before a refusal, which it may have caused and which would then need no command. */
     private ComponentHealth withSignerProblems(ComponentHealth health) {
         Optional<Occurrence> undivided = divider.flatMap(RewardDivider::lastingFailure);
-        Optional<Occurrence> refusal =
-                refusals.issue().filter(found -> !health.detail().contains(found.detail()));
+        boolean isInStatus = status.state() == State.RETRYING && isRunRefused;
+        Optional<Occurrence> refusal = isInStatus ? Optional.empty() : refusals.issue();
         return Stream.concat(undivided.stream(), refusal.stream())
                 .reduce(Occurrence::and)
                 .map(problem -> health.status() == ComponentHealth.Status.UP

@@ -167,6 +167,19 @@ class SignerRefusalsTest {
     }
 
     @Test
+    void healthNamesARefusalOnceWhateverAPauseSays() throws Exception {
+        rig.credit(1, 50_000);
+        rig.dueRound();
+        String refusal = rig.run.status().reason();
+        assertThat(rig.run.health().detail()).isEqualTo(refusal);
+
+        rig.run.hold(refusal);
+        rig.round();
+
+        assertThat(rig.run.health().detail()).isEqualTo("held by the operator: " + refusal + "; " + refusal);
+    }
+
+    @Test
     void aRefusedFeeBumpNamesTheBudget() throws Exception {
         earn(1, 50_000);
         rig.dueRound();
