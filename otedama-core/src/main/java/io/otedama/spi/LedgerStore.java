@@ -6,8 +6,8 @@ import java.util.List;
 /**
  * Stores ledger snapshots, so that a restart need not replay the whole journal. An unreadable snapshot is recomputed,
  * provided that the journal still has the records. It may be called from any thread, though the pool makes one call at
- * a time. All methods except {@link #close} throw {@link LedgerStoreException} if the store fails or is closed;
- * in that case the message contains "closed". Test an implementation with {@code LedgerStoreContract}.
+ * a time. All methods except {@link #close} throw {@link LedgerStoreException} if the store fails or is closed.
+ * Test an implementation with {@code LedgerStoreContract}.
  */
 public interface LedgerStore extends AutoCloseable {
     /**

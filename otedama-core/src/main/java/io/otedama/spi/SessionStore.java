@@ -8,10 +8,10 @@ import org.jspecify.annotations.Nullable;
  * Persists each worker's difficulty and share counts across restarts, keyed by user name (1 to {@value #MAX_NAME_CHARS}
  * ASCII characters). It holds no money; credits are in the {@link ShareJournal}. It may be called from any thread,
  * though the pool makes one call at a time. After {@link #close}, all other methods throw a {@link
- * SessionStoreException} whose message contains "closed".
+ * SessionStoreException}.
  *
- * <p>A store that needs exclusive access, such as a file, rejects a second process with a {@link SessionStoreException}
- * whose message contains "in use". A shareable store, such as a database, need not. Test an implementation with
+ * <p>A store that needs exclusive access, such as a file, rejects a second process with a {@link SessionStoreException}.
+ * A shareable store, such as a database, need not. Test an implementation with
  * {@code SessionStoreContract}.
  */
 public interface SessionStore extends AutoCloseable {

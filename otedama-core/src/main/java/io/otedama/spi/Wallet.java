@@ -97,8 +97,7 @@ public interface Wallet {
 
     /**
      * Selects UTXOs, then builds and signs a transaction without broadcasting it. The inputs are locked only if this
-     * succeeds. The outputs keep the plan's order. The message for too high a fee contains "more than the LIMIT allowed",
-     * as that of {@link io.otedama.error.PaymentTooDearException#PaymentTooDearException(long, long)} does.
+     * succeeds. The outputs keep the plan's order.
      *
      * @throws WalletException {@code INSUFFICIENT_FUNDS}, {@code LOCKED}, {@code UNREACHABLE}, or {@code REFUSED} if
      *     the fee exceeds the plan's limit (as {@link io.otedama.error.PaymentTooDearException}), the payment does

@@ -151,7 +151,7 @@ public abstract class LedgerStoreContract {
                 () -> store.delete(7),
                 () -> store.sequences().size());
         for (ThrowingCallable call : calls) {
-            assertThatThrownBy(call).isInstanceOf(LedgerStoreException.class).hasMessageContaining("closed");
+            assertThatThrownBy(call).isInstanceOf(LedgerStoreException.class);
         }
     }
 }

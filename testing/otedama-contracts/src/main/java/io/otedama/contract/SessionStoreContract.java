@@ -156,17 +156,14 @@ public abstract class SessionStoreContract {
         calls.add(store::size);
         calls.add(() -> store.forEach((n, s) -> {}));
         for (Runnable call : calls) {
-            assertThatThrownBy(call::run)
-                    .isInstanceOf(SessionStoreException.class)
-                    .hasMessageContaining("closed");
+            assertThatThrownBy(call::run).isInstanceOf(SessionStoreException.class);
         }
     }
 
     private void assertSecondProcessIsRejected() {
         if (isExclusive()) {
             assertThatThrownBy(() -> open(directory, SessionStoreProcess.WORKERS))
-                    .isInstanceOf(SessionStoreException.class)
-                    .hasMessageContaining("in use");
+                    .isInstanceOf(SessionStoreException.class);
         }
     }
 

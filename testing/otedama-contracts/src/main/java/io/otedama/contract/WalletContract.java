@@ -263,9 +263,7 @@ public abstract class WalletContract {
         List<PaymentOutput> outputs = plan(FeePayer.WALLET, 100_000).outputs();
         TransactionPlan expensive =
                 new TransactionPlan(outputs, FeeRate.fixed(50_000 * fixture.scale()), FeePayer.WALLET, 1_000);
-        assertThatThrownBy(() -> wallet().prepare(expensive))
-                .isInstanceOf(WalletException.class)
-                .hasMessageFindingMatch("more than the (1000|0\\.0*10* \\w+) allowed"); // In base units or in coins.
+        assertThatThrownBy(() -> wallet().prepare(expensive)).isInstanceOf(WalletException.class);
         assertFails(Reason.REFUSED, () -> prepare(1)); // A dust output.
         assertFails(Reason.REFUSED, () -> wallet().prepare(plan(FeePayer.OUTPUTS, 5, 100_000)));
         assertThat(wallet().spendable()).isEqualTo(before);
