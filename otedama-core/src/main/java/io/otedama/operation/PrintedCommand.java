@@ -23,7 +23,7 @@ public final class PrintedCommand {
 
     /** A quoted or absolute path of an {@link Invocation}. Those of the Debian package are the same on every host. */
     private static final Pattern PRIVATE_PATH = Pattern.compile(
-            " (--config|--data) (?!/etc/otedama/)(?:\"[^\"]*+\"|'[^']*+'(?:\\\\''[^']*+')*+|/[^\\s`]*+)");
+            " (--config|--data) (?!/etc/otedama/(?!\\S*\\.\\./))(?:\"[^\"]*+\"|'[^']*+'(?:\\\\''[^']*+')*+|/[^\\s`]*+)");
 
     private final String program;
     private final Operation operation;
@@ -117,7 +117,10 @@ public final class PrintedCommand {
         return new PrintedCommand(program, operation, false, arguments, options);
     }
 
-    /** Replaces the paths in the commands of a text with placeholders, for an anonymous reader. */
+    /**
+     * Replaces the paths in the commands of a text with placeholders, for an anonymous reader. It filters the finished text where that
+     * becomes public, so it also covers a plug-in's remedy, and the report of another process or version.
+     */
     public static String withoutPaths(String text) {
         return PRIVATE_PATH.matcher(text).replaceAll(path -> CONFIG.equals(path.group(1)) ? " $1 FILE" : " $1 DIR");
     }
