@@ -55,6 +55,29 @@ class WithdrawalBookingsTest extends WalletFixture {
     }
 
     @Test
+    void anOutflowNamesWhatHasArrivedInColdStorage() {
+        open();
+        assertReported(send(COIN));
+
+        assertThat(fundsDetail())
+                .contains("1.00001800 BTC left the wallet", "add 1.00000000 BTC to payments.coldStorage");
+    }
+
+    @Test
+    void coinsOfNoAccountAreNamedUntilTheyAreDeposited() {
+        open();
+        assertThat(fundsDetail()).doesNotContain("more than the ledger");
+
+        wallet.fund(COIN / 4);
+        assertQuiet();
+        assertThat(fundsDetail()).contains("0.25000000 BTC more than the ledger");
+
+        treasury().deposit(new Deposit("pool:fee", COIN / 4, "returned", null));
+        assertQuiet();
+        assertThat(fundsDetail()).doesNotContain("more than the ledger");
+    }
+
+    @Test
     void aFeeBumpOfABookedWithdrawalLeavesOnlyTheExtraFee() {
         open();
         Hash256 first = send(COIN);

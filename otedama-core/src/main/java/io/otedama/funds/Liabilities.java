@@ -92,6 +92,11 @@ public record Liabilities(
         return Math.max(0, balances + reserve - maturing - funds);
     }
 
+    /** Returns how much of these funds the ledger does not account for. */
+    public long surplusIn(long funds) {
+        return Math.max(0, funds + maturing - early - total - settled);
+    }
+
     /** Like {@link #uncoveredBy}, but also expects the pool's fees and the settled coins. */
     public long missingFrom(long funds) {
         return Math.max(0, total + settled - maturing - funds);

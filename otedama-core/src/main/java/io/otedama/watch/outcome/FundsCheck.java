@@ -94,11 +94,22 @@ final class FundsCheck {
     /** Takes the findings from this reading, and returns its summary. */
     private String accept(FundsReading reading) {
         findings = judge(reading);
+        long surplus = previous == null ? 0 : Math.min(surplus(previous), surplus(reading));
         previous = reading;
         if (!reading.scan().hasFailed()) {
             unverifiedChecks = 0;
         }
-        return summarize(reading) + OutflowReport.summary(coin, reading.outflows());
+        return (surplus == 0 ? "" : "the pool has " + coin.format(surplus) + " more than the ledger accounts for; ")
+                + summarize(reading)
+                + OutflowReport.summary(coin, reading.outflows());
+    }
+
+    /** Returns the coins that belong to no account, such as a payout that a miner has sent back. Unbooked rewards have their own finding. */
+    private long surplus(FundsReading reading) {
+        return reading.isReconciled() && !reading.isBetweenWallets()
+                ? reading.liabilities()
+                        .surplusIn(reading.funds() + coin.policy().coldStorage() - Finding.total(reading.unbooked()))
+                : 0;
     }
 
     /**

@@ -32,7 +32,12 @@ final class OutflowReport {
         String excess = outflows.bookable() < oldest.unbooked()
                 ? ". If it went to cold storage or to the pool's next wallet, change only the settings. It exceeds the pool's own accounts"
                 : "";
+        // The fee is not in cold storage.
+        long arrived = Math.min(oldest.sent(), oldest.unbooked());
+        String cold =
+                arrived == 0 ? "" : ". For cold storage, add " + coin.format(arrived) + " to payments.coldStorage";
         String detail = describe(coin, outflows.unexplained())
+                + cold
                 + excess
                 + booking
                 + PAYOUT_IGNORE

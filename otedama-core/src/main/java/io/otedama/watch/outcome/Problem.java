@@ -157,8 +157,8 @@ enum Problem {
     OUTFLOW_UNEXPLAINED(
             Kind.UNPAYABLE,
             HealthCode.FUNDS_OUTFLOW_UNBOOKED,
-            "If you did not send it, secure the wallet. If it went to cold storage, add it to payments.coldStorage and"
-                    + " restart the pool. Otherwise run the command in the detail; for settled coins, change its --from to pool:settled."),
+            "If you did not send it, secure the wallet. If it went to cold storage, add the amount that the detail"
+                    + " names for payments.coldStorage, and restart the pool. Otherwise run the command in the detail; for settled coins, change its --from to pool:settled."),
     REWARDS_MISSING(
             Kind.UNPAYABLE,
             HealthCode.FUNDS_REWARDS_MISSING,
