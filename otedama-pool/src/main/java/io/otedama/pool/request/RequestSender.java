@@ -10,6 +10,7 @@ import io.otedama.pool.request.RequestCodec.Request;
 import io.otedama.pool.settings.DataDirectory;
 import io.otedama.storage.journal.FileJournal;
 import java.io.IOException;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -89,10 +90,10 @@ public final class RequestSender {
         try {
             WholeFile.writeUnforced(files.request(), request);
         } catch (IOException e) {
+            String remedy =
+                    e instanceof AccessDeniedException ? ". Run the command as the pool's user, with sudo -u" : "";
             throw new PoolException(
-                    "cannot send the request to the running pool, and nothing was written. Run the"
-                            + " command as the pool's user, with sudo -u: " + e,
-                    e);
+                    "cannot send the request to the running pool, and nothing was written: " + e + remedy, e);
         }
     }
 

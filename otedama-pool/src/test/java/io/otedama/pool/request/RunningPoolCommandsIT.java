@@ -406,6 +406,13 @@ class RunningPoolCommandsIT {
     }
 
     @Test
+    void onlyAMissingPermissionSuggestsAnotherUser() {
+        assertThatThrownBy(() -> new RequestSender(data.resolve("gone")).exchange("{}", Boolean.class))
+                .hasMessageContaining("nothing was written")
+                .hasMessageNotContaining("sudo");
+    }
+
+    @Test
     void aRequestThatNoPoolClaimsIsWithdrawn() throws IOException {
         Path inbox = Files.createDirectory(DataDirectory.REQUESTS.in(data));
 
