@@ -1,5 +1,6 @@
 package io.otedama.payment;
 
+import static io.otedama.operation.Operation.LEDGER_CORRECT;
 import static io.otedama.operation.Operation.PAYOUT_PLAN;
 
 import io.otedama.accounting.Accounting;
@@ -61,8 +62,8 @@ public final class HandPayments {
      *
      * @param paid base units by account name; an address may be in any valid spelling. The key
      *     {@code NAME:ADDRESS} also says where a named account's money went
-     * @throws PoolException if {@code paid} is empty, an account is owed less, or the transaction was already recorded
-     *     for it. In that case nothing is recorded
+     * @throws PoolException if {@code paid} is empty, an account is owed less, the transaction was already recorded
+     *     for it, or its amount would count against another account's transfer to the same address. In that case nothing is recorded
      * @throws io.otedama.error.JournalException if the journal cannot store it
      */
     public void book(Hash256 txid, Map<String, Long> paid) {
@@ -126,7 +127,27 @@ public final class HandPayments {
                 txid,
                 payees,
                 ledger.history().transactionsSince(ledger.clock().epochMillis() - DUPLICATE_LOOKBACK.toMillis()));
+        payees.forEach(payee -> requireOwnTransfer(payee, debits.displacedBy(payee)));
         return new CheckedPayment(debited, debits.transfers(ledger.query(Accounting::customers)));
+    }
+
+    private void requireOwnTransfer(ManualPayee payee, List<Integer> displaced) {
+        if (displaced.isEmpty()) {
+            return;
+        }
+        String other = ledger.query(accounting -> accounting.accounts().name(displaced.get(0)));
+        throw new PoolException("nothing was booked: " + other + " has an unpaid transfer at " + payee.accountName()
+                + " too, and the amount of " + payee.name()
+                + " would count against it. If the transaction paid all of that transfer, add "
+                + other + ":ADDRESS=AMOUNT. Otherwise keep payouts paused, return the transfer with "
+                + LEDGER_CORRECT
+                        .command()
+                        .with("--from", payee.accountName())
+                        .with("--to", other)
+                        .without("--amount")
+                        .with("--reason", "shared-address")
+                        .coin(ledger.network())
+                + ", and repeat this booking");
     }
 
     /** Returns the earlier bookings of this transaction that a crash interrupted after their first record. */

@@ -9,6 +9,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.TreeMap;
 
 /** Takes the amounts of one manual payment from a copy of its payees' balances. Amounts are in base units. Not thread-safe. */
 final class ManualDebits {
@@ -18,6 +19,9 @@ final class ManualDebits {
     private final Map<Route, Long> waiting = new HashMap<>();
 
     private final Map<String, Map<String, Long>> transfers = new LinkedHashMap<>();
+
+    /** What is taken for an address without a name. */
+    private final Map<Integer, Long> unnamed = new HashMap<>();
 
     private record Route(int source, int account) {
         static Route of(ManualPayee payee) {
@@ -39,7 +43,11 @@ final class ManualDebits {
                                         accounting.ledger().balance(account, Bucket.PAYABLE)
                                                 + accounting.carries().held(account)));
             }
-            waiting.put(Route.of(payee), accounting.transfers().unpaid().amount(payee.account(), payee.source()));
+            accounting
+                    .transfers()
+                    .unpaid()
+                    .at(payee.account())
+                    .forEach((source, amount) -> waiting.put(new Route(source, payee.account()), amount));
         }
     }
 
@@ -63,11 +71,30 @@ final class ManualDebits {
         owed.merge(payee.account(), -atAddress, Math::addExact);
         owed.merge(payee.source(), atAddress - amount, Math::addExact);
         String address = payee.address();
-        if (address != null && amount > atAddress) {
+        if (address == null) {
+            unnamed.merge(payee.account(), amount, Math::addExact);
+        } else if (amount > atAddress) {
             transfers
                     .computeIfAbsent(payee.name(), name -> new LinkedHashMap<>())
                     .merge(address, amount - atAddress, Math::addExact);
         }
+    }
+
+    /**
+     * Returns the named accounts whose unpaid transfers the ledger would count as paid in place of this payee's. A payment records only
+     * the address, and takes the transfers there in the order of their accounts. Call it after all amounts are taken.
+     */
+    List<Integer> displacedBy(ManualPayee payee) {
+        Map<Integer, Long> ahead = new TreeMap<>();
+        waiting.forEach((route, amount) -> {
+            if (route.account == payee.account() && route.source < payee.source() && amount > 0) {
+                ahead.put(route.source, amount);
+            }
+        });
+        long total = ahead.values().stream().reduce(0L, Math::addExact);
+        return payee.address() == null || total <= unnamed.getOrDefault(payee.account(), 0L)
+                ? List.of()
+                : List.copyOf(ahead.keySet());
     }
 
     /** Returns what is left for each payee. A balance that several of them draw on counts for the first. */

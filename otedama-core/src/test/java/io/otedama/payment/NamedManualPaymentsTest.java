@@ -6,8 +6,10 @@ import static io.otedama.payment.PayoutRig.output;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.otedama.Correction;
 import io.otedama.chain.Hash256;
 import io.otedama.chain.Network;
+import io.otedama.operator.CorrectionAction;
 import io.otedama.payment.PayoutStatus.State;
 import io.otedama.spi.PaymentOutput;
 import io.otedama.spi.TransferRecord;
@@ -148,6 +150,42 @@ class NamedManualPaymentsTest {
 
         assertThat(List.of(accounts.payable("alice"), accounts.payable(address(ALICE))))
                 .containsOnly(0L);
+    }
+
+    @Test
+    void aBookingAtASharedAddressCannotTakeAnotherAccountsTransfer() throws Exception {
+        transferBothTo(UNLISTED);
+        Hash256 txid = send(output(UNLISTED, OWED));
+        Map<String, Long> onlyBob = Map.of("bob:" + address(UNLISTED), OWED);
+
+        assertThatThrownBy(() -> book(txid, onlyBob))
+                .hasMessageContaining("nothing was booked")
+                .hasMessageContaining(
+                        "ledger correct --from " + address(UNLISTED) + " --to alice --reason shared-address");
+
+        accounts.apply(new CorrectionAction(new Correction(address(UNLISTED), "alice", null, "shared-address")));
+        book(txid, onlyBob);
+        assertThat(accounts.payable("alice")).isEqualTo(OWED);
+        assertThat(List.of(accounts.payable("bob"), accounts.payable(address(UNLISTED))))
+                .containsOnly(0L);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"alice:", "alice:,bob:", ",bob:"})
+    void aBookingAtASharedAddressMayCoverTheTransfersInTheirOrder(String prefixes) throws Exception {
+        transferBothTo(UNLISTED);
+        Map<String, Long> amounts = new TreeMap<>();
+        List.of(prefixes.split(",")).forEach(prefix -> amounts.put(prefix + address(UNLISTED), OWED));
+
+        book(send(output(UNLISTED, amounts.size() * OWED)), amounts);
+
+        assertThat(accounts.payable(address(UNLISTED))).isEqualTo((2 - amounts.size()) * OWED);
+    }
+
+    private void transferBothTo(int miner) throws Exception {
+        for (String name : List.of("alice", "bob")) {
+            rig.publish(TransferRecord.of(rig.clock.epochMillis(), name, 1, Map.of(address(miner), OWED)));
+        }
     }
 
     @Test
