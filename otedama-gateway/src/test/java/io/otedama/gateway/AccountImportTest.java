@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_16BE;
 import static java.nio.charset.StandardCharsets.UTF_16LE;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -283,6 +284,27 @@ class AccountImportTest {
 
         assertThat(file.action().rows().get(0).edits().get(0).threshold()).isEqualTo(new OwnValue(50_000_000L));
         assertThat(file.warnings().toString().contains("1 MXEC is 1000000 XEC")).isEqualTo(isWarned);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"opening balance, 5000.25 XEC", "opening balance (XEC), 5000.25", "opening balance (xec), 5"})
+    void anOpeningBalanceInXecIsRejected(String heading, String cell) {
+        assertThatThrownBy(() -> ecashBalance(heading, cell)).hasMessageContaining("1 MXEC is 1000000 XEC");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"opening balance (XEC), 0.5 MXEC", "opening balance (MXEC), 0.5", "opening balance (XEC), 50000000 sat"
+    })
+    void anOpeningBalanceOfEcashMayNameItsUnitInTheCellOrHeading(String heading, String cell) {
+        AccountImport file = ecashBalance(heading, cell);
+
+        assertThat(file.action().rows().get(0).openingBalance()).isEqualTo(50_000_000L);
+        assertThat(file.ledgerTicker()).isEqualTo("XEC");
+        assertThat(file.warnings()).isEmpty();
+    }
+
+    private static AccountImport ecashBalance(String heading, String cell) {
+        return new AccountImport("file", ("name," + heading + "\nalice," + cell).getBytes(UTF_8), "XEC");
     }
 
     @Test

@@ -52,7 +52,7 @@ record AccountCells(boolean usesDecimalComma) {
         return CoinUnit.of(chainOf(ticker));
     }
 
-    static boolean endsIn(String text, String unit) {
+    private static boolean endsIn(String text, String unit) {
         int start = text.length() - unit.length();
         return start > 0 && text.regionMatches(true, start, unit, 0, unit.length());
     }
@@ -78,11 +78,35 @@ record AccountCells(boolean usesDecimalComma) {
         return isName ? name.toLowerCase(Locale.ROOT) : name;
     }
 
+    /** Returns the unit that a cell names, or else its heading. */
+    private static String writtenUnit(String text, String headingUnit) {
+        Matcher cellUnit = LAST_WORD.matcher(text);
+        return cellUnit.find() ? cellUnit.group() : headingUnit;
+    }
+
+    /** Returns whether a cell, or else its heading, names the unit in which the pool counts this coin. */
+    static boolean hasSymbol(String text, String headingUnit, String ticker) {
+        return endsIn(text, CoinUnit.symbolOf(ticker))
+                || WrittenValue.namesCoins(writtenUnit(text, headingUnit), ticker);
+    }
+
+    /** Rejects an amount in a ticker that names a smaller unit than the one in which the pool counts. */
+    static void requireSymbol(String text, String headingUnit, String ticker) {
+        Optional<String> legend = CoinUnit.legendOf(ticker);
+        if (legend.isPresent()
+                && !hasSymbol(text, headingUnit, ticker)
+                && writtenUnit(text, headingUnit).equalsIgnoreCase(ticker)) {
+            String symbol = CoinUnit.symbolOf(ticker);
+            throw invalid(
+                    text,
+                    "could mean " + ticker + " or " + symbol,
+                    "Convert it, and write " + symbol + " in the cell or its heading: " + legend.get());
+        }
+    }
+
     /** Rewrites an amount in coins if the cell or its heading says that it is in satoshis. */
     String inCoins(String text, String headingUnit, String ticker, CoinUnit unit) {
-        Matcher cellUnit = LAST_WORD.matcher(text);
-        if (!WrittenValue.namesSatoshis(cellUnit.find() ? cellUnit.group() : headingUnit)
-                || !unit.equals(CoinUnit.BITCOIN)) {
+        if (!WrittenValue.namesSatoshis(writtenUnit(text, headingUnit)) || !unit.equals(CoinUnit.BITCOIN)) {
             return text;
         }
         WrittenValue value = WrittenValue.parse(text, usesDecimalComma, "500000");

@@ -166,7 +166,7 @@ public final class AccountImport {
         if (field.isPerCoin()) {
             boolean isInSatoshis =
                     WrittenValue.namesSatoshis(column.unit()) && CoinUnit.BITCOIN.equals(coins.get(primaryTicker));
-            ticker = column.unit().isEmpty() || isInSatoshis
+            ticker = column.unit().isEmpty() || isInSatoshis || WrittenValue.namesCoins(column.unit(), primaryTicker)
                     ? primaryTicker
                     : RepeatLog.clean(column.unit()).toUpperCase(Locale.ROOT);
             coins.computeIfAbsent(ticker, AccountCells::unitOf);
@@ -180,6 +180,7 @@ public final class AccountImport {
     private boolean mayBeAboutMoney(Column column) {
         if (primaryTicker.equalsIgnoreCase(column.name())
                 || primaryTicker.equalsIgnoreCase(column.unit())
+                || WrittenValue.namesCoins(column.unit(), primaryTicker)
                 || csv.hasSplitDecimals(column, columnsWithDecimals(), AMOUNT)) {
             return true;
         }
@@ -335,23 +336,23 @@ public final class AccountImport {
 
         private long openingBalance(String written) {
             String text = inCoins(written, AccountField.OPENING_BALANCE, ledgerTicker);
-            noteSymbol(text, ledgerTicker);
+            String headingUnit = headingUnit(AccountField.OPENING_BALANCE, ledgerTicker);
+            AccountCells.requireSymbol(text, headingUnit, ledgerTicker);
+            noteSymbol(text, AccountField.OPENING_BALANCE, ledgerTicker);
             return cells.amount(
-                    text,
-                    ledgerTicker,
-                    Objects.requireNonNull(coins.get(ledgerTicker)),
-                    !headingUnit(AccountField.OPENING_BALANCE, ledgerTicker).isEmpty());
+                    text, ledgerTicker, Objects.requireNonNull(coins.get(ledgerTicker)), !headingUnit.isEmpty());
         }
 
-        private void noteSymbol(String text, String ticker) {
-            if (!text.equalsIgnoreCase(AccountNotation.POOL) && !AccountCells.endsIn(text, CoinUnit.symbolOf(ticker))) {
+        private void noteSymbol(String text, AccountField field, String ticker) {
+            if (!text.equalsIgnoreCase(AccountNotation.POOL)
+                    && !AccountCells.hasSymbol(text, headingUnit(field, ticker), ticker)) {
                 withoutSymbol.add(ticker);
             }
         }
 
         private OwnValue threshold(String written, String ticker, CoinUnit unit) {
             String text = inCoins(written, AccountField.THRESHOLD, ticker);
-            noteSymbol(text, ticker);
+            noteSymbol(text, AccountField.THRESHOLD, ticker);
             return cells.threshold(
                     text,
                     ticker,

@@ -50,12 +50,17 @@ public record WrittenValue(BigDecimal number, String unit) {
     public boolean isAmountOf(Network chain) {
         return isInSatoshis()
                 ? CoinUnit.of(chain).equals(CoinUnit.BITCOIN)
-                : unit.isEmpty() || namesCoins(unit, chain.rules().ticker());
+                : unit.isEmpty()
+                        || unit.equalsIgnoreCase(chain.rules().ticker())
+                        || namesCoins(unit, chain.rules().ticker());
     }
 
-    /** Returns whether a unit is this ticker or its {@linkplain CoinUnit#symbolOf(String) symbol}. */
+    /**
+     * Returns whether a unit is the {@linkplain CoinUnit#symbolOf(String) symbol} in which a bare number of coins counts. For eCash the
+     * ticker is not, because it names a smaller unit.
+     */
     public static boolean namesCoins(String unit, String ticker) {
-        return unit.equalsIgnoreCase(ticker) || unit.equalsIgnoreCase(CoinUnit.symbolOf(ticker));
+        return unit.equalsIgnoreCase(CoinUnit.symbolOf(ticker));
     }
 
     private boolean isInSatoshis() {

@@ -14,6 +14,7 @@ import io.otedama.Reconciliation.PaidAddress;
 import io.otedama.Reconciliation.Row;
 import io.otedama.Reconciliation.Transaction;
 import io.otedama.Reconciliation.TransactionEdit;
+import io.otedama.chain.CoinUnit;
 import io.otedama.chain.Network;
 import io.otedama.error.ConfigurationException;
 import io.otedama.testkit.Tags;
@@ -100,6 +101,14 @@ class SheetCsvTest {
 
     private static String withoutNotes(String csv) {
         return csv.replaceAll("\"[^\"]*\"", "");
+    }
+
+    @Test
+    void aCellInXecIsNotReadAsMillions() {
+        SheetCells cells = new SheetCells(CoinUnit.ofTicker("XEC"), "XEC", false);
+
+        assertThatThrownBy(() -> cells.amount("5000 XEC")).hasMessageContaining("MXEC");
+        assertThat(cells.amount("0.005 MXEC")).isEqualTo(500_000);
     }
 
     @Test

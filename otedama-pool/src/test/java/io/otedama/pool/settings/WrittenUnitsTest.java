@@ -57,6 +57,19 @@ class WrittenUnitsTest {
     }
 
     @Test
+    void aListOfPayeesDoesNotTakeXecForMillions(@TempDir Path lists) throws IOException {
+        Path file = lists.resolve("paid.csv");
+        for (String list : List.of("address,amount (%s)\nalice,0.5\n", "address,amount\nalice,0.5 %s\n")) {
+            Files.writeString(file, list.formatted("XEC"));
+            assertThatThrownBy(() -> PaidAmounts.parse(List.of("@" + file), "XEC"))
+                    .hasMessageContaining("in MXEC");
+
+            Files.writeString(file, list.formatted("MXEC"));
+            assertThat(PaidAmounts.parse(List.of("@" + file), "XEC").values()).containsExactly(50_000_000L);
+        }
+    }
+
+    @Test
     void everyAmountTakesAUnitThatMustMatchTheChain() throws IOException {
         PoolSettings settings = read("""
                 payout: pps:reserve=1.5 BTC,fee=2%
