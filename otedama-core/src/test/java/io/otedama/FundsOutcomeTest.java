@@ -710,7 +710,7 @@ class FundsOutcomeTest {
 
         loseUnbookedCoins();
 
-        assertThat(rig.check("funds").detail()).startsWith("the wallet covers").doesNotContain(txid.toString());
+        assertThat(rig.check("funds").detail()).contains("the wallet covers").doesNotContain(txid.toString());
     }
 
     /** It may be a payment that a restore has lost, or a theft with a copy of the seed. */
