@@ -40,7 +40,7 @@ public final class WorkWatch {
     private final PoolClock clock;
     private volatile @Nullable TemplateArrival lastArrival;
     private volatile @Nullable Long skewSeconds;
-    private volatile long nodeMillis;
+    
 
     /** The node's wall clock minus this host's monotonic clock, in milliseconds; null before the node has reported a time. */
     private volatile @Nullable Long nodeOffsetMillis;
@@ -70,16 +70,12 @@ public final class WorkWatch {
         lastArrival = new TemplateArrival(now, template.previousBlock(), since);
         // Otherwise the chain's minimum time set curTime, not the node's clock.
         if (template.curTime() > template.minTime()) {
-            nodeMillis = TimeUnit.SECONDS.toMillis(template.curTime());
-            nodeOffsetMillis = nodeMillis - TimeUnit.NANOSECONDS.toMillis(now);
+            nodeOffsetMillis = TimeUnit.SECONDS.toMillis(template.curTime()) - TimeUnit.NANOSECONDS.toMillis(now);
             onSkew(clock.epochMillis() / 1000 - template.curTime(), now);
         }
     }
 
-    /** Returns the latest time that the node's clock has given a template, in epoch milliseconds; 0 if there is none. */
-    public long nodeMillis() {
-        return nodeMillis;
-    }
+    
 
     /**
      * Returns the latest that the time can be by the node's clock, in epoch milliseconds; {@link Long#MAX_VALUE} if that is unknown.
