@@ -374,7 +374,7 @@ public final class OfflineLedger {
     @Internal
     public boolean hasOpenRestore() {
         return accounting.restores().openGap().isPresent()
-                || accounting.restoreStatus().needsNote();
+                || accounting.restore().isMarked();
     }
 
     /** Returns the pending payments. */

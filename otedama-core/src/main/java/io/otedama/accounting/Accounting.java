@@ -548,6 +548,10 @@ public final class Accounting implements AutoCloseable {
         return state.regions;
     }
 
+    public RestoreState restore() {
+        return state.reconciliations.restoreState();
+    }
+
     public RestoreStatus restoreStatus() {
         return state.restoreStatus;
     }

@@ -3,6 +3,8 @@ package io.otedama.accounting;
 import static io.otedama.operation.Operation.LEDGER_RECONCILE;
 
 import io.otedama.accounting.RestoreGap.Source;
+import io.otedama.accounting.RestoreState.Procedure;
+import io.otedama.accounting.RestoreState.Stage;
 import io.otedama.accounting.SheetApproval.Line;
 import io.otedama.chain.Hash256;
 import io.otedama.chain.Network;
@@ -33,6 +35,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.function.Function;
 import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
@@ -60,10 +63,8 @@ public final class Reconciliations {
     private Source sharesSource = Source.LATER_WORK;
     private boolean opensGap;
 
-    private volatile boolean hasGap;
+    private volatile Stage stage = Stage.NONE;
     private volatile boolean lacksHeight;
-    private volatile boolean isReopened;
-    private volatile boolean awaitsFirstSheet;
 
     /**
      * What the backup's weights make of an amount, in base units.
@@ -301,41 +302,63 @@ public final class Reconciliations {
         sharesSource = Source.LATER_WORK;
         earlier.afterCommit();
         restoredSchemes.afterCommit();
-        publishFlags();
+        publishStage();
     }
 
     void openGap(long sequence, long nowMillis) {
         RestoreGap next = RestoreGap.open(state, nowMillis, gap);
-        restoredSchemes.onRestored(sequence, next, gap, awaitsFirstSheet);
+        restoredSchemes.onRestored(sequence, next, gap, stage == Stage.FIRST_SHEET);
         if (gap != null && gap.isApproved() && !gap.isReopened()) {
             earlier.add(gap.replacedBy(next));
         }
         gap = next;
     }
 
-    private void publishFlags() {
-        hasGap = gap != null;
+    private void publishStage() {
+        stage = currentStage();
         lacksHeight = gap != null && gap.height() == RestoreGap.UNKNOWN_HEIGHT;
-        isReopened = gap != null && gap.isReopened();
-        awaitsFirstSheet = gap != null
-                && !gap.isApproved()
-                && restoredSchemes.hasRestore()
-                && state.restores.openGap().isPresent();
+    }
+
+    private Stage currentStage() {
+        boolean isPeriodOpen = state.restores.openGap().isPresent();
+        if (gap == null) {
+            return isPeriodOpen ? Stage.WITHOUT_SHEET : Stage.NONE;
+        }
+        if (isPeriodOpen && !gap.isApproved() && restoredSchemes.hasRestore()) {
+            return Stage.FIRST_SHEET;
+        }
+        if (gap.isReopened()) {
+            return Stage.FURTHER_SHEET;
+        }
+        if (!bookings.isEmpty()) {
+            return Stage.BOOKING;
+        }
+        return isPeriodOpen ? Stage.FIRST_SHEET_WHILE_PAYING : Stage.CLOSED;
+    }
+
+    /** Returns the stage after the last record. Thread-safe. */
+    public Stage stage() {
+        return stage;
+    }
+
+    RestoreState restoreState() {
+        return new RestoreState(
+                stage,
+                state.restoreStatus.comparison(),
+                procedure(),
+                gap == null ? OptionalInt.empty() : OptionalInt.of(gap.height()));
+    }
+
+    private Procedure procedure() {
+        if (gap != null && lastSequence != 0) {
+            return Procedure.SHEET;
+        }
+        return state.restores.hasBookedPayment() ? Procedure.DEPRECATED : Procedure.EITHER;
     }
 
     /** Returns the latest restore, approved or not; empty if there was none, or the deprecated procedure has it. */
     public Optional<RestoreGap> gap() {
         return Optional.ofNullable(gap);
-    }
-
-    /** Returns whether there is a {@link #gap}. Thread-safe. */
-    public boolean hasGap() {
-        return hasGap;
-    }
-
-    /** Returns whether the deprecated procedure is ruled out, because it would not know what a sheet has credited. */
-    public boolean requiresSheet() {
-        return gap != null && lastSequence != 0;
     }
 
     /** Returns whether an earlier restore may have credited miners in place of the income at this height. */
@@ -348,11 +371,6 @@ public final class Reconciliations {
         return lacksHeight;
     }
 
-    /** See {@link RestoreGap#isReopened}. Thread-safe. */
-    public boolean isReopened() {
-        return isReopened;
-    }
-
     /** Returns the next booking of an approved sheet that the journal lacks. */
     public Optional<SheetBooking> nextBooking() {
         return Optional.ofNullable(bookings.peek());
@@ -363,25 +381,9 @@ public final class Reconciliations {
         return lastSequence != 0 && lastId.equals(sheetId) ? Optional.of(lastSequence) : Optional.empty();
     }
 
-    /** Returns whether a restore, by either procedure, has yet to settle what the balances are. */
-    public boolean isRestoreOpen() {
-        return state.restoreStatus.isUnreconciled()
-                || state.restores.openGap().isPresent()
-                || whyBalancesWait().isPresent();
-    }
-
-    /**
-     * Returns whether an old copy has yet to have a sheet approved. The pool then pays no balance by itself, because only the
-     * operator knows of a lost pause, or of payments from another wallet. A copy that an earlier release has opened is paying
-     * already, and an upgrade does not stop it. Thread-safe.
-     */
-    public boolean awaitsFirstSheet() {
-        return awaitsFirstSheet;
-    }
-
-    /** Describes the hold of an old copy that {@linkplain #awaitsFirstSheet awaits its first sheet}. Thread-safe. */
+    /** Describes the hold of an old copy that {@linkplain Stage#FIRST_SHEET awaits its first sheet}. Thread-safe. */
     public Optional<String> oldCopyHold(Network chain) {
-        return awaitsFirstSheet
+        return stage == Stage.FIRST_SHEET
                 ? Optional.of("payouts are on hold until the sheet of this old copy is approved. Run "
                         + LEDGER_RECONCILE.command().coin(chain))
                 : Optional.empty();
@@ -404,7 +406,7 @@ public final class Reconciliations {
                     + " sheet are not all booked. If this lasts, repeat "
                     + LEDGER_RECONCILE.command().with("--approve", sheet).coin(chain) + ", or restart the pool");
         }
-        return !isReopened
+        return gap == null || !gap.isReopened()
                 ? Optional.empty()
                 : Optional.of(chain -> "on hold: income from before the restore has arrived since a"
                         + " sheet was approved, and may have been credited twice. Run "
@@ -467,6 +469,6 @@ public final class Reconciliations {
         if (state.rules.tracksRoutine()) {
             restoredSchemes.read(in);
         }
-        publishFlags();
+        publishStage();
     }
 }

@@ -111,7 +111,7 @@ public final class RestoreHistory {
     }
 
     /** Returns whether the deprecated procedure has booked a payment for the open restore. */
-    public boolean hasBookedPayment() {
+    boolean hasBookedPayment() {
         return openGap.isPresent() && booked.payments > 0;
     }
 

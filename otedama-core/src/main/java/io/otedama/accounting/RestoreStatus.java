@@ -1,5 +1,6 @@
 package io.otedama.accounting;
 
+import io.otedama.accounting.RestoreState.Comparison;
 import io.otedama.ledger.StateReader;
 import io.otedama.ledger.StateWriter;
 import io.otedama.spi.JournalSource;
@@ -48,19 +49,21 @@ public final class RestoreStatus {
     }
 
     /** Returns whether the storage reports a restore that no journal record mentions yet. */
-    public boolean needsNote() {
+    boolean needsNote() {
         long restored = journal.restoredSequence();
         return restored > 0 && restored >= lastNoteSequence;
     }
 
-    /** Unlike {@link #isUnreconciled}, this depends only on the journal's records. */
+    /** Unlike {@link #comparison}, this depends only on the journal's records. */
     boolean isNotedAsRestored() {
         return isNotedAsRestored;
     }
 
-    /** Returns whether the wallet may have made payments that the backup lacks and that have not been reconciled. */
-    public boolean isUnreconciled() {
-        return isNotedAsRestored || needsNote();
+    Comparison comparison() {
+        if (needsNote()) {
+            return Comparison.MARKED;
+        }
+        return isNotedAsRestored ? Comparison.PENDING : Comparison.DONE;
     }
 
     /** Returns the record that noted a restore after which the chain's coinbases have not been checked yet; 0 if there is none. */

@@ -1,5 +1,6 @@
 package io.otedama.accounting;
 
+import io.otedama.accounting.RestoreState.Stage;
 import io.otedama.chain.Hash256;
 import io.otedama.ledger.AccountTable;
 import io.otedama.ledger.BlockBook;
@@ -118,7 +119,7 @@ public final class RestoredSchemes {
     /** Returns whether a {@link BackupEnd} can still be journaled. */
     public boolean takesBackupEnd() {
         return state.rules.tracksLostWork()
-                && state.reconciliations.awaitsFirstSheet()
+                && state.reconciliations.stage() == Stage.FIRST_SHEET
                 && lostBlocks == 0
                 && !isOpenedLate();
     }

@@ -6,6 +6,7 @@ import static io.otedama.operation.Operation.LEDGER_VERIFY;
 import static io.otedama.operation.Operation.PAYOUT_IGNORE;
 import static io.otedama.operation.Operation.PAYOUT_PAID;
 
+import io.otedama.accounting.RestoreState.Stage;
 import io.otedama.chain.Hash256;
 import io.otedama.chain.Network;
 import io.otedama.ledger.BlockBook;
@@ -97,7 +98,7 @@ public enum SafetyHold {
      */
     public static boolean holdsPayouts(Accounting accounting) {
         return whyBalancesWait(accounting).isPresent()
-                || accounting.reconciliations().awaitsFirstSheet();
+                || accounting.reconciliations().stage() == Stage.FIRST_SHEET;
     }
 
     /** Returns the lost blocks whose credits the operator has neither taken back nor accepted. */

@@ -221,7 +221,7 @@ public final class CoinAccounting implements BlockStatusListener, AutoCloseable 
         boot = gate.ask(Accounting::bootNumber);
         journalsLosses = gate.ask(Accounting::takesReversals);
         finishApprovedSheet(); // First, because a backup may have been taken in the middle of it.
-        if (gate.ask(ledger -> ledger.tracksRestores() && ledger.restoreStatus().needsNote())) {
+        if (gate.ask(ledger -> ledger.tracksRestores() && ledger.restore().isMarked())) {
             gate.write(PaymentNoteRecord.restored(clock.epochMillis()));
         }
     }

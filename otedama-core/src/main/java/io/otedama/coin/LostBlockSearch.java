@@ -4,6 +4,7 @@ import io.otedama.accounting.Accounting;
 import io.otedama.accounting.JournalScan;
 import io.otedama.accounting.LastJob;
 import io.otedama.accounting.RestoreGap;
+import io.otedama.accounting.RestoreState.Stage;
 import io.otedama.block.ChainCoinbase;
 import io.otedama.block.ChainCoinbase.Tip;
 import io.otedama.chain.Address;
@@ -66,7 +67,7 @@ final class LostBlockSearch {
 
     private static boolean isNeeded(Accounting ledger) {
         PayoutBook book = ledger.book();
-        return ledger.reconciliations().awaitsFirstSheet()
+        return ledger.reconciliations().stage() == Stage.FIRST_SHEET
                 && !ledger.reconciliations().lacksHeight()
                 && book != null
                 && book.weighsShares()

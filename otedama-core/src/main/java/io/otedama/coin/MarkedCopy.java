@@ -1,6 +1,7 @@
 package io.otedama.coin;
 
 import io.otedama.accounting.Accounting;
+import io.otedama.accounting.RestoreState.Procedure;
 import io.otedama.chain.Network;
 import io.otedama.operation.Operation;
 import io.otedama.pipeline.BooksGate;
@@ -34,7 +35,7 @@ public final class MarkedCopy {
     /** The format of an older release does not say why a payment was booked. */
     private static boolean hasBookedPayment(BooksGate coin) {
         return coin.ask(Accounting::tracksFunds)
-                ? coin.ask(ledger -> ledger.restores().hasBookedPayment())
+                ? coin.ask(ledger -> ledger.restore().procedure() == Procedure.DEPRECATED)
                 : BackupGap.hasRecordSince(
                         coin.journal(), coin.journal().restoredSequence(), RecordType.PAYMENT_INTENT);
     }

@@ -155,7 +155,7 @@ public final class OfflineLedgerWriter implements AutoCloseable {
     public boolean upgradeIfRestored(int format) {
         long now = PoolClock.system().epochMillis();
         BootRecord boot = pipeline.ask(accounting ->
-                accounting.tracksRestores() || !accounting.restoreStatus().isUnreconciled()
+                accounting.tracksRestores() || !accounting.restore().isUnreconciled()
                         ? null
                         : new BootRecord()
                                 .encode(

@@ -5,6 +5,7 @@ import static io.otedama.operation.Operation.LEDGER_CLOSE_RESTORE;
 import io.otedama.OpenRestore;
 import io.otedama.accounting.Accounting;
 import io.otedama.accounting.RestoreHistory;
+import io.otedama.accounting.RestoreState.Stage;
 import io.otedama.chain.Network;
 import io.otedama.coin.BackupGap;
 import io.otedama.coin.CoinAccounting;
@@ -50,7 +51,9 @@ final class RestoreWatch {
         if (MarkedCopy.awaitsFirstStart(coin.gate()) && coin.gate().ask(Accounting::tracksFunds)) {
             coin.gate().write(FundsRecord.restoreOpened(nowMillis, BackupGap.timeOf(journal, backupEnd)));
         }
-        if (coin.reconciliations().hasGap() && backupEnd > 0 && !BackupGap.hasMinedSince(journal, backupEnd)) {
+        if (coin.reconciliations().stage().hasSheet()
+                && backupEnd > 0
+                && !BackupGap.hasMinedSince(journal, backupEnd)) {
             EarlyBookings.unreported(coin.gate().journal(), backupEnd, nowMillis)
                     .forEach(coin.gate()::write);
         }
@@ -79,13 +82,15 @@ final class RestoreWatch {
     }
 
     private String describe(HistoryGap gap) {
-        if (coin.reconciliations().isReopened()) {
+        if (coin.reconciliations().stage() == Stage.FURTHER_SHEET) {
             return "income of the period " + gap.describe()
                     + ", or of an earlier restore, has arrived since its sheet was approved";
         }
-        if (coin.reconciliations().hasGap()) {
+        if (coin.reconciliations().stage().hasSheet()) {
             return RestoreReports.describe(gap)
-                    + (coin.reconciliations().awaitsFirstSheet() ? ". Payouts wait until its sheet is approved" : "");
+                    + (coin.reconciliations().stage() == Stage.FIRST_SHEET
+                            ? ". Payouts wait until its sheet is approved"
+                            : "");
         }
         String detail = latest.filter(restore -> restore.toMillis() == gap.toMillis())
                 .map(restore -> RestoreReports.describe(restore, coin.coin().chain()))
@@ -95,7 +100,7 @@ final class RestoreWatch {
     }
 
     private @Nullable ComponentHealth issue(HistoryGap gap, String detail) {
-        boolean awaitsSheet = coin.reconciliations().hasGap();
+        boolean awaitsSheet = coin.reconciliations().stage().hasSheet();
         Network chain = coin.coin().chain();
         return coin.coin()
                 .labelled(ComponentHealth.degraded("restore", detail)

@@ -168,7 +168,7 @@ public final class FundsAudit implements SurplusSource {
                 .ask(accounting -> new FundsReading(
                         funds,
                         liabilities,
-                        !accounting.restoreStatus().isUnreconciled(),
+                        !accounting.restore().isUnreconciled(),
                         isBetweenWallets,
                         hasOtherCause,
                         Outflows.of(accounting, nowMillis, suspectedPayment),

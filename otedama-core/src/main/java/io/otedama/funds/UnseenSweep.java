@@ -45,7 +45,7 @@ final class UnseenSweep {
                 boolean mayEndMove = (isPaused || closedPayments > 0)
                         && !coin.policy().externalAddress()
                         && accounting.tracksRoutine()
-                        && !accounting.restoreStatus().isUnreconciled();
+                        && !accounting.restore().isUnreconciled();
                 return new Start(mayEndMove, isPaused, closedPayments);
             });
         }

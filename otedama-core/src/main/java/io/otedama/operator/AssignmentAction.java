@@ -60,7 +60,7 @@ public record AssignmentAction(Assignment assignment) implements OperatorAction<
         WalletReceipt paid = unassigned(accounting);
         if (assignment.additional()) {
             JournalFormat.require(accounting.tracksRestores(), "additional credits");
-        } else if (accounting.restoreStatus().isUnreconciled()) {
+        } else if (accounting.restore().isUnreconciled()) {
             throw new PoolException("this ledger was restored from a backup, and the wallet may have paid out receipt "
                     + paid.txid() + " since. Resolve what "
                     + PAYOUT_STATUS.command().primaryCoin() + " reports first, usually with "

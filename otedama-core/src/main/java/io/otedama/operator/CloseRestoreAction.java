@@ -5,6 +5,7 @@ import static io.otedama.operation.Operation.PAYOUT_STATUS;
 
 import io.otedama.OpenRestore;
 import io.otedama.accounting.Accounting;
+import io.otedama.accounting.RestoreState.Procedure;
 import io.otedama.error.PoolException;
 import io.otedama.internal.FutureResults;
 import io.otedama.operation.Operation;
@@ -58,7 +59,7 @@ public record CloseRestoreAction() implements OperatorAction<CloseRestoreAction.
     }
 
     private static boolean awaitsSheet(Accounting accounting) {
-        return accounting.reconciliations().requiresSheet()
+        return accounting.restore().procedure() == Procedure.SHEET
                 && RestoreReports.openGap(accounting.restores(), accounting.reconciliations())
                         .isPresent();
     }

@@ -174,7 +174,7 @@ final class OpeningCredits {
 
     /** The coins that such a ledger does not explain may be owed to the miners that it has forgotten. */
     private void requireCompleteLedger() {
-        if (ledger.gate().ask(accounting -> accounting.reconciliations().isRestoreOpen())) {
+        if (ledger.gate().ask(accounting -> accounting.restore().isOpen())) {
             throw rejection(
                     "opening balances cannot be imported during a restore, because the wallet may have paid them already",
                     "Import the file without that column, and see docs/appendix/old-copies.md#named-accounts");

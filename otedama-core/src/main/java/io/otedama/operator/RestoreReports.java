@@ -15,6 +15,7 @@ import io.otedama.accounting.RecoveredRewards;
 import io.otedama.accounting.RecoveredRewards.Reward;
 import io.otedama.accounting.RestoreHistory;
 import io.otedama.accounting.RestoreHistory.Booked;
+import io.otedama.accounting.RestoreState.Stage;
 import io.otedama.chain.Hash256;
 import io.otedama.chain.Network;
 import io.otedama.funds.FundsAudit;
@@ -51,7 +52,9 @@ public final class RestoreReports {
     /** Returns the period of a restore that is not closed, or that late income has opened again. Thread-safe. */
     public static Optional<HistoryGap> openGap(RestoreHistory history, Reconciliations reconciliations) {
         List<HistoryGap> gaps = history.gaps();
-        return reconciliations.isReopened() ? Optional.of(gaps.get(gaps.size() - 1)) : history.openGap();
+        return reconciliations.stage() == Stage.FURTHER_SHEET
+                ? Optional.of(gaps.get(gaps.size() - 1))
+                : history.openGap();
     }
 
     private static Map<Hash256, Long> unsharedRewards(CoinLedger ledger, RecoveredRewards recovered) {
@@ -65,11 +68,11 @@ public final class RestoreReports {
     }
 
     private static List<String> steps(CoinLedger ledger, Accounting accounting, boolean hasRewards) {
-        if (accounting.reconciliations().hasGap()) {
+        if (accounting.reconciliations().stage().hasSheet()) {
             return List.of("Run " + LEDGER_RECONCILE.command().coin(ledger.chain()) + ", and approve its sheet");
         }
         List<String> steps = new ArrayList<>();
-        if (ledger.payouts() != null && accounting.restoreStatus().isUnreconciled()) {
+        if (ledger.payouts() != null && accounting.restore().isUnreconciled()) {
             steps.add("Run " + PAYOUT_IGNORE.command().coin(ledger.chain())
                     + " for each of your own withdrawals since the backup and"
                     + " each transfer to the pool's own wallet, then "

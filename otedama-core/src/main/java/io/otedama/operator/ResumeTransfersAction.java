@@ -29,7 +29,7 @@ public record ResumeTransfersAction() implements OperatorAction<Boolean> {
         boolean wasSuspended = false;
         for (AccountScope.Coin coin : ledger.accountScope().coins()) {
             if (coin.isSuspendedAfterRestore()) {
-                if (coin.gate().ask(accounting -> accounting.restoreStatus().needsNote())) {
+                if (coin.gate().ask(accounting -> accounting.restore().isMarked())) {
                     // Otherwise the next start would note the restore, and suspend transfers again.
                     coin.gate().write(PaymentNoteRecord.restored(ledger.clock().epochMillis()));
                 }

@@ -111,7 +111,7 @@ public record RewardSharingAction(RewardSharing sharing) implements OperatorActi
 
     /** Whether a restored ledger may lack payments that {@code payout book} can offset. Only a running pool can rule that out. */
     private static boolean awaitsBooking(CoinLedger ledger) {
-        if (!ledger.gate().ask(accounting -> accounting.restoreStatus().isUnreconciled())) {
+        if (!ledger.gate().ask(accounting -> accounting.restore().isUnreconciled())) {
             return false;
         }
 

@@ -127,7 +127,7 @@ public record SettlementAction(String account, long total) implements OperatorAc
 
     /** A restored backup may lack both a payout address and the payment that went to it. */
     private static void requireReconciled(CoinLedger ledger, String ticker) {
-        if (!isUnreconciled(ledger)
+        if (!ledger.gate().ask(Accounting::restore).isUnreconciled()
                 || ledger.accountScope()
                         .coin(ticker)
                         .filter(AccountScope.Coin::hasWallet)
@@ -139,16 +139,12 @@ public record SettlementAction(String account, long total) implements OperatorAc
                     ledger.payouts().refresh(),
                     "the wallet has not been compared with the restored ledger yet; try again later");
         }
-        if (isUnreconciled(ledger)) {
+        if (ledger.gate().ask(Accounting::restore).isUnreconciled()) {
             throw new PoolException("the data directory was restored from a backup, and the"
                     + " wallet may already have paid this balance. Resolve what "
                     + PAYOUT_STATUS.command().coin(ledger.chain()) + " reports, usually with "
                     + LEDGER_RECONCILE.command().coin(ledger.chain()) + ", then settle it");
         }
-    }
-
-    private static boolean isUnreconciled(CoinLedger ledger) {
-        return ledger.gate().ask(accounting -> accounting.restoreStatus().isUnreconciled());
     }
 
     private void requireSettleable(RegisteredAccount customer, String ticker, long nowMillis) {

@@ -47,7 +47,7 @@ final class WalletCover {
     /** Requires that the wallet still covers the miners once they are owed this much more. */
     void requireSpare(long amount) {
         // Lost credits are repeated before their payments are booked, and until then the ledger pays nobody.
-        if (ledger.gate().ask(accounting -> accounting.restoreStatus().isUnreconciled())) {
+        if (ledger.gate().ask(accounting -> accounting.restore().isUnreconciled())) {
             return;
         }
         Optional<Surplus> reading;

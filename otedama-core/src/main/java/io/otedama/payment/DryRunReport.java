@@ -1,6 +1,7 @@
 package io.otedama.payment;
 
 import io.otedama.accounting.Accounting;
+import io.otedama.accounting.RestoreState.Procedure;
 import io.otedama.chain.Hash256;
 import io.otedama.ledger.AccountTable;
 import io.otedama.ledger.Bucket;
@@ -43,7 +44,7 @@ final class DryRunReport {
     }
 
     private boolean isDeprecatedRestore() {
-        return copy.ask(accounting -> accounting.restores().hasBookedPayment());
+        return copy.ask(accounting -> accounting.restore().procedure() == Procedure.DEPRECATED);
     }
 
     private static long[] payable(Accounting accounting) {

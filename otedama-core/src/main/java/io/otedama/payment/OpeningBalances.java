@@ -80,7 +80,7 @@ final class OpeningBalances {
     }
 
     private void requireCompleteLedger() {
-        if (ledger.query(accounting -> accounting.reconciliations().isRestoreOpen())) {
+        if (ledger.query(accounting -> accounting.restore().isOpen())) {
             throw new PoolException("a restore is open; run "
                     + LEDGER_RECONCILE.command().coin(ledger.network()) + ", and approve its sheet");
         }

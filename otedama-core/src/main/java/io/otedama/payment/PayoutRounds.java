@@ -275,7 +275,7 @@ final class PayoutRounds {
     private Occurrence withUnrecordedSends(Occurrence hold) {
         if (hold.obstacle() == Obstacle.OPERATOR
                 && broadcastCheck.comparison().sends().isDecisionOverdue()
-                && !ledger.isUnreconciled()) {
+                && !ledger.restore().isUnreconciled()) {
             try {
                 broadcastCheck.comparison().checkForPending();
             } catch (PaymentsHeldException e) {

@@ -151,8 +151,7 @@ final class StrandedAllowances {
 
     /** An old copy's balances and addresses are not yet those that the allowances should follow. */
     private static boolean isRestoring(Accounting accounting) {
-        return accounting.reconciliations().isRestoreOpen()
-                || accounting.transfers().isSuspended(accounting.restoreStatus());
+        return accounting.restore().isOpen() || accounting.transfers().isSuspended(accounting.restoreStatus());
     }
 
     private void onUnknown() {

@@ -40,7 +40,6 @@ public final class WorkWatch {
     private final PoolClock clock;
     private volatile @Nullable TemplateArrival lastArrival;
     private volatile @Nullable Long skewSeconds;
-    
 
     /** The node's wall clock minus this host's monotonic clock, in milliseconds; null before the node has reported a time. */
     private volatile @Nullable Long nodeOffsetMillis;
@@ -74,8 +73,6 @@ public final class WorkWatch {
             onSkew(clock.epochMillis() / 1000 - template.curTime(), now);
         }
     }
-
-    
 
     /**
      * Returns the latest that the time can be by the node's clock, in epoch milliseconds; {@link Long#MAX_VALUE} if that is unknown.

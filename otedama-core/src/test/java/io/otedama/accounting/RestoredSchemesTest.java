@@ -4,6 +4,7 @@ import static io.otedama.accounting.AccountingRig.hash;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
+import io.otedama.accounting.RestoreState.Stage;
 import io.otedama.chain.Target;
 import io.otedama.chain.Work;
 import io.otedama.ledger.Bucket;
@@ -362,7 +363,8 @@ class RestoredSchemesTest {
         restore();
         mine("bob", 1);
         rig.start();
-        assertThat(rig.accounting.reconciliations().awaitsFirstSheet()).isFalse();
+        assertThat(rig.accounting.reconciliations().stage() == Stage.FIRST_SHEET)
+                .isFalse();
         approve(1);
 
         block(1, Status.MATURE);

@@ -193,7 +193,7 @@ class MergedNamedPayoutsTest {
             added.replay(journal);
 
             assertThat(SuspendedTransfers.isSuspended(added.books())).isFalse();
-            assertThat(added.books().restoreStatus().isUnreconciled()).isFalse();
+            assertThat(added.books().restore().isUnreconciled()).isFalse();
             assertThat(added.books().registry().backupStatus().uncheckedRuns()).isEmpty();
         }
     }

@@ -345,7 +345,7 @@ class RepeatedCreditsTest {
 
         rig.runCommand(run -> run.bookSends(List.of()));
 
-        assertThat(rig.<Boolean>query(accounting -> accounting.restoreStatus().isUnreconciled()))
+        assertThat(rig.<Boolean>query(accounting -> accounting.restore().isUnreconciled()))
                 .isFalse();
     }
 

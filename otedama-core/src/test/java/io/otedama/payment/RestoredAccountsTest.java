@@ -625,9 +625,9 @@ class RestoredAccountsTest {
         rig.restoreBackup(rig.backup);
         accounts.resume();
 
-        assertThat(rig.<Boolean>query(accounting -> accounting.restoreStatus().needsNote()))
+        assertThat(rig.<Boolean>query(accounting -> accounting.restore().isMarked()))
                 .isFalse();
-        assertThat(rig.<Boolean>query(accounting -> accounting.restoreStatus().isUnreconciled()))
+        assertThat(rig.<Boolean>query(accounting -> accounting.restore().isUnreconciled()))
                 .isTrue();
         accounts.pay();
         assertReceived(50_000);

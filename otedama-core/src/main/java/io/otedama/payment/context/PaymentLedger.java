@@ -4,7 +4,7 @@ import static io.otedama.operation.Operation.PAYOUT_STATUS;
 
 import io.otedama.accounting.Accounting;
 import io.otedama.accounting.MinerScripts;
-import io.otedama.accounting.RestoreGap;
+import io.otedama.accounting.RestoreState;
 import io.otedama.chain.Hash256;
 import io.otedama.chain.Network;
 import io.otedama.error.JournalException;
@@ -35,7 +35,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -332,38 +331,24 @@ public final class PaymentLedger {
         return query(accounting -> accounting.payments().lastMillis());
     }
 
-    /** Whether this ledger was restored from a backup and has not been reconciled with the wallet yet. */
-    public boolean isUnreconciled() {
-        return query(accounting -> accounting.restoreStatus().isUnreconciled());
+    public RestoreState restore() {
+        return query(Accounting::restore);
     }
 
     /**
-     * Records that the restored ledger is reconciled, which clears {@link #isUnreconciled}. A journal in an older
+     * Records that the restored ledger is reconciled, which clears {@link RestoreState#isUnreconciled}. A journal in an older
      * format cannot record that, and is compared again.
      */
     public void markReconciled() {
         if (query(accounting ->
-                accounting.tracksRestores() && accounting.restoreStatus().isUnreconciled())) {
+                accounting.tracksRestores() && accounting.restore().isUnreconciled())) {
             if (query(accounting ->
-                    accounting.supportsAccounts() && accounting.restoreStatus().needsNote())) {
+                    accounting.supportsAccounts() && accounting.restore().isMarked())) {
                 // This note suspends transfers, and no start would write it after the next one.
                 writeDurably(PaymentNoteRecord.restored(clock.epochMillis()), "the restore");
             }
             writeDurably(PaymentNoteRecord.reconciled(clock.epochMillis()), "the end of the restore");
         }
-    }
-
-    /** Whether this ledger is an old copy, and may still lack any payment, account or booking. */
-    public boolean isGapOpen() {
-        return query(accounting -> accounting.restoreStatus().isUnreconciled()
-                || accounting.reconciliations().awaitsFirstSheet());
-    }
-
-    /** Returns the chain's height at the latest restore; empty if there was none, or the deprecated procedure has it. */
-    public OptionalInt restoreHeight() {
-        return query(accounting -> accounting.reconciliations().gap().stream()
-                .mapToInt(RestoreGap::height)
-                .findFirst());
     }
 
     /** Whether a named account has, or has had, payout addresses for this coin. */

@@ -5,6 +5,7 @@ import static io.otedama.operation.Operation.PAYOUT_BOOK;
 import static io.otedama.operation.Operation.PAYOUT_IGNORE;
 import static io.otedama.operation.Operation.PAYOUT_STATUS;
 
+import io.otedama.accounting.RestoreState.Procedure;
 import io.otedama.chain.Hash256;
 import io.otedama.error.PoolException;
 import io.otedama.ledger.BlockBook;
@@ -149,10 +150,10 @@ public final class OperatorDecisions {
     }
 
     private void requireNoApprovedSheet(List<WalletSend> ofRestore, List<WalletSend> chosen) {
-        if (!ledger.query(accounting -> accounting.reconciliations().requiresSheet())) {
+        if (!ledger.query(accounting -> accounting.restore().procedure() == Procedure.SHEET)) {
             return;
         }
-        boolean isUnreconciled = ledger.isUnreconciled();
+        boolean isUnreconciled = ledger.restore().isUnreconciled();
         if (chosen.stream().anyMatch(send -> isUnreconciled || ofRestore.contains(send))) {
             throw new PoolException("nothing was booked: this ledger has an approved sheet, so only"
                     + " another one can book the payments that a restore has lost. Run "
@@ -186,7 +187,7 @@ public final class OperatorDecisions {
      * but not while payouts are on hold for another reason.
      */
     private void endRestoreIfReconciled() {
-        if (ledger.isUnreconciled()
+        if (ledger.restore().isUnreconciled()
                 && context.otherBranch().isEmpty()
                 && findUnrecorded().isEmpty()
                 && paymentsNotInWallet.find(sends.listed()).isEmpty()) {

@@ -67,7 +67,7 @@ final class PayoutRestoreAdapter implements PayoutAccess {
 
     @Override
     public boolean isUnreconciled() {
-        return ledger.isUnreconciled();
+        return ledger.restore().isUnreconciled();
     }
 
     @Override

@@ -133,7 +133,7 @@ public final class SendsNotInJournal {
     private void noteHeld(List<WalletSend> holding) {
         List<WalletSend> fresh =
                 holding.stream().filter(send -> !held.contains(send.txid())).toList();
-        if (!fresh.isEmpty() && !ledger.isGapOpen()) { // Otherwise the sheet lists the ancestors too.
+        if (!fresh.isEmpty() && !ledger.restore().isGapOpen()) { // Otherwise the sheet lists the ancestors too.
             fresh.forEach(notes::recordAncestorsOf);
         }
         if (fresh.size() == holding.size()) {
@@ -248,8 +248,8 @@ public final class SendsNotInJournal {
      * the last one that was confirmed by the restore's height.
      */
     public List<WalletSend> ofRestore(List<WalletSend> unrecorded) {
-        OptionalInt height = ledger.restoreHeight();
-        if (height.isEmpty() || ledger.isGapOpen()) {
+        OptionalInt height = ledger.restore().height();
+        if (height.isEmpty() || ledger.restore().isGapOpen()) {
             return height.isEmpty() ? List.of() : unrecorded;
         }
         int end = unrecorded.size();
@@ -269,7 +269,7 @@ public final class SendsNotInJournal {
      * since, and only the operator knows.
      */
     public boolean mayFollowRestore(WalletSend send) {
-        int height = ledger.restoreHeight().orElseThrow();
+        int height = ledger.restore().height().orElseThrow();
         if (!held.contains(send.txid()) || Sightings.isConfirmedBy(send, height)) {
             return false;
         }
@@ -288,7 +288,7 @@ public final class SendsNotInJournal {
         if (first.payeesUnknown()) {
             return advice.forUnknownPayees(feePayer);
         }
-        if (ledger.isGapOpen()) {
+        if (ledger.restore().isGapOpen()) {
             return advice.forDeprecatedRestore();
         }
         return isPartlyRecorded(first) || ledger.minerScripts().hasOwner(first.outputs())
@@ -314,12 +314,12 @@ public final class SendsNotInJournal {
 
         @Override
         public boolean isRestoreOpen() {
-            return ledger.isGapOpen();
+            return ledger.restore().isGapOpen();
         }
 
         @Override
         public boolean precedesRestore() {
-            return Sightings.isConfirmedBy(send, ledger.restoreHeight().orElse(0));
+            return Sightings.isConfirmedBy(send, ledger.restore().height().orElse(0));
         }
 
         @Override

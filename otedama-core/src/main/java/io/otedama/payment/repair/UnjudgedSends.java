@@ -89,8 +89,9 @@ final class UnjudgedSends {
         sends.forEach(send -> missing.add(send.txid()));
 
         // An old copy may also lack the debts that a send paid.
-        Predicate<WalletSend> mayBeLost =
-                !sends.isEmpty() && ledger.isGapOpen() ? ledger.history().isNewerThanBackup() : send -> false;
+        Predicate<WalletSend> mayBeLost = !sends.isEmpty() && ledger.restore().isGapOpen()
+                ? ledger.history().isNewerThanBackup()
+                : send -> false;
         sends.removeIf(mayBeLost.negate().and(this::isOlderThanDebts));
         return sends;
     }

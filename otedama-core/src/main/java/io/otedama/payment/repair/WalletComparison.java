@@ -100,7 +100,7 @@ public final class WalletComparison {
     }
 
     private void check(boolean isForNewPayment) {
-        if (!context.ledger().hasMiners() && !context.ledger().isUnreconciled()) {
+        if (!context.ledger().hasMiners() && !context.ledger().restore().isUnreconciled()) {
             sends.skipComparison();
 
             return;

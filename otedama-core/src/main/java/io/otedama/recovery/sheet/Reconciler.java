@@ -9,6 +9,7 @@ import io.otedama.Reconciliation.Edits;
 import io.otedama.Reconciliation.WalletBalance;
 import io.otedama.accounting.Accounting;
 import io.otedama.accounting.RegionBook;
+import io.otedama.accounting.RestoreState.Stage;
 import io.otedama.accounting.SheetApproval;
 import io.otedama.block.ChainCoinbase;
 import io.otedama.chain.Hash256;
@@ -137,7 +138,7 @@ public final class Reconciler {
     }
 
     private Optional<Sheet> draft(Optional<WalletAccess> access, Edits edits) {
-        if (!coin.ledger().ask(this::hasGap)) {
+        if (!coin.ledger().ask(this::hasSheet)) {
             return Optional.empty();
         }
         Findings findings = new Findings();
@@ -216,7 +217,7 @@ public final class Reconciler {
                         + " cannot take that back, so move it from that account's part to the block's other miners."));
     }
 
-    private boolean hasGap(Accounting accounting) {
+    private boolean hasSheet(Accounting accounting) {
         if (accounting.reconciliations().nextBooking().isPresent()) {
             throw new PoolException("payouts are "
                     + accounting
@@ -225,13 +226,13 @@ public final class Reconciler {
                             .orElseThrow()
                             .apply(coin.chain()));
         }
-        boolean hasGap = accounting.reconciliations().gap().isPresent();
-        if (!hasGap && accounting.restores().openGap().isPresent()) {
+        Stage stage = accounting.restore().stage();
+        if (stage == Stage.WITHOUT_SHEET) {
             throw new PoolException("this restore has no sheet, because " + PAYOUT_BOOK.mention()
                     + " or an older version has begun it. Finish it as docs/appendix/old-copies.md#the-deprecated-procedure describes, and run "
                     + LEDGER_CLOSE_RESTORE.command().coin(coin.chain()));
         }
-        return hasGap;
+        return stage.hasSheet();
     }
 
     private LostPeriod readPeriod(Optional<WalletAccess> wallet, Findings findings) {
