@@ -143,6 +143,7 @@ final class PaymentSettlement {
                 return;
             }
         }
+        context.requireWalletSynced(); // A node that reindexes lacks the payment and its inputs alike.
         handleConflict(payment, states);
     }
 

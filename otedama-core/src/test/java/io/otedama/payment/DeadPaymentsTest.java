@@ -48,6 +48,18 @@ class DeadPaymentsTest {
         rig.close();
     }
 
+    @Test
+    void aWalletThatIsBehindDeclaresNoPaymentDead() throws Exception {
+        rig.credit(address(1), OWED);
+        rig.dueRound();
+        removeInput(rig.pendingTransaction(), Cause.REORGANISATION);
+        rig.wallet.mine(3);
+        rig.wallet.lag = "reindexing";
+
+        assertThat(rig.round().reason()).contains("reindexing").doesNotContain("payout cancel");
+        assertThatThrownBy(() -> rig.runCommand(run -> run.cancel(1))).hasMessageContaining("reindexing");
+    }
+
     @ParameterizedTest
     @CsvSource({
         "WITHDRAWAL, true",

@@ -52,7 +52,8 @@ final class PaymentCanceller {
      */
     void cancel(long paymentId) {
         Payment payment = ledger.open(paymentId);
-        List<TransactionState> states = context.states(payment);
+context.requireWalletSynced();
+List<TransactionState> states = context.states(payment);
         boolean isAbandoned = context.hasAbandonedVersion(payment);
         if (isAbandoned) {
             requireAllAbandoned(payment, "payment " + paymentId + " cannot be cancelled");
@@ -92,7 +93,6 @@ final class PaymentCanceller {
     }
 
     private boolean isExplained(Hash256 txid) {
-        context.requireWalletSynced();
         // A sheet's transactions hold the payouts until they are booked, and the sheet waits for this cancellation.
         boolean isOnSheet = sends.ofRestore(sends.review()).stream()
                 .anyMatch(send -> send.txid().equals(txid));
