@@ -11,6 +11,7 @@ import static io.otedama.RestoreRig.row;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.otedama.Reconciliation.AccountEdit;
 import io.otedama.Reconciliation.Edits;
 import io.otedama.Reconciliation.Kind;
 import io.otedama.Reconciliation.TransactionEdit;
@@ -311,9 +312,9 @@ class EarlierRestoreTest {
         rig.matureBlock(block, LOST_HEIGHT, BlockRecord.REMOTE_JOB, REWARD);
 
         assertThatThrownBy(() -> rig.payouts().bookSends(List.of()).join()).hasMessageContaining("journal/RESTORED");
-
         restoreAgain();
-        rig.approve(rig.sheet());
+        rig.approve(rig.sheet(
+                new AccountEdit(FEE, 0, RestoreRig.row(rig.sheet(), FEE).proposed())));
         assertEachReceives(PART + COIN);
     }
 

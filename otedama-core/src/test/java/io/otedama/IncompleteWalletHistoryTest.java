@@ -26,6 +26,7 @@ class IncompleteWalletHistoryTest {
 
     @BeforeEach
     void payAfterTheBackup() {
+        rig.wallet.mine(RestoreRig.BOUNDARY);
         rig.start();
         rig.mine(ALICE, 1);
         rig.credit(ALICE, COIN);

@@ -167,7 +167,13 @@ class ReconciledAccountsTest {
 
             Optional<Reconciliation> open = rig.treasury().reconciliation(Edits.NONE);
             assertThat(open.isPresent()).isEqualTo(isRestoredAgain || !isApproved);
-            open.ifPresent(next -> rig.approve(isApproved ? next : editedSheet()));
+            if (open.isPresent() && !isApproved) {
+                // A copy that has run since the lost payments asks for the pool's part.
+                rig.approve(editedSheet(new AccountEdit(
+                        RestoreRig.FEE, 0, row(sheet, RestoreRig.FEE).part())));
+            } else {
+                open.ifPresent(rig::approve);
+            }
             assertThat(rig.payouts().refresh().join().state()).isEqualTo(State.IDLE);
             assertThat(unpaidBalances()).as("cut after %d", last).isEqualTo(after);
         }
@@ -175,11 +181,11 @@ class ReconciledAccountsTest {
     }
 
     /** Has enough rows for several records, and every kind of booking. */
-    private Reconciliation editedSheet() {
+    private Reconciliation editedSheet(Object... more) {
         Stream<Object> corrections =
                 IntStream.range(100, 4_100).mapToObj(i -> new AccountEdit(FakeAddresses.of(i), 1, null));
         Stream<Object> manual = Stream.of(new ManualPayment(RestoreRig.hash(5).toString(), "ben", COIN));
-        return rig.sheet(Stream.of(Stream.of(attributions()), corrections, manual)
+        return rig.sheet(Stream.of(Stream.of(attributions()), corrections, manual, Stream.of(more))
                 .flatMap(lines -> lines)
                 .toArray());
     }

@@ -242,7 +242,7 @@ class ReconciledSchemesTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void theSheetSaysIfLaterEarningsAreSetAgainstALostPayment(boolean isMarkedLate) {
+    void theSheetAsksIfLaterEarningsAreSetAgainstALostPayment(boolean isMarkedLate) {
         rig.scheme = "pps:fee=0,reserve=" + 100 * COIN;
         rig.start();
         rig.wallet.fund(100 * COIN);
@@ -259,8 +259,8 @@ class ReconciledSchemesTest {
 
         Reconciliation sheet = rig.sheet();
 
-        assertThat(sheet.notes())
-                .filteredOn(note -> note.contains("ledger statement") && note.contains(RestoreRig.RESERVE))
+        assertThat(sheet.problems())
+                .filteredOn(problem -> problem.contains("ledger statement") && problem.contains(RestoreRig.RESERVE))
                 .hasSize(isMarkedLate ? 1 : 0);
     }
 

@@ -444,8 +444,9 @@ class ReconciliationTest {
                 .isEqualTo(9 * COIN);
     }
 
-    @Test
-    void aLostUpstreamPaymentIsDividedOnceAndALaterOneIsNotOnTheSheet() {
+    @ParameterizedTest
+    @ValueSource(ints = {0, 72})
+    void aLostUpstreamPaymentIsDividedOnceAndALaterOneIsNotOnTheSheet(int clockLeadHours) {
         String account = FakeAddresses.of(8);
         rig.start();
         rig.gate().write(EarningsRecord.of(rig.now(), 1, account, "daily", 100));
@@ -455,9 +456,13 @@ class ReconciliationTest {
         rig.wallet.fund(10 * COIN);
         rig.divide(ALICE, 6 * COIN);
         rig.pay();
-        receive(account, BOUNDARY - 50, 10 * COIN);
+        receive(account, BOUNDARY - 50, 10 * COIN, rig.now());
         rig.restore();
-        receive(account, BOUNDARY + 1, COIN);
+        receive(
+                account,
+                BOUNDARY + 1,
+                COIN,
+                rig.now() - Duration.ofHours(clockLeadHours).toMillis());
 
         rig.approve(rig.sheet());
         rig.pay();
@@ -468,10 +473,10 @@ class ReconciliationTest {
         rig.assertReplays();
     }
 
-    private void receive(String address, int height, long amount) {
+    private void receive(String address, int height, long amount, long blockMillis) {
         Hash256 id = hash(height);
         rig.setConfirmations(id, 50);
-        rig.wallet.incoming.put(id, new WalletReceipt(id, address, amount, id, height, rig.now(), false, 50));
+        rig.wallet.incoming.put(id, new WalletReceipt(id, address, amount, id, height, blockMillis, false, 50));
     }
 
     @Test
@@ -593,7 +598,7 @@ class ReconciliationTest {
         String account = FakeAddresses.of(8);
         backUp();
         rig.gate().write(EarningsRecord.of(rig.now(), 1, account, "daily", 100));
-        receive(account, BOUNDARY - 50, 10 * COIN);
+        receive(account, BOUNDARY - 50, 10 * COIN, rig.now());
         rig.payouts().refresh().join();
         rig.backUp();
         if (hasLostPayment) {

@@ -98,6 +98,7 @@ final class RestoreRig implements AutoCloseable {
     /** A restore that the running pool discovers gets its boundary only from the next tip, which this chain never has. */
     void startWithoutAwaitingBoundary() {
         pool.start(builder -> {
+            pool.node.now = pool.clock::epochMillis;
             pool.node.startAt(height + 1, tip);
             pool.node.blocks.putAll(blocks);
             positions.forEach(pool.node::setPosition);

@@ -4,6 +4,7 @@ import io.otedama.annotation.Internal;
 import io.otedama.chain.Hash256;
 import io.otedama.payment.context.PaymentContext;
 import io.otedama.payment.repair.SendsNotInJournal;
+import io.otedama.recovery.frozen.payment.Sighting;
 import io.otedama.spi.Wallet;
 import io.otedama.spi.WalletReceipt;
 import io.otedama.spi.WalletSend;
@@ -72,9 +73,9 @@ public final class WalletAccess {
         return sends.findForSheet();
     }
 
-    /** See {@link SendsNotInJournal#mayFollowRestore}. */
-    public boolean mayFollowRestore(WalletSend send) {
-        return sends.mayFollowRestore(send);
+    /** Returns when one of the {@link #sendsOfRestore} was first seen; empty for a transfer that the wallet does not list. */
+    public Optional<Sighting> firstSeen(WalletSend send) {
+        return sends.findSighting(send);
     }
 
     /** Returns whether one of the {@link #sendsOfRestore} is only what a manual booking has left of its transaction. */

@@ -115,10 +115,10 @@ public final class ConfirmedPaymentCheck {
         });
         if (!foreign.isEmpty() && context.lag().isEmpty()) { // A wallet that is still syncing may yet find them.
             positions.putAll(foreign);
-}
-if (!wrong.isEmpty()) {
-context.requireWalletSynced();
-}
+        }
+        if (!wrong.isEmpty()) {
+            context.requireWalletSynced();
+        }
         return wrong;
     }
 

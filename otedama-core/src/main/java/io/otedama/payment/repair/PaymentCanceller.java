@@ -52,8 +52,8 @@ final class PaymentCanceller {
      */
     void cancel(long paymentId) {
         Payment payment = ledger.open(paymentId);
-context.requireWalletSynced();
-List<TransactionState> states = context.states(payment);
+        context.requireWalletSynced();
+        List<TransactionState> states = context.states(payment);
         boolean isAbandoned = context.hasAbandonedVersion(payment);
         if (isAbandoned) {
             requireAllAbandoned(payment, "payment " + paymentId + " cannot be cancelled");

@@ -223,6 +223,11 @@ public final class SendsNotInJournal {
         return sightings.of(send);
     }
 
+    /** Like {@link #firstSeen}, but empty for a transaction that the last review did not return. */
+    public Optional<Sighting> findSighting(WalletSend send) {
+        return held.contains(send.txid()) ? Optional.of(sightings.of(send)) : Optional.empty();
+    }
+
     /** Whether this send is partly recorded, so that {@link #review} returned only its remainder. */
     public boolean isPartlyRecorded(WalletSend send) {
         return history.isPartlyRecorded(send);
@@ -262,20 +267,6 @@ public final class SendsNotInJournal {
     /** Returns the transactions of a sheet: those {@link #ofRestore}, and the unlisted transfers that they spend. */
     public List<WalletSend> findForSheet() {
         return notes.withUnnotedAncestors(ofRestore(review()));
-    }
-
-    /**
-     * Whether nothing shows that a transaction of a sheet was made before the restore. It may then have paid what miners have earned
-     * since, and only the operator knows.
-     */
-    public boolean mayFollowRestore(WalletSend send) {
-        int height = ledger.restore().height().orElseThrow();
-        if (!held.contains(send.txid()) || Sightings.isConfirmedBy(send, height)) {
-            return false;
-        }
-        Sighting sighting = sightings.of(send);
-        return sighting.isWitnessed()
-                || (sighting.height() > height && context.wallet().origin(send.txid()) != Wallet.Origin.POOL);
     }
 
     /** Returns the reason why these transactions from the last {@link #review} hold payouts, with its remedy. */

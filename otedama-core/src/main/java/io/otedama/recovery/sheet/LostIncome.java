@@ -41,16 +41,16 @@ record LostIncome(
         Map<Integer, Long> earlierReceipts) {
     /** Reads the income of a coin without a wallet, or whose wallet cannot be read now. */
     static LostIncome inLedger(RestoredCoin coin) {
-        return coin.ledger().ask(accounting -> of(coin, accounting, List.of(), List.of(), false));
+        return coin.ledger().ask(accounting -> of(coin, accounting, List.of(), List.of(), List.of()));
     }
 
     /**
      * Reads the wallet too. Income that is not final yet is listed, and the sheet waits for it.
      *
-     * @param hasLostSends whether the wallet may have paid out what the backup had left unassigned
+     * @param sends the wallet's transactions that the ledger lacks
      */
     static LostIncome read(
-            RestoredCoin coin, FundsAudit funds, WalletAccess access, boolean hasLostSends, Findings findings) {
+            RestoredCoin coin, FundsAudit funds, WalletAccess access, List<LostSend> sends, Findings findings) {
         AuditedCoin audited = funds.coin();
         List<WalletReceipt> rewards = fromGap(coin, funds.findUnbookedRewards(access));
         long immature = rewards.stream()
@@ -69,7 +69,9 @@ record LostIncome(
                 .ask(accounting -> all.stream()
                         .filter(receipt -> WalletFunds.isUnbookedEarning(accounting, receipt))
                         .toList());
-        List<WalletReceipt> receipts = fromGap(coin, unbooked).stream()
+        int endHeight = coin.ledger().ask(accounting -> endHeight(accounting, sends));
+        List<WalletReceipt> receipts = unbooked.stream()
+                .filter(receipt -> receipt.height() <= endHeight)
                 .map(receipt -> asFinal(coin, audited, receipt))
                 .toList();
         long unconfirmed = receipts.stream()
@@ -80,13 +82,24 @@ record LostIncome(
                             unconfirmed, "payment from an upstream pool needs", "payments from upstream pools need")
                     + " more confirmations.");
         }
-        return coin.ledger().ask(accounting -> of(coin, accounting, rewards, receipts, hasLostSends));
+        return coin.ledger().ask(accounting -> of(coin, accounting, rewards, receipts, sends));
     }
 
     private static List<WalletReceipt> fromGap(RestoredCoin coin, List<WalletReceipt> income) {
         return coin.ledger()
                 .ask(accounting ->
                         income.stream().filter(gap(accounting)::includes).toList());
+    }
+
+    /**
+     * Returns the height up to which an upstream's payment is lost income. A lost payment above the restore's height shows that the
+     * node was behind. What arrived after both cannot have been paid out, and is matched with its work as usual.
+     */
+    private static int endHeight(Accounting accounting, List<LostSend> sends) {
+        return sends.stream()
+                .filter(lost -> !lost.mayFollowRestore())
+                .mapToInt(lost -> lost.send().height())
+                .reduce(gap(accounting).height(), Math::max);
     }
 
     private static RestoreGap gap(Accounting accounting) {
@@ -123,7 +136,7 @@ record LostIncome(
             Accounting accounting,
             List<WalletReceipt> unbookedRewards,
             List<WalletReceipt> unbookedReceipts,
-            boolean hasLostSends) {
+            List<LostSend> sends) {
         RestoreGap gap = gap(accounting);
         List<Reward> rewards = new ArrayList<>();
         List<Reward> earlier = new ArrayList<>();
@@ -137,17 +150,18 @@ record LostIncome(
             }
         }
         Set<Hash256> ofBackup = gap.unassignedInBackup();
-        IntPredicate mayBePaidOut =
-                spendableHeight -> hasLostSends || accounting.restoreOffsets().mayHaveSpent(spendableHeight);
+        IntPredicate mayBePaidOut = spendableHeight ->
+                !sends.isEmpty() || accounting.restoreOffsets().mayHaveSpent(spendableHeight);
         rewards.removeIf(reward -> ofBackup.contains(reward.block())
                 && !mayBePaidOut.test(RecoveredRewards.spendableHeight(reward.height(), coin.chain())));
         rewards.sort(Comparator.comparingInt(Reward::height));
 
         Earnings earnings = accounting.earnings();
+        int endHeight = endHeight(accounting, sends);
         Stream<WalletReceipt> unassigned = earnings.receipts().stream()
                 .filter(receipt -> receipt.sharedAt() == 0 && !earnings.isMovedOut(receipt))
                 .map(Earnings.Receipt::paid)
-                .filter(gap::includes)
+                .filter(paid -> paid.height() <= endHeight)
                 .filter(paid -> !ofBackup.contains(paid.txid()) || mayBePaidOut.test(earnings.spendableHeight(paid)));
         List<Receipt> receipts = Stream.concat(unassigned, unbookedReceipts.stream())
                 .sorted(Comparator.comparingInt(WalletReceipt::height)

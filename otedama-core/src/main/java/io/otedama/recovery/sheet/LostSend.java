@@ -12,6 +12,7 @@ import io.otedama.ledger.PaymentBook.Payment;
 import io.otedama.operation.Operation;
 import io.otedama.payment.WalletAccess;
 import io.otedama.payment.context.PaymentTransactions;
+import io.otedama.recovery.frozen.payment.Sighting;
 import io.otedama.spi.PaymentOutput;
 import io.otedama.spi.TransactionPlan.FeePayer;
 import io.otedama.spi.TransactionState.Status;
@@ -38,7 +39,8 @@ import java.util.Set;
  * @param total what it sent outside the wallet, without the fee; may be empty if its payees are unknown
  * @param payeesFee the part of the fee that was deducted from the payees
  * @param isWithdrawn whether the ledger has a withdrawal with its id as the reference
- * @param mayFollowRestore whether it may instead have been made since
+ * @param firstSeen empty for a transfer that the wallet does not list
+ * @param mayFollowRestore whether it may instead have been made since the restore
  */
 record LostSend(
         Network chain,
@@ -49,6 +51,7 @@ record LostSend(
         Wallet.Origin origin,
         long payeesFee,
         boolean isWithdrawn,
+        Optional<Sighting> firstSeen,
         boolean mayFollowRestore) {
     /** Reads the wallet's history, oldest first. */
     static List<LostSend> read(AuditedCoin coin, WalletAccess access, Findings findings) {
@@ -105,7 +108,18 @@ record LostSend(
                         ? feeBeforeBumps(wallet, send, fee)
                         : 0,
                 coin.ledger().ask(accounting -> hasReference(accounting, send.txid())),
-                access.mayFollowRestore(send));
+                access.firstSeen(send),
+                mayFollowRestore(coin, access, send, origin));
+    }
+
+    /** Unless something shows that it is older than the restore, it may have paid later earnings, and only the operator knows. */
+    private static boolean mayFollowRestore(
+            AuditedCoin coin, WalletAccess access, WalletSend send, Wallet.Origin origin) {
+        int height = coin.ledger().ask(Accounting::restore).height().orElseThrow();
+        return (send.height() <= 0 || send.height() > height)
+                && access.firstSeen(send)
+                        .filter(seen -> seen.isWitnessed() || (seen.height() > height && origin != Wallet.Origin.POOL))
+                        .isPresent();
     }
 
     /** The pool pays for a fee bump, so the payees bore the fee of the cheapest version with the same amounts. */

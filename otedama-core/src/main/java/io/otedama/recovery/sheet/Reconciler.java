@@ -252,7 +252,7 @@ public final class Reconciler {
             return new LostPeriod(LostIncome.inLedger(coin), List.of(), null);
         }
         List<LostSend> sends = LostSend.read(funds.coin(), access, findings);
-        LostIncome income = LostIncome.read(coin, funds, access, !sends.isEmpty(), findings);
+        LostIncome income = LostIncome.read(coin, funds, access, sends, findings);
         WalletBalance balance = funds.surplusUnlessConflicted(access)
                 .map(surplus ->
                         new WalletBalance(access.funds() + funds.coin().policy().coldStorage(), surplus.unexplained()))

@@ -70,6 +70,7 @@ final class Sheet {
         waitForBlocksThatWouldReopen();
         checkParts();
         checkFunds();
+        checkLaterEarnings();
         addNotes();
         addNotesOnEarlierRestores();
     }
@@ -145,12 +146,6 @@ final class Sheet {
                     "The pool cannot see the corrections that you made since the backup, opening balances that you"
                             + " imported since, or payments from another wallet. Add them to the sheet, because nothing is"
                             + " offset after the approval.");
-            payments.transactions.stream()
-                    .filter(transaction -> transaction.kind() == Reconciliation.Kind.PAYMENT)
-                    .map(Reconciliation.Transaction::epochMillis)
-                    .min(Long::compare)
-                    .filter(this::hasCopyMinedAfter)
-                    .ifPresent(this::noteLaterEarnings);
         }
         if (wallet != null && wallet.difference() < 0) {
             findings.note("The wallet holds " + coin.format(-wallet.difference()) + " less than the ledger will"
@@ -163,25 +158,37 @@ final class Sheet {
         }
     }
 
-    /** It has if it was marked late, or restored again before an approval. */
-    private boolean hasCopyMinedAfter(long epochMillis) {
+    /** A copy has mined after a lost payment if it was marked late, or restored again before an approval. */
+    private void checkLaterEarnings() {
+        if (ledger.approvals > 0 || edits.parts.containsKey(PoolAccounts.FEE) || payments.lost.isEmpty()) {
+            return;
+        }
         long opened = coin.ledger().ask(accounting -> accounting.restores().openedSequence());
-        return LastJob.upTo(coin.ledger().journal(), opened)
-                .filter(job -> job.epochMillis() > epochMillis)
-                .isPresent();
+        int tipHeight = LastJob.upTo(coin.ledger().journal(), opened)
+                .filter(job -> !coin.isMerged())
+                .map(LastJob::tipHeight)
+                .orElse(0);
+        payments.lost.stream()
+                .filter(payment -> payment.firstSeen()
+                                .filter(seen -> seen.sequence() < opened)
+                                .isPresent()
+                        || (payment.send().height() > 0 && payment.send().height() <= tipHeight))
+                .findFirst()
+                .ifPresent(payment -> askAboutLaterEarnings(payment.send().epochMillis()));
     }
 
-    private void noteLaterEarnings(long paidMillis) {
-        findings.note(
-                "This copy mined between a lost payment and this restore. The restored balances include what miners"
+    private void askAboutLaterEarnings(long paidMillis) {
+        findings.problem(
+                "This copy ran between a lost payment and this restore. The restored balances include what miners"
                         + " earned in that time, so it is set against payments for earlier work. See it with "
                         + LEDGER_STATEMENT
                                 .command()
-                                .with("--from", Instant.ofEpochMilli(paidMillis))
+                                .with("--from", Instant.ofEpochMilli(Math.min(paidMillis, ledger.boundaryMillis)))
                                 .with("--to", Instant.ofEpochMilli(ledger.boundaryMillis + 1))
                                 .coin(coin.chain())
                         + ". If an account's balance on this sheet is less, it loses the difference unless you move that to its part from "
-                        + (ledger.paysPerShare ? "that of " + PoolAccounts.RESERVE : "the estimated parts") + ".");
+                        + (ledger.paysPerShare ? "that of " + PoolAccounts.RESERVE : "the estimated parts")
+                        + ". Fill those parts, and in any case that of " + PoolAccounts.FEE + ".");
     }
 
     private void addNotesOnEarlierRestores() {

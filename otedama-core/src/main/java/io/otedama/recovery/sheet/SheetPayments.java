@@ -44,6 +44,9 @@ final class SheetPayments {
     final List<Transaction> transactions = new ArrayList<>();
     final List<SheetBooking> bookings = new ArrayList<>();
 
+    /** The transactions whose kind is a payment. */
+    final List<LostSend> lost = new ArrayList<>();
+
     /** What the bookings take from each account, including the fees that the pool bears. */
     final Map<String, Long> paid = new HashMap<>();
 
@@ -65,13 +68,12 @@ final class SheetPayments {
         sends.forEach(send -> transactions.add(classify(send)));
         checkEdits(byTxid);
 
-        List<LostSend> payments = new ArrayList<>();
         for (int i = 0; i < sends.size(); i++) {
             if (transactions.get(i).kind() == Kind.PAYMENT) {
-                payments.add(sends.get(i));
+                lost.add(sends.get(i));
             }
         }
-        addresses.attribute(payments, edits);
+        addresses.attribute(lost, edits);
         for (int i = 0; i < sends.size(); i++) {
             book(sends.get(i), transactions.get(i));
         }
