@@ -5,6 +5,7 @@ import io.otedama.accounting.Accounting;
 import io.otedama.history.UptimeTable.Counted;
 import io.otedama.internal.IdTable;
 import io.otedama.internal.LongRows;
+import io.otedama.internal.Unsigned128;
 import io.otedama.ledger.AccountTable;
 import io.otedama.ledger.StateReader;
 import io.otedama.ledger.StateWriter;
@@ -98,7 +99,7 @@ public final class UptimeRows {
         }
         if (isShare) {
             share.wrap(record);
-            double hashes = share.workHi() * 0x1p64 + (share.workLo() >>> 1) * 2.0 + (share.workLo() & 1);
+            double hashes = Unsigned128.toDouble(share.workHi(), share.workLo());
             int row = row(share.workerId(), accounting);
             Counted worker = workers.load(row);
             worker.id = share.workerId();

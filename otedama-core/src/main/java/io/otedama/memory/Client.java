@@ -1,6 +1,7 @@
 package io.otedama.memory;
 
 import io.otedama.chain.Work;
+import io.otedama.internal.Unsigned128;
 import io.otedama.security.Source;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
@@ -60,7 +61,7 @@ public final class Client extends Holder {
     /** Records valid work. It takes no lock and allocates nothing, so of two concurrent calls one may not count. */
     public void onWork(Work work) {
         LAST_WORK_NS.setRelease(this, budget.recentNs());
-        HASHES.setRelease(this, hashes + work.hi() * 0x1p64 + (work.lo() >>> 1) * 2.0 + (work.lo() & 1));
+        HASHES.setRelease(this, hashes + Unsigned128.toDouble(work.hi(), work.lo()));
     }
 
     /** Releases the connection's price. Call it when the connection has closed; its leases are released separately. Idempotent. */

@@ -1,6 +1,7 @@
 package io.otedama.metrics;
 
 import io.otedama.annotation.Internal;
+import io.otedama.internal.Unsigned128;
 
 /**
  * Estimates the hashrate of a worker, an account or the pool from its credited shares, as exponential moving averages
@@ -51,7 +52,7 @@ public final class HashrateEstimate extends SeqLocked {
             observedMs = 0;
         } else {
             advance(Math.max(timeMs - lastMs, 0));
-            double work = toDouble(workHi, workLo);
+            double work = Unsigned128.toDouble(workHi, workLo);
             for (int i = 0; i < decayed.length; i++) {
                 decayed[i] += work;
             }

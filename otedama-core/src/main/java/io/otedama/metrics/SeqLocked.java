@@ -9,7 +9,6 @@ import java.lang.invoke.VarHandle;
  */
 abstract class SeqLocked {
     private static final VarHandle VERSION = findVersionHandle();
-    private static final double TWO_64 = 0x1p64;
 
     /** Odd while a write is in progress. The writer updates it without a full fence. */
     private volatile long version;
@@ -53,14 +52,5 @@ abstract class SeqLocked {
     final boolean endRead(long stamp) {
         VarHandle.acquireFence();
         return (stamp & 1) == 0 && stamp == version;
-    }
-
-    /** Converts an unsigned 128-bit integer, such as work, to a double. */
-    static double toDouble(long hi, long lo) {
-        return unsigned(hi) * TWO_64 + unsigned(lo);
-    }
-
-    private static double unsigned(long value) {
-        return value >= 0 ? value : value + TWO_64;
     }
 }

@@ -2,6 +2,7 @@ package io.otedama.metrics;
 
 import io.otedama.annotation.Internal;
 import io.otedama.chain.Difficulty;
+import io.otedama.internal.Unsigned128;
 import java.util.concurrent.atomic.AtomicLongFieldUpdater;
 import org.jspecify.annotations.Nullable;
 
@@ -45,7 +46,7 @@ public final class WorkerStatistics {
 
     /** Records one credited share. */
     public void accepted(long epochMillis, long workHi, long workLo) {
-        double hashes = hashes(workHi, workLo);
+        double hashes = Unsigned128.toDouble(workHi, workLo);
         tally.add(epochMillis, hashes);
         ACCEPTED.lazySet(this, accepted + 1);
         setCreditedHashes(creditedHashes() + hashes);
@@ -150,7 +151,7 @@ public final class WorkerStatistics {
 
     /** Raises the credited work to the ledger's total for this worker. Call it before the first share of this run. */
     public void recallWork(long workHi, long workLo) {
-        recallHashes(hashes(workHi, workLo));
+        recallHashes(Unsigned128.toDouble(workHi, workLo));
     }
 
     /** Like {@link #recallWork}, in expected hashes. */
@@ -167,10 +168,6 @@ public final class WorkerStatistics {
 
     private void setCreditedHashes(double hashes) {
         CREDITED_HASHES_BITS.lazySet(this, Double.doubleToRawLongBits(hashes));
-    }
-
-    private static double hashes(long workHi, long workLo) {
-        return workHi * 0x1p64 + (workLo >>> 1) * 2.0 + (workLo & 1);
     }
 
     public long acceptedShares() {
@@ -272,7 +269,7 @@ public final class WorkerStatistics {
         BlockExpectation read() {
             while (true) {
                 long stamp = beginRead();
-                double work = toDouble(sumHi, sumLo);
+                double work = Unsigned128.toDouble(sumHi, sumLo);
                 double expected = expectedBeforeMark + workSinceMark() / networkWork;
                 long found = blocks;
                 if (endRead(stamp)) {
@@ -284,7 +281,7 @@ public final class WorkerStatistics {
 
         private double workSinceMark() {
             long borrow = Long.compareUnsigned(sumLo, markLo) < 0 ? 1 : 0;
-            return toDouble(sumHi - markHi - borrow, sumLo - markLo);
+            return Unsigned128.toDouble(sumHi - markHi - borrow, sumLo - markLo);
         }
 
         /**

@@ -1,6 +1,7 @@
 package io.otedama.pipeline;
 
 import io.otedama.chain.Work;
+import io.otedama.internal.Unsigned128;
 import java.util.Arrays;
 
 /**
@@ -51,6 +52,6 @@ final class FilterQuota {
     }
 
     private static double hashesOf(Work work) {
-        return work.hi() * 0x1p64 + (work.lo() >>> 1) * 2.0 + (work.lo() & 1);
+        return Unsigned128.toDouble(work.hi(), work.lo());
     }
 }

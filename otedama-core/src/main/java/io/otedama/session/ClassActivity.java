@@ -2,6 +2,7 @@ package io.otedama.session;
 
 import io.otedama.annotation.Internal;
 import io.otedama.chain.Work;
+import io.otedama.internal.Unsigned128;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.DoubleAdder;
@@ -21,7 +22,7 @@ public final class ClassActivity {
 
     /** Counts the expected hashes of a valid share. */
     public void onShare(Work work) {
-        hashes.add(work.hi() * 0x1p64 + (work.lo() >>> 1) * 2.0 + (work.lo() & 1));
+        hashes.add(Unsigned128.toDouble(work.hi(), work.lo()));
     }
 
     /**

@@ -1,6 +1,7 @@
 package io.otedama.watch.outcome;
 
 import io.otedama.chain.Work;
+import io.otedama.internal.Unsigned128;
 
 /** Converts exact work to the approximate numbers that the checks calculate with. */
 final class Hashes {
@@ -12,6 +13,6 @@ final class Hashes {
     }
 
     static double of(long hi, long lo) {
-        return hi * 0x1p64 + (lo >>> 1) * 2.0 + (lo & 1);
+        return Unsigned128.toDouble(hi, lo);
     }
 }
