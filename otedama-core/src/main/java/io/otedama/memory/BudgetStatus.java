@@ -29,9 +29,8 @@ public final class BudgetStatus implements AutoCloseable {
         budget.shortages().countIn(metrics);
     }
 
-    /** Returns null while the budget has room. Call it at least every few minutes, because it also dates the clients' work. */
+    /** Returns null while the budget has room. */
     public @Nullable ComponentHealth health() {
-        budget.readClock();
         String use = (budget.usedBytes() >> 20) + " of " + (budget.limitBytes() >> 20)
                 + " MiB of the memory budget are in use";
         Shortages shortages = budget.shortages();

@@ -60,7 +60,7 @@ public final class Client extends Holder {
 
     /** Records valid work. It takes no lock and allocates nothing, so of two concurrent calls one may not count. */
     public void onWork(Work work) {
-        LAST_WORK_NS.setRelease(this, budget.recentNs());
+        LAST_WORK_NS.setRelease(this, budget.nowNs());
         HASHES.setRelease(this, hashes + Unsigned128.toDouble(work.hi(), work.lo()));
     }
 

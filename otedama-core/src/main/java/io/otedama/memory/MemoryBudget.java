@@ -40,7 +40,6 @@ public final class MemoryBudget {
     private final long stepBytes;
     private final PoolClock clock;
     private final Shortages shortages;
-    private volatile long recentNs;
 
     // Guarded by this.
     private final List<Client> clients = new ArrayList<>();
@@ -93,7 +92,7 @@ public final class MemoryBudget {
      *     client's call, so it should only queue a task
      */
     public @Nullable Client admit(InetAddress address, long priceBytes, Runnable closer) {
-        Client client = new Client(this, Source.of(address.getAddress()), readClock(), closer);
+        Client client = new Client(this, Source.of(address.getAddress()), nowNs(), closer);
         synchronized (this) {
             client.index = clients.size();
             clients.add(client);
@@ -151,15 +150,8 @@ public final class MemoryBudget {
         return shortages;
     }
 
-    /** Returns the time of the last {@link #readClock}, which saves a share from reading the clock. */
-    long recentNs() {
-        return recentNs;
-    }
-
-    long readClock() {
-        long nowNs = clock.nanoTime();
-        recentNs = nowNs;
-        return nowNs;
+    long nowNs() {
+        return clock.nanoTime();
     }
 
     private Holder holderOf(Table table) {
@@ -192,7 +184,7 @@ public final class MemoryBudget {
                 && stayingBytes() + moreBytes > targetBytes()
                 && lease.holder instanceof Client client
                 && client.bytes + moreBytes > Shedding.ORDINARY_BYTES
-                && client.hashrate(readClock()) == 0;
+                && client.hashrate(nowNs()) == 0;
     }
 
     boolean resize(Lease lease, long newBytes, boolean isForced) {
@@ -236,17 +228,17 @@ public final class MemoryBudget {
             return false;
         }
         return (stayingBytes <= thresholdBytes() && heldBytes <= limitBytes - stepBytes / 2)
-                || client.hashrate(readClock()) > 0;
+                || client.hashrate(nowNs()) > 0;
     }
 
     private boolean isScanDue() {
         long bytes = stayingBytes() + trusted.bytes;
         return bytes > thresholdBytes()
-                && (!hasScanFailed || bytes >= failedScanBytes + stepBytes || readClock() - failedScanNs >= RESCAN_NS);
+                && (!hasScanFailed || bytes >= failedScanBytes + stepBytes || nowNs() - failedScanNs >= RESCAN_NS);
     }
 
     private Shortages.Closing shed() {
-        long nowNs = readClock();
+        long nowNs = nowNs();
         long excessBytes = stayingBytes() - targetBytes();
         Shedding shedding = new Shedding(clients, nowNs);
         shedding.chooseIdle(excessBytes + trusted.bytes, stepBytes);

@@ -193,6 +193,17 @@ class MemoryBudgetTest {
     }
 
     @Test
+    void workCountsHoweverLongAgoTheLastClientConnected() {
+        Peer miner = new Peer(1, 2 * MINER);
+        clock.advance(Duration.ofNanos(2 * Client.RECENT_NS));
+        miner.working(1_000_000_000);
+
+        farm(1, CAPACITY, 0);
+
+        assertThat(miner.isOpen()).isTrue();
+    }
+
+    @Test
     void theLimitHoldsWhileChosenClientsAreSlowToCloseAndWorkingOnesStillGrow() {
         closesAtOnce = false;
         Lease workers = new Peer(1, MINER).working(1).lease();
