@@ -122,6 +122,16 @@ class AbandonedHandshakeIT extends TlsServerTest {
         assertThat(guardEventKinds()).containsExactly("ABANDONED_HANDSHAKE");
     }
 
+    @Test
+    void peerThatLeavesDuringTlsHandshakeIsPenalised() throws Exception {
+        startTls(TlsUse.ALLOWED);
+        try (Socket socket = sendClientHello()) {
+            assertThat(socket.getInputStream().read()).as("the server's hello").isNotNegative();
+        }
+        awaitNoConnections();
+        assertThat(guardEventKinds()).containsExactly("ABANDONED_HANDSHAKE");
+    }
+
     /**
      * bfgminer tries TLS on every connect and then falls back to plaintext. cpuminer speaks HTTP when its URL lacks
      * {@code stratum+tcp://}, and a Bitaxe sends a Noise handshake when it is set to Stratum V2.

@@ -39,13 +39,10 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
-import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicLong;
-import javax.net.ssl.SSLContext;
-import javax.net.ssl.SSLEngine;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -162,13 +159,7 @@ class MemoryBudgetIT extends TlsServerTest {
     @Test
     void ordinaryTlsHandshakesAtOnceNeedLittleMoreThanTheirConnections() throws Exception {
         for (int i = 0; i < LIMIT / 32_768; i++) {
-            SSLEngine client = SSLContext.getDefault().createSSLEngine();
-            client.setUseClientMode(true);
-            ByteBuffer hello = ByteBuffer.allocate(client.getSession().getPacketBufferSize());
-            client.wrap(ByteBuffer.allocate(0), hello);
-            InetSocketAddress address = Objects.requireNonNull(server).localAddress();
-            Socket socket = closeAfterTest(new Socket(address.getAddress(), address.getPort()));
-            socket.getOutputStream().write(hello.array(), 0, hello.position());
+            Socket socket = sendClientHello();
 
             assertThat(socket.getInputStream().read()).as("the server's hello").isNotNegative();
         }

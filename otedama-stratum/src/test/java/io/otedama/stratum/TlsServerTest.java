@@ -6,10 +6,15 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.nio.ByteBuffer;
 import java.nio.file.Path;
+import java.security.NoSuchAlgorithmException;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.util.List;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLSocket;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -40,6 +45,18 @@ public abstract class TlsServerTest extends V2ServerTest {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    /** Connects and sends only the first message of a TLS handshake. */
+    protected Socket sendClientHello() throws IOException, NoSuchAlgorithmException {
+        SSLEngine client = SSLContext.getDefault().createSSLEngine();
+        client.setUseClientMode(true);
+        ByteBuffer hello = ByteBuffer.allocate(client.getSession().getPacketBufferSize());
+        client.wrap(ByteBuffer.allocate(0), hello);
+        InetSocketAddress address = java.util.Objects.requireNonNull(server).localAddress();
+        Socket socket = closeAfterTest(new Socket(address.getAddress(), address.getPort()));
+        socket.getOutputStream().write(hello.array(), 0, hello.position());
+        return socket;
     }
 
     /** Connects and completes a TLS handshake, trusting only the expected certificate. */

@@ -67,7 +67,7 @@ public final class ConnectionMemory {
         return memory;
     }
 
-    /** A connection that was refused has no account, and is closed already. */
+    /** A closed connection has no account or no lease, and may have been closed by its peer. */
     private static void abortIfOpen(Channel channel) {
         if (channel.isOpen()) {
             abort(channel);
@@ -121,7 +121,7 @@ public final class ConnectionMemory {
             chargedBytes = bytes;
             return true;
         }
-        abort(channel);
+        abortIfOpen(channel);
         return false;
     }
 
