@@ -1,6 +1,7 @@
 package io.otedama.pipeline;
 
 import io.otedama.chain.Hash256;
+import io.otedama.internal.RecentMap;
 import io.otedama.job.Job;
 import io.otedama.job.UpstreamWork;
 import io.otedama.share.DuplicateFilter;
@@ -30,6 +31,9 @@ final class SourceTips {
 
     private static final String OWN_NODES = "";
 
+    /** Far more than any reorganisation or lagging node goes back. */
+    private static final int MAX_KNOWN_TIPS = 1_024;
+
     private final DuplicateFilter filter;
     private final Map<String, Tip> bySource = new HashMap<>();
 
@@ -39,6 +43,11 @@ final class SourceTips {
     /** The highest value in {@link #firstJobs}, which lets nearly every share skip the lookup. */
     private long latestFirstJob;
 
+    private final Set<Hash256> knownTips = RecentMap.set(MAX_KNOWN_TIPS);
+
+    /** The tips in the filter that it had dropped before. */
+    private final Set<Hash256> returnedTips = new HashSet<>();
+
     SourceTips(DuplicateFilter filter) {
         this.filter = filter;
     }
@@ -47,7 +56,12 @@ final class SourceTips {
         UpstreamWork upstream = job.upstream();
         Hash256 block = job.previousBlock();
         bySource.put(upstream == null ? OWN_NODES : upstream.source(), new Tip(block, upstream));
+        boolean isKnown = !knownTips.add(block);
         if (!filter.keeps(block)) {
+            returnedTips.removeIf(tip -> !filter.keeps(tip));
+            if (isKnown) {
+                returnedTips.add(block);
+            }
             firstJobs.keySet().removeIf(tip -> !filter.keeps(tip));
             firstJobs.put(block, job.number());
             latestFirstJob = job.number();
@@ -65,9 +79,13 @@ final class SourceTips {
 
     /**
      * Returns whether the filter has lost shares of this job, so that it could not detect their replay. That happens if
-     * its tip was dropped and has returned, as when the sources are on more tips than the filter keeps. Allocates nothing.
+     * its tip was dropped and has returned, as when the sources are on more tips than the filter keeps. The pool's later
+     * jobs on that tip are new work, but a miner could select its earlier work again. Allocates nothing.
      */
     boolean hasEvictedSharesOf(Job job) {
+        if (job.isSelectedByMiner() && returnedTips.contains(job.previousBlock())) {
+            return true;
+        }
         Long first = job.number() >= latestFirstJob ? null : firstJobs.get(job.previousBlock());
         return first != null && job.number() < first;
     }
