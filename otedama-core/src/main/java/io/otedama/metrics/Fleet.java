@@ -3,6 +3,7 @@ package io.otedama.metrics;
 import io.otedama.annotation.Internal;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /** The workers of a running pool that need attention. Thread-safe. */
 @Internal
@@ -35,11 +36,18 @@ public interface Fleet {
      * @param mining the number of workers that show no problem
      * @param findings the others, unless they are dismissed; also those that are only just overdue
      * @param dismissed the workers that have left the findings without having recovered
+     * @param isWatched whether a worker is still being judged, so that its absence from the findings means something
      */
     @Internal
-    record Scan(long epochMillis, long previousRunMillis, int mining, List<Finding> findings, Set<String> dismissed) {
+    record Scan(
+            long epochMillis,
+            long previousRunMillis,
+            int mining,
+            List<Finding> findings,
+            Set<String> dismissed,
+            Predicate<String> isWatched) {
         public Scan(long epochMillis, long previousRunMillis, int mining, List<Finding> findings) {
-            this(epochMillis, previousRunMillis, mining, findings, Set.of());
+            this(epochMillis, previousRunMillis, mining, findings, Set.of(), worker -> true);
         }
     }
 

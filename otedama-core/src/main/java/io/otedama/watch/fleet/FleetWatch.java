@@ -28,12 +28,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -67,7 +69,9 @@ public final class FleetWatch implements AutoCloseable {
     private final EventBus events;
     private final PoolClock clock;
     private final ScheduledExecutorService scheduler = Threads.scheduler("otedama-silence");
-    private final Map<String, WorkerTrack> tracks = new HashMap<>();
+
+    /** Changed only with the lock; the readers of a scan look names up without it. */
+    private final Map<String, WorkerTrack> tracks = new ConcurrentHashMap<>();
 
     /** Since when miners have been able to mine here without interruption. */
     private long servingSinceMillis;
@@ -211,7 +215,8 @@ public final class FleetWatch implements AutoCloseable {
                 previousRunMillis,
                 pass.mining,
                 List.copyOf(pass.findings),
-                Collections.unmodifiableSet(pass.dismissed));
+                Collections.unmodifiableSet(pass.dismissed),
+                tracks::containsKey);
         forgottenBeforeMillis = pass.now - LONG_GONE_MS;
         tracks.values().removeIf(track -> track.isGone() && track.saved == null);
     }
@@ -270,7 +275,7 @@ public final class FleetWatch implements AutoCloseable {
         }
 
         void finish(String worker, WorkerTrack track) {
-            Finding evicted = track.findingIfEvicted();
+            Finding evicted = track.judgeIfEvicted(servedSince(""), now);
             if (evicted != null) {
                 var unused = add(track, evicted);
             }
@@ -299,9 +304,21 @@ public final class FleetWatch implements AutoCloseable {
                     .forEach(finding -> track(finding.worker()).dismiss(now));
             surplus(longDismissed, Comparator.comparingLong(WorkerTrack::dismissedMillis))
                     .forEach(WorkerTrack::forget);
-            if (absent.size() > workers.maxEvictedTracks()) {
+            limitAbsent(workers.maxEvictedTracks());
+        }
+
+        /** Half of the room is first for outages that are yet to be reported, which old ones must not displace. */
+        private void limitAbsent(int max) {
+            if (absent.size() > max) {
                 absent.sort(Comparator.comparingDouble(WorkerTrack::importance).reversed());
-                absent.subList(workers.maxEvictedTracks(), absent.size()).forEach(WorkerTrack::forget);
+                Set<WorkerTrack> unreported = absent.stream()
+                        .filter(WorkerTrack::isRecentlyMissing)
+                        .limit(max / 2)
+                        .collect(Collectors.toSet());
+                absent.stream()
+                        .filter(track -> !unreported.contains(track))
+                        .skip(max - unreported.size())
+                        .forEach(WorkerTrack::forget);
             }
         }
 

@@ -24,6 +24,9 @@ final class WorkerTrack {
 
     private static final long RETURN_MS = 300_000;
 
+    /** Notifications gather outages for some minutes before they are sent. */
+    private static final long REPORT_MS = 300_000;
+
     /** By how much the usual hashrate may change before it is journaled again. */
     private static final double UNSAVED_DRIFT = 0.02;
 
@@ -55,6 +58,7 @@ final class WorkerTrack {
     private long awayMs;
 
     private double gapLimitMs;
+    private double luckLimitMs;
     private long dismissedMillis;
 
     /** Whether its last problem ended because the operator accepted its hashrate. */
@@ -63,6 +67,7 @@ final class WorkerTrack {
     private Fleet.@Nullable Finding finding;
     private boolean isOffline;
     private boolean isDismissed;
+    private boolean isRemote;
     private boolean isJudged;
     private boolean isGone;
 
@@ -90,28 +95,15 @@ final class WorkerTrack {
     /** @param servedSinceMillis since when its shares have been able to arrive without interruption */
     Fleet.Finding judge(WorkerLogins worker, long servedSinceMillis, long now) {
         boolean hasMined = worker.acceptedShares() > 0 || isOffline;
-        boolean isInGrace = now - servedSinceMillis < offlineAfterMs;
         countShares(worker, servedSinceMillis, now);
         activeMillis =
                 (isDismissed || isOffline) && worker.lastShareMillis() == 0 ? activeMillis : worker.activeMillis();
-        excusedMs += Math.max(0, servedSinceMillis - Math.max(scannedMillis, activeMillis));
-        long servedMs = Math.max(0, now - Math.max(scannedMillis, servedSinceMillis));
-        scannedMillis = now;
         isJudged = true;
+        isRemote = !worker.region().isEmpty();
+        luckLimitMs = luckLimitMs(worker, hasMined);
         // A regional server reports no connections.
-        boolean mayBeConnected = worker.isConnected() || !worker.region().isEmpty();
-        connectedMillis = mayBeConnected ? now : Math.min(connectedMillis, now);
-        disconnectedMs = mayBeConnected ? 0 : disconnectedMs + servedMs;
-
-        awayMs += mayBeConnected ? 0 : servedMs;
-        long quietMs = now - activeMillis - excusedMs;
-        boolean isOverdue = quietMs > luckLimitMs(worker, hasMined);
-        long missingSince = isOverdue ? activeMillis : Math.max(activeMillis, connectedMillis);
-        long missingMs = Math.max(0, isOverdue ? quietMs : Math.min(quietMs, disconnectedMs));
-        // An interruption gives it the full time to return, but repeated ones must not excuse it for ever.
-        long silenceMs = baseline.explains(quietMs)
-                ? 0
-                : Math.max(missingMs / 2, now - Math.max(missingSince, servedSinceMillis));
+        boolean mayBeConnected = worker.isConnected() || isRemote;
+        long silenceMs = countSilence(mayBeConnected, servedSinceMillis, now);
         isOffline |= hasMined && !isDismissed && silenceMs >= offlineAfterMs;
 
         State state = State.MINING;
@@ -121,9 +113,10 @@ final class WorkerTrack {
             state = State.OFFLINE;
         } else if (baseline.isSlow()) {
             state = State.UNDERPERFORMING;
-        } else if (!mayBeConnected || (isOverdue && quietMs >= MIN_STOPPED_MS)) {
-            state = isInGrace && activeMillis <= servedSinceMillis ? State.EXCUSED : State.STOPPED;
-        } else if (isInGrace && (worker.isConnected() ? worker.isRejectedByPool() : activeMillis < servedSinceMillis)) {
+        } else if (!mayBeConnected || (isOverdue(now) && quietMs(now) >= MIN_STOPPED_MS)) {
+            state = stateWhileMissing(servedSinceMillis, now);
+        } else if (isInGrace(servedSinceMillis, now)
+                && (worker.isConnected() ? worker.isRejectedByPool() : activeMillis < servedSinceMillis)) {
             state = State.EXCUSED;
         }
         isAccepted &= state != State.OFFLINE && state != State.UNDERPERFORMING;
@@ -132,14 +125,75 @@ final class WorkerTrack {
         return finding;
     }
 
-    /** Returns the last finding of an offline worker that the worker table has evicted; otherwise null. */
-    Fleet.@Nullable Finding findingIfEvicted() {
-        return isJudged || !isOffline || isDismissed ? null : finding;
+    /**
+     * Judges a worker that the worker table has evicted, and that is therefore disconnected. Returns null for any other, and for
+     * one that needs no attention.
+     */
+    Fleet.@Nullable Finding judgeIfEvicted(long servedSinceMillis, long now) {
+        Fleet.Finding last = finding;
+        if (last == null || !isMissedAfterEviction()) {
+            return null;
+        }
+        long silenceMs = countSilence(false, servedSinceMillis, now);
+        isOffline |= silenceMs >= offlineAfterMs;
+        isAccepted &= !isOffline;
+        State state = isOffline ? State.OFFLINE : stateWhileMissing(servedSinceMillis, now);
+        finding = new Fleet.Finding(name, last.account(), false, condition(state), activeMillis, silenceMs);
+        return finding;
+    }
+
+    /** A regional server's worker is evicted while it mines, too. */
+    private boolean isMissedAfterEviction() {
+        return !isJudged
+                && !isGone
+                && !isDismissed
+                && finding != null
+                && finding.lastShareMillis() > 0
+                && (isOffline || !isRemote);
+    }
+
+    /** Adds the time since the last scan, and returns for how long it has been missing. */
+    private long countSilence(boolean mayBeConnected, long servedSinceMillis, long now) {
+        excusedMs += Math.max(0, servedSinceMillis - Math.max(scannedMillis, activeMillis));
+        long servedMs = Math.max(0, now - Math.max(scannedMillis, servedSinceMillis));
+        scannedMillis = now;
+        connectedMillis = mayBeConnected ? now : Math.min(connectedMillis, now);
+        disconnectedMs = mayBeConnected ? 0 : disconnectedMs + servedMs;
+        awayMs += mayBeConnected ? 0 : servedMs;
+
+        long quietMs = quietMs(now);
+        long missingSince = isOverdue(now) ? activeMillis : Math.max(activeMillis, connectedMillis);
+        long missingMs = Math.max(0, isOverdue(now) ? quietMs : Math.min(quietMs, disconnectedMs));
+        // An interruption gives it the full time to return, but repeated ones must not excuse it for ever.
+        return baseline.explains(quietMs)
+                ? 0
+                : Math.max(missingMs / 2, now - Math.max(missingSince, servedSinceMillis));
+    }
+
+    private long quietMs(long now) {
+        return now - activeMillis - excusedMs;
+    }
+
+    private boolean isOverdue(long now) {
+        return quietMs(now) > luckLimitMs;
+    }
+
+    private boolean isInGrace(long servedSinceMillis, long now) {
+        return now - servedSinceMillis < offlineAfterMs;
+    }
+
+    private State stateWhileMissing(long servedSinceMillis, long now) {
+        return isInGrace(servedSinceMillis, now) && activeMillis <= servedSinceMillis ? State.EXCUSED : State.STOPPED;
     }
 
     /** Returns whether this pass has found the worker in the worker table. */
     boolean isJudged() {
         return isJudged;
+    }
+
+    /** Returns whether its outage is so new that a recipient of notifications may not know of it yet. */
+    boolean isRecentlyMissing() {
+        return !isDismissed && finding != null && finding.silenceMs() < offlineAfterMs + REPORT_MS;
     }
 
     /** Returns how much it would matter to forget it: its usual hashrate or, if that is unknown, a little for its work. */
@@ -251,7 +305,7 @@ final class WorkerTrack {
 
     /** A stray name without shares leaves the worker table whenever it disconnects, and must stay dismissed. */
     void endPass() {
-        isGone = !isJudged && !isDismissed && findingIfEvicted() == null;
+        isGone = !isJudged && !isDismissed && !isMissedAfterEviction();
         isJudged = false;
     }
 

@@ -25,6 +25,7 @@ import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -154,12 +155,80 @@ class FleetWatchTest {
     }
 
     @Test
-    void anEvictedWorkerRaisesNoAlarmWhenItLeavesOrReturns() {
+    void aWorkerThatIsEvictedAsItDisconnectsIsReportedOfflineUnlessItReturnsInTime() {
+        WorkerTable small = new WorkerTable(1);
+        try (FleetWatch own = new FleetWatch(small, SILENCE, () -> true, bus, clock)) {
+            own.recall(List.of(), 0);
+            long lastShare = 0;
+            for (int i = 0; i < 2; i++) {
+                lastShare = mineAndBeEvicted(small, own, "alice.rig", 1);
+                clock.advance(SILENCE.minus(MOMENT));
+                own.scan();
+                assertThat(own.silentWorkers()).isZero();
+            }
+
+            clock.advance(MOMENT);
+            own.scan();
+            long silent = clock.epochMillis();
+            clock.advance(SILENCE);
+            own.scan();
+
+            assertThat(delivered()).containsExactly(new WorkerSilent(silent, "alice.rig", "alice", lastShare));
+            assertThat(own.latest().findings())
+                    .as("a recipient may have a longer threshold")
+                    .extracting(Finding::silenceMs)
+                    .containsExactly(2 * SILENCE.toMillis());
+        }
+    }
+
+    @Test
+    void anEvictedWorkerOfARegionalServerMayStillBeMining() {
+        WorkerTable small = new WorkerTable(1);
+        try (FleetWatch own = new FleetWatch(small, SILENCE, () -> true, bus, clock)) {
+            Worker remote = small.restore(1, "alice.rig");
+            remote.setRegion("eu");
+            remote.statistics().accepted(clock.epochMillis(), 0, 1);
+            own.recall(List.of(), 0);
+            small.acquire("bob.rig", Owner.of("bob")).release();
+            clock.advance(MONTHS);
+            own.scan();
+        }
+        assertThat(delivered()).isEmpty();
+    }
+
+    @Test
+    void largerOfflineWorkersDoNotKeepAnEvictedOneFromBeingReported() {
+        WorkerTable small = new WorkerTable(1, new MemoryBudget(MemoryBudget.MIN_BYTES, clock), clock);
+        try (FleetWatch own = new FleetWatch(small, SILENCE, () -> true, bus, clock)) {
+            own.recall(List.of(), 0);
+            for (int i = 0; i <= small.maxEvictedTracks(); i++) {
+                mineAndBeEvicted(small, own, "alice.rig" + i, i < small.maxEvictedTracks() ? 1L << 50 : 1);
+                own.scan();
+                clock.advance(SILENCE);
+                own.scan();
+            }
+
+            assertThat(delivered()).hasSize(small.maxEvictedTracks() + 1);
+        }
+    }
+
+    private long mineAndBeEvicted(WorkerTable small, FleetWatch own, String name, long hashes) {
+        Worker worker = small.acquire(name, Owner.of("alice"));
+        worker.statistics().accepted(clock.epochMillis(), 0, hashes);
+        own.scan();
+        disconnect(worker);
+        small.acquire("bob.rig", Owner.of("bob")).release();
+        assertThat(small.find(name)).isNull();
+        return clock.epochMillis();
+    }
+
+    @Test
+    void aWorkerThatWasEvictedBeforeItsFirstScanRaisesNoAlarmWhenItReturns() {
         WorkerTable small = new WorkerTable(1);
         try (FleetWatch own = new FleetWatch(small, SILENCE, () -> true, bus, clock)) {
             small.restore(1, "alice.rig").statistics().accepted(clock.epochMillis(), 0, 1);
-            own.recall(List.of(), 0);
             small.acquire("bob.rig", Owner.of("bob")).release();
+            own.recall(List.of(), 0);
             for (int day = 0; day < 3; day++) {
                 clock.advance(Duration.ofDays(1));
                 own.scan();
@@ -192,6 +261,11 @@ class FleetWatchTest {
             assertThat(own.latest().findings())
                     .hasSize(small.maxEvictedTracks() + 1)
                     .anyMatch(finding -> finding.worker().equals("farm.rig0"));
+            assertThat(IntStream.range(0, 3 * small.maxEvictedTracks()).mapToObj(i -> "farm.rig" + i))
+                    .filteredOn(own.latest().isWatched())
+                    .hasSameElementsAs(own.latest().findings().stream()
+                            .map(Finding::worker)
+                            .toList());
         }
     }
 

@@ -171,6 +171,9 @@ final class WorkerReports {
         told.entrySet()
                 .removeIf(entry -> scan.dismissed().contains(entry.getKey())
                         && (entry.getValue().level != Level.OFFLINE || !findings.containsKey(entry.getKey())));
+        told.keySet()
+                .removeIf(worker ->
+                        !findings.containsKey(worker) && !scan.isWatched().test(worker));
         // A scan omits the workers that show no problem.
         told.forEach((worker, last) -> findings.computeIfAbsent(
                 worker, name -> new Finding(name, last.account, true, WorkerCondition.MINING, now, 0)));

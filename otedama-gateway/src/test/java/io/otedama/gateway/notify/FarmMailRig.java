@@ -148,7 +148,7 @@ final class FarmMailRig implements AutoCloseable {
             findings.add(new Fleet.Finding(
                     worker, worker.substring(0, worker.indexOf('.')), false, condition, lastShare, now - lastShare));
         });
-        return new Fleet.Scan(now, 0, 0, findings, dismissed);
+        return new Fleet.Scan(now, 0, 0, findings, dismissed, worker -> true);
     }
 
     List<String> subjects(String to) {

@@ -2,11 +2,15 @@ package io.otedama.gateway.notify;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.otedama.gateway.notify.WorkerReports.Level;
+import io.otedama.gateway.notify.WorkerReports.Told;
 import io.otedama.metrics.Fleet;
 import io.otedama.metrics.WorkerCondition;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class WorkerReportsTest {
@@ -25,6 +29,23 @@ class WorkerReportsTest {
         }
 
         assertThat(reported).containsExactly("farm.recent");
+    }
+
+    @Test
+    void anOfflineWorkerThatIsNoLongerWatchedIsNotReportedAsBack() {
+        Told offline = new Told("farm", Level.OFFLINE, FAILOVER, 0, 0, 0);
+        WorkerReports reports =
+                new WorkerReports(Duration.ofMinutes(10), Map.of("farm.back", offline, "farm.evicted", offline), true);
+
+        List<String> reported = new ArrayList<>();
+        for (long minute = 1; minute < 60; minute++) {
+            reports.check(new Fleet.Scan(
+                            FAILOVER + minute * 60_000, FAILOVER, 1, List.of(), Set.of(), "farm.back"::equals))
+                    .forEach(change -> reported.add(change.worker()));
+        }
+
+        assertThat(reported).containsExactly("farm.back");
+        assertThat(reports.told()).doesNotContainKey("farm.evicted");
     }
 
     private static Fleet.Finding slow(String worker, Duration age) {
