@@ -205,6 +205,15 @@ public final class PayoutRun implements PoolComponent {
         rounds.expectNamedAccounts();
     }
 
+    /**
+     * Does nothing.
+     *
+     * @deprecated the service needs no such call
+     */
+    @Deprecated
+    @Internal
+    public void recordStartupListing(LongSupplier nodeMillis) {}
+
     /** Sets the log that records the operator's requests. */
     @Internal
     @SuppressWarnings("exports") // only the engine calls it
