@@ -22,6 +22,8 @@ import io.otedama.spi.ConfigRecord;
 import io.otedama.spi.CorrectionRecord;
 import io.otedama.spi.FeeRate;
 import io.otedama.spi.JoinRecord;
+import io.otedama.spi.JournalCursor;
+import io.otedama.spi.JournalSource;
 import io.otedama.spi.PaymentOutput;
 import io.otedama.spi.TransactionPlan;
 import io.otedama.spi.TransactionPlan.FeePayer;
@@ -352,6 +354,33 @@ class UnrecordedTransactionsTest {
         rig.journal.first = rig.journal.durableSequence() - 1;
         assertThat(new PaymentJournal(rig.journal).transactionsSince(0, rig.journal.durableSequence()))
                 .isEqualTo(new KnownTransactions());
+    }
+
+    /** Each transaction from before a start is looked up in the whole journal, of which shares are nearly all. */
+    @Test
+    void looksUpTransactionsWithoutReadingShares() throws Exception {
+        rig.credit(1, 50_000);
+        rig.dueRound();
+        JournalSource withoutShares = new JournalSource() {
+            @Override
+            public JournalCursor readFrom(long sequence) {
+                throw new AssertionError("the shares were read");
+            }
+
+            @Override
+            public JournalCursor readWithoutShares(long sequence) {
+                return rig.journal.readWithoutShares(sequence);
+            }
+
+            @Override
+            public long firstSequence() {
+                return rig.journal.firstSequence();
+            }
+        };
+
+        KnownTransactions known = new PaymentJournal(withoutShares).transactionsSince(0, rig.journal.durableSequence());
+
+        assertThat(known.accounted()).hasSize(1);
     }
 
     @Test

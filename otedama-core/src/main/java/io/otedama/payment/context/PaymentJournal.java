@@ -275,7 +275,7 @@ public final class PaymentJournal {
     public KnownTransactions transactionsSince(long epochMillis, long lastSequence) {
         KnownTransactions found = new KnownTransactions();
         Map<Long, Set<Hash256>> versions = new HashMap<>();
-        try (JournalCursor cursor = journal.readFrom(sequenceBefore(epochMillis, lastSequence))) {
+        try (JournalCursor cursor = journal.readWithoutShares(sequenceBefore(epochMillis, lastSequence))) {
             while (cursor.next()) {
                 RecordView record = cursor.record();
                 if (record.type() == RecordType.PAYMENT_INTENT) {
