@@ -140,7 +140,11 @@ class MisdatedSendsTest {
         start();
 
         assertThat(rig.sheet().problems()).singleElement().asString().contains(txid.toString());
-        rig.approve(rig.sheet(new TransactionEdit(txid.toString(), Kind.LATER, "")));
+        Reconciliation sheet = rig.sheet(new TransactionEdit(txid.toString(), Kind.LATER, ""));
+        assertThat(sheet.wallet().difference())
+                .as("the wallet lacks nothing for a transaction that will be booked")
+                .isEqualTo(rig.sheet().wallet().difference() + 4 * COIN);
+        rig.approve(sheet);
 
         assertThat(balanceAfterBooking()).isEqualTo(7 * COIN);
     }

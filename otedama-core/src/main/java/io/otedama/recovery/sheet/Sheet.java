@@ -66,7 +66,7 @@ final class Sheet {
         rows = new SheetRows(accounts, period.income.total(), parts, ledger.paysPerShare);
         wallet = period.wallet == null
                 ? null
-                : new WalletBalance(period.wallet.funds(), period.wallet.difference() + Proposal.sum(payments.paid));
+                : new WalletBalance(period.wallet.funds(), period.wallet.difference() + payments.outflow());
         waitForBlocksThatWouldReopen();
         checkParts();
         checkFunds();

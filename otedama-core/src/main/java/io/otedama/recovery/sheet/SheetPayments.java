@@ -84,6 +84,15 @@ final class SheetPayments {
         });
     }
 
+    /** Returns what the bookings take from the ledger, including those that are left until after the approval. */
+    long outflow() {
+        return Proposal.sum(paid)
+                + transactions.stream()
+                        .filter(line -> line.kind() == Kind.LATER)
+                        .mapToLong(line -> line.amount() + line.fee())
+                        .sum();
+    }
+
     private void checkEdits(Map<Hash256, LostSend> sends) {
         if (findings.isWaiting()) {
             return; // The wallet may not have been read.
