@@ -27,6 +27,7 @@ public enum SafetyHold {
             PAYOUT_PAID),
     LEDGER_DIVERGED(
             "the ledger has differed from the journal", "Stop the pool, run %s, and start it again", LEDGER_VERIFY),
+    COINBASES_UNCHECKED("coinbases may have paid the restored balances", "Book what they paid with %s", PAYOUT_PAID),
     CREDITS_DOUBLED(
             "the accounts that the log names may have been credited twice",
             "Hold them, or take that credit back with %s",

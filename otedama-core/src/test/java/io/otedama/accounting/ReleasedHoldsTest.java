@@ -35,12 +35,14 @@ class ReleasedHoldsTest {
     }
 
     @Test
-    void allHoldsFitIntoOneRecord() {
+    void allHoldsAreRecognisedInOneRecord() {
         Optional<String> pause = Optional.empty();
         for (SafetyHold hold : SafetyHold.values()) {
             pause = Optional.of(hold.addedTo(pause));
         }
 
-        assertThat(pause.orElseThrow()).hasSizeLessThanOrEqualTo(PaymentNoteRecord.MAX_TEXT_CHARS);
+        Optional<String> stored =
+                pause.map(text -> PaymentNoteRecord.payoutsHeld(0, text).text());
+        assertThat(SafetyHold.values()).allMatch(hold -> hold.isIn(stored));
     }
 }
