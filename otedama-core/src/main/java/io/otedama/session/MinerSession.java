@@ -65,6 +65,7 @@ public final class MinerSession {
     private @Nullable Owner owner;
     private @Nullable ProxiedWorkers proxied;
     private volatile @Nullable Worker proxyLogin;
+    private volatile @Nullable Worker firstWorker;
     private double maxSharesPerSecond;
 
     /** The limit for a job that has no smaller coinbase. Only some versions of a firmware need the row for extended channels. */
@@ -296,6 +297,12 @@ public final class MinerSession {
         return owner;
     }
 
+    /** Returns the first authorized worker, or null before the first login. Thread-safe. */
+    @Internal
+    public @Nullable Worker firstWorker() {
+        return firstWorker;
+    }
+
     // ---- workers
 
     /**
@@ -432,7 +439,10 @@ public final class MinerSession {
         Worker worker = login.worker();
         workers.put(user, worker);
         loginBytes += price;
-        owner = currentOwner == null ? requestedOwner : currentOwner;
+        if (currentOwner == null) {
+            owner = requestedOwner;
+            firstWorker = worker;
+        }
         return worker;
     }
 
