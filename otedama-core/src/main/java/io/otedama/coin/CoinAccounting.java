@@ -443,13 +443,17 @@ public final class CoinAccounting implements BlockStatusListener, AutoCloseable 
     /**
      * After a restore, prepares a scan of the chain for coinbases that paid miners after the backup was taken, so that
      * those balances are not paid twice; {@link #startPayments} starts it. A pool with a wallet needs no scan, because
-     * its coinbases never pay earlier balances. Call this after {@link #splits}.
+     * its coinbases never pay earlier balances; for an {@link AddedWallet}, the operator decides. Call this after {@link #splits}.
      */
     public void checkCoinbases(CoinNode node, byte[] poolScript) {
         if (gate.ask(state -> state.restoreStatus().uncheckedSince()) == 0) {
             return;
         }
-        if (coin.wallet() != null || (!coinbasePays() && gate.ask(Accounting::lastSplitId) == 0)) {
+        boolean paysMiners = coinbasePays() || gate.ask(Accounting::lastSplitId) != 0;
+        if (paysMiners && coin.wallet() != null) {
+            AddedWallet.holdIfNew(context, holds);
+        }
+        if (!paysMiners || coin.wallet() != null) {
             gate.write(PaymentNoteRecord.coinbasesChecked(clock.epochMillis()));
             return;
         }

@@ -58,6 +58,11 @@ public final class FundsAudit implements SurplusSource {
         Optional.ofNullable(coin.rewardAddress()).ifPresent(payouts::expectRewardsAt);
     }
 
+    /** Returns whether an audit has ever run on this ledger. Call on the ledger's thread. */
+    public static boolean hasSeenWallet(Accounting accounting) {
+        return RewardScan.hasSeenWallet(accounting);
+    }
+
     /** Sets who receives the unbooked rewards, mature or not, in each audit. It is called on the payment thread. */
     public void afterScan(Consumer<List<WalletReceipt>> listener) {
         scanListener = listener;
