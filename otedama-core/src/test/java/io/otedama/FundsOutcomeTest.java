@@ -108,11 +108,15 @@ class FundsOutcomeTest {
 
     /** Gives the wallet a reward whose coinbase has this boot number. */
     private Hash256 reward(int number, long boot, int confirmations) {
+        return reward(POOL, number, boot, confirmations);
+    }
+
+    private Hash256 reward(String address, int number, long boot, int confirmations) {
         Hash256 block = Hash256.ofDisplay("%064x".formatted(number));
         byte[] script =
                 ByteBuffer.allocate(30).put(new byte[] {1, 9, 20}).putLong(boot).array();
         wallet.listReward(
-                new WalletReceipt(block, POOL, REWARD, block, number, rig.clock.epochMillis(), true, confirmations),
+                new WalletReceipt(block, address, REWARD, block, number, rig.clock.epochMillis(), true, confirmations),
                 script);
         wallet.fund(REWARD);
         rig.node.setPosition(block, BlockPosition.inChain(confirmations));
@@ -229,6 +233,20 @@ class FundsOutcomeTest {
         assertThat(List.of(payable(ALICE), payable(BOB))).containsExactly(3_675_000_000L, 1_225_000_000L);
         assertThatThrownBy(() -> treasury().share(RewardSharing.byScheme("again")))
                 .hasMessageContaining("no reward is unassigned");
+    }
+
+    @Test
+    void lostRewardIsFoundAtAFormerAddressButNotAtAMiners() {
+        wallet.listsRewards = true;
+        start("prop");
+        rig.mine(rig.miner(ALICE), 1);
+        Hash256 block = reward(FakeAddresses.of(8), 5, boot(), 101);
+        var unused = reward(ALICE, 6, boot(), 101);
+
+        check();
+
+        assertThat(treasury().recoveredRewards())
+                .containsExactly(new RecoveredReward(block.toString(), 5, REWARD, true));
     }
 
     @Test

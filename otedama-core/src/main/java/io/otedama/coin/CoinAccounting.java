@@ -481,7 +481,7 @@ public final class CoinAccounting implements BlockStatusListener, AutoCloseable 
     }
 
     private List<WalletReceipt> lackedRewards() {
-        return fundsAudit == null ? List.of() : LackedRewards.list(auditedCoin(), fundsAudit, this::receipts);
+        return fundsAudit == null ? List.of() : LackedRewards.list(auditedCoin(), fundsAudit);
     }
 
     /** Returns whether {@link #splits} has returned a source, so that coinbases pay miners directly. */

@@ -8,8 +8,6 @@ import io.otedama.spi.WalletReceipt;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
-import java.util.function.BiFunction;
 
 /** Dates the rewards that the funds check finds in the wallet and not in the ledger. */
 final class LackedRewards {
@@ -21,20 +19,16 @@ final class LackedRewards {
     private LackedRewards() {}
 
     /** Blocks on the wallet. */
-    static List<WalletReceipt> list(
-            AuditedCoin coin,
-            FundsAudit audit,
-            BiFunction<Set<String>, Integer, CompletableFuture<List<WalletReceipt>>> receipts) {
+    static List<WalletReceipt> list(AuditedCoin coin, FundsAudit audit) {
         var unused = FutureResults.await(audit.request(), NO_RESPONSE);
         Set<Hash256> blocks = new HashSet<>(audit.unbookedRewards().keySet());
         coin.ledger()
                 .ask(ledger -> List.copyOf(ledger.recoveredRewards().list()))
                 .forEach(reward -> blocks.add(reward.block()));
-        String address = coin.rewardAddress();
-        if (address == null || blocks.isEmpty()) {
+        if (blocks.isEmpty()) {
             return List.of();
         }
-        return FutureResults.await(receipts.apply(Set.of(address), DEPTH), NO_RESPONSE).stream()
+        return FutureResults.await(audit.listRewards(DEPTH), NO_RESPONSE).stream()
                 .filter(receipt -> blocks.contains(receipt.block()))
                 .toList();
     }

@@ -97,6 +97,11 @@ public final class FundsAudit implements SurplusSource {
         return rewards.findUnbooked(access.wallet());
     }
 
+    /** Lists the wallet's rewards that may be this pool's, at least to this depth, on the payment thread. */
+    public CompletableFuture<List<WalletReceipt>> listRewards(int depth) {
+        return payouts.inspect(access -> rewards.list(access.wallet(), depth));
+    }
+
     /** Compares the wallet with the ledger as it is; empty while a pending payment has lost an input. */
     public Optional<Surplus> surplusUnlessConflicted(WalletAccess access) {
         return WalletFunds.hasConflict(access.wallet(), coin.openPayments())

@@ -30,8 +30,8 @@ import org.jspecify.annotations.Nullable;
  * <p>A wallet can be slow to list its history, so that is read only at startup, every few hours, and when the wallet has
  * gained money that the ledger does not explain.
  *
- * <p>A reward is this pool's if it pays the pool's address, and its coinbase has the time of one of the pool's starts
- * or the mark of a regional server. Rewards from before this ledger began are left alone. If a merged coin's node has
+ * <p>A reward is this pool's if it pays the pool's address or a possible former one, and its coinbase has the time of
+ * one of the pool's starts or the mark of a regional server. Rewards from before this ledger began are left alone. If a merged coin's node has
  * pruned the block, the address alone decides.
  */
 final class RewardScan {
@@ -131,9 +131,8 @@ final class RewardScan {
         int checked =
                 coin.ledger().ask(accounting -> accounting.recoveredRewards().checkedHeight());
 
-        List<WalletReceipt> rewards = wallet.receipts(Set.of(address), depth(tip, checked)).stream()
-                .filter(receipt ->
-                        receipt.coinbase() && receipt.address().equals(address) && !foreign.contains(receipt.block()))
+        List<WalletReceipt> rewards = list(wallet, address, depth(tip, checked)).stream()
+                .filter(reward -> !foreign.contains(reward.block()))
                 .sorted(Comparator.comparingInt(WalletReceipt::height))
                 .toList();
         long firstBoot = coin.ledger().ask(accounting -> accounting.origin().firstBoot());
@@ -152,6 +151,36 @@ final class RewardScan {
         if (unbooked.isEmpty() && tip - checked >= 2 * CHECKPOINT_BLOCKS) {
             coin.ledger().write(FundsRecord.rewardsChecked(coin.clock().epochMillis(), tip - CHECKPOINT_BLOCKS));
         }
+    }
+
+    /** Returns the wallet's rewards that may be the pool's own, whether or not the ledger has them. */
+    List<WalletReceipt> list(Wallet wallet, int depth) {
+        String address = scannedAddress();
+        return address == null ? List.of() : list(wallet, address, depth);
+    }
+
+    /**
+     * The ledger does not record the pool's addresses, so any in the wallet may be a former one, except those of miners and
+     * upstreams. A coinbase has one output for the pool.
+     */
+    private List<WalletReceipt> list(Wallet wallet, String address, int depth) {
+        List<WalletReceipt> all = wallet.rewards(depth)
+                .orElseGet(() -> wallet.receipts(Set.of(address), depth).stream()
+                        .filter(receipt ->
+                                receipt.coinbase() && receipt.address().equals(address))
+                        .toList());
+        return coin.ledger().ask(accounting -> {
+            Map<Hash256, WalletReceipt> byBlock = new LinkedHashMap<>();
+            for (WalletReceipt reward : all) {
+                if (reward.address().equals(address)) {
+                    byBlock.put(reward.block(), reward);
+                } else if (accounting.accounts().find(reward.address()) < 0
+                        && !isEarningsAccount(accounting, reward.address())) {
+                    byBlock.putIfAbsent(reward.block(), reward);
+                }
+            }
+            return List.copyOf(byBlock.values());
+        });
     }
 
     private List<WalletReceipt> lackedByLedger(List<WalletReceipt> rewards) {

@@ -124,10 +124,12 @@ final class UpstreamReceipts {
     }
 
     /**
-     * Whether a receipt has yet to be recorded. What the pool's own coinbase pays is recorded with its block instead.
+     * Whether a receipt has yet to be recorded. What the pool's own coinbase pays is recorded with its block instead,
+     * or as a recovered reward.
      */
     static boolean isNew(Accounting accounting, WalletReceipt receipt) {
-        boolean isOwnCoinbase = receipt.coinbase() && accounting.blocks().find(receipt.block()) != null;
+        boolean isOwnCoinbase =
+                receipt.coinbase() && accounting.recoveredRewards().isKnown(receipt.block());
         return !isOwnCoinbase && accounting.earnings().find(receipt.txid(), receipt.address()) == null;
     }
 

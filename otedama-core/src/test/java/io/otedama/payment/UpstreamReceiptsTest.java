@@ -13,6 +13,7 @@ import io.otedama.spi.BlockRecord;
 import io.otedama.spi.ChainView;
 import io.otedama.spi.ChainView.BlockPosition;
 import io.otedama.spi.EarningsRecord;
+import io.otedama.spi.FundsRecord;
 import io.otedama.spi.WalletReceipt;
 import java.time.Duration;
 import java.util.HashMap;
@@ -90,6 +91,17 @@ class UpstreamReceiptsTest {
 
         confirm(hash(3), true, MATURITY);
         assertThat(recordedAfterRound()).isEqualTo(700);
+    }
+
+    /** An upstream that runs Otedama has paid the address in its coinbase before that became an earnings account. */
+    @Test
+    void coinbaseThatWasRecoveredAsARewardIsNotBookedAgain() throws Exception {
+        rig.bootWithNewestRules();
+        rig.publish(FundsRecord.rewardRecovered(0, BLOCK, HEIGHT, 700));
+
+        confirm(BLOCK, true, MATURITY);
+
+        assertThat(recordedAfterRound()).isZero();
     }
 
     @Test
