@@ -73,7 +73,7 @@ final class PipelineLane implements IngressLane {
     public void disconnect(MinerSession session) {
         if (!session.isClosed()) {
             session.close();
-            abandon(parked.remove(session));
+            abandon(session, parked.remove(session));
             ingress.extranonces.release(session.extranonce1(), jobs.extranonceEpoch());
             pipeline.sessions.decrementAndGet();
         }
@@ -104,7 +104,7 @@ final class PipelineLane implements IngressLane {
                     ? enqueue(session, submission, receivedNs)
                     : rejectHashed(session, submission.worker, verdict);
         } finally { // Submit a block whatever else fails, but only after its share, which the ledger has to see first.
-            ValidateStage.submitSolution(scratch, submission.worker, pipeline.finders);
+            ValidateStage.submitSolution(scratch, session, submission.worker, pipeline.finders);
             if (verdict.isAccepted()) {
                 pipeline.sampler().onValid(session, submission.worker, scratch);
             }
@@ -151,9 +151,10 @@ final class PipelineLane implements IngressLane {
 
     @Override
     public void tryAsBlock(MinerSession session, ShareSubmission submission) {
-        if (validator != null) {
-            submission.worker = null;
-            submit(session, submission);
+        if (validator != null && fillCandidate(session, submission) == null) {
+            pipeline.metrics.count(ShareVerdict.UNAUTHORIZED);
+            var unused = validator.validate(scratch, wallSeconds(clock.nanoTime()));
+            ValidateStage.submitSolution(scratch, session, submission.worker, pipeline.finders);
         }
     }
 
@@ -297,21 +298,21 @@ final class PipelineLane implements IngressLane {
      * Drops a parked share whose miner disconnected before a slot was free. No response is due, but the share may be a
      * block.
      */
-    private void abandon(@Nullable ParkedShare share) {
+    private void abandon(MinerSession session, @Nullable ParkedShare share) {
         if (share == null) {
             return;
         }
         ingress.parked.decrementAndGet();
         if (validator == null) {
             new ShareValidator(ingress.algorithm).validate(share.candidate, clock.epochMillis() / 1000);
-            ValidateStage.submitSolution(share.candidate, share.worker, pipeline.finders);
+            ValidateStage.submitSolution(share.candidate, session, share.worker, pipeline.finders);
         }
     }
 
     @Override
     public void close() {
         endTurn();
-        parked.values().forEach(this::abandon);
+        parked.forEach(this::abandon);
         parked.clear();
         replies.close();
     }

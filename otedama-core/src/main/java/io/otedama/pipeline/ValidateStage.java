@@ -5,6 +5,7 @@ import io.otedama.job.Job;
 import io.otedama.job.MergedCommitment;
 import io.otedama.job.Solution;
 import io.otedama.pow.ProofOfWork;
+import io.otedama.session.MinerSession;
 import io.otedama.session.Worker;
 import io.otedama.share.ShareCandidate;
 import io.otedama.share.ShareValidator;
@@ -97,7 +98,7 @@ final class ValidateStage implements RingConsumer.Handler {
         long endNs = clock.nanoTime();
         for (int i = 0; i < shares; i++) {
             events[i].verdict = verdicts[i];
-            submitSolution(candidates[i], events[i].worker, finders);
+            submitSolution(candidates[i], events[i].session, events[i].worker, finders);
             if (verdicts[i].isAccepted()) {
                 sampler.onValid(events[i].session, events[i].worker, candidates[i]);
             }
@@ -118,14 +119,19 @@ final class ValidateStage implements RingConsumer.Handler {
     /**
      * Passes a solved candidate to its job's sinks. Called right after validation, here or on a lane, and before any
      * other rule is applied.
+     *
+     * @param worker null for a name that is not authorized, whose block belongs to the session's first login
      */
-    static void submitSolution(ShareCandidate candidate, @Nullable Worker worker, RecentFinders finders) {
+    static void submitSolution(
+            ShareCandidate candidate, @Nullable MinerSession session, @Nullable Worker worker, RecentFinders finders) {
         Job job = candidate.job;
         if (!candidate.isSolution || job == null) {
             return;
         }
-        if (worker != null) {
-            finders.add(worker);
+        Worker finder = worker == null && session != null ? session.firstWorker() : worker;
+        if (finder != null) {
+            candidate.workerId = finder.id();
+            finders.add(finder);
         }
         Solution solution = candidate.toSolution();
         if (candidate.isBlock) {

@@ -34,10 +34,10 @@ public interface IngressLane extends AutoCloseable {
     ShareVerdict submit(MinerSession session, ShareSubmission submission);
 
     /**
-     * Checks whether a banned worker's share solves a block, which is then submitted without a finder. Does
-     * nothing for algorithms that are expensive to hash.
+     * Checks whether a banned worker's share solves a block, which is then submitted with that worker as its finder.
+     * The share earns no credit. Does nothing for algorithms that are expensive to hash.
      *
-     * @param submission read only during the call; its worker is cleared
+     * @param submission read only during the call
      */
     default void tryAsBlock(MinerSession session, ShareSubmission submission) {}
 

@@ -50,6 +50,42 @@ class RejectedBlockShareTest {
         }
     }
 
+    @ParameterizedTest
+    @CsvSource({"sha256d, banned, bob.rig", "sha256d, unknown, alice.login", "scrypt, unknown, alice.login"})
+    void blockOfABannedWorkerIsItsOwnAndThatOfAnUnknownNameIsTheFirstLogins(
+            String algorithm, String worker, String finder) {
+        try (PipelineRig rig =
+                new PipelineRig(PipelineRig.config(), ProofOfWorks.byName(algorithm), journal).started()) {
+            rig.bits = 0x207fffff;
+            CompletableFuture<Solution> solution = new CompletableFuture<>();
+            rig.solutions = solution::complete;
+            Job job = rig.issue(1);
+            PipelineRig.Miner miner = rig.loop().miner("alice.login");
+            Worker second = miner.session.authorize("bob.rig", "x");
+            miner.session.assign(job);
+            miner.next.jobNumber = job.number();
+            miner.next.ntime = (int) job.curTime();
+
+            while (!solution.isDone()) {
+                if (worker.equals("banned")) {
+                    miner.next.worker = second;
+                    miner.next.extranonce2++;
+                    miner.loop.lane.tryAsBlock(miner.session, miner.next);
+                } else {
+                    miner.next.worker = null;
+                    miner.submitAndUnpark(job, miner.tokens);
+                    miner.awaitAll();
+                }
+            }
+
+            TrackedBlock block = TrackedBlock.of(solution.join());
+            rig.pipeline.write(CoinAccounting.recordOf(0, block, Status.FOUND, 0));
+            String journaled = rig.pipeline.ask(ledger -> ledger.workers().name(block.workerId()));
+            assertThat(journaled).isEqualTo(finder);
+            assertThat(miner.count(ShareVerdict.ACCEPTED)).isZero();
+        }
+    }
+
     private static TrackedBlock findBlockAndLeave(PipelineRig rig, String worker) {
         CompletableFuture<Solution> solution = new CompletableFuture<>();
         rig.solutions = solution::complete;
