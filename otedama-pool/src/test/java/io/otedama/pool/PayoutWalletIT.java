@@ -23,6 +23,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -187,6 +188,27 @@ class PayoutWalletIT {
         assertThat(fixture.wallet().rewards(10).orElseThrow())
                 .extracting(WalletReceipt::address)
                 .containsExactly(own);
+    }
+
+    @Test
+    void pegOutIsOneReceiptAndNoReward() {
+        fixture.mine(LitecoinRegtest.MWEB_HEIGHT - 1 - chain.node(0).height());
+        LitecoinNode node = chain.node(0);
+        node.call("createwallet", "upstream");
+        String mweb = node.callWallet("upstream", "getnewaddress", "", "mweb").asText();
+        node.callWallet(LitecoinWallet.BANK, "sendtoaddress", mweb, 7);
+        fixture.mine(3);
+        String paysTo = chain.newAddress(0, fixture.name());
+        String txid = node.callWallet("upstream", "sendtoaddress", paysTo, 5).asText();
+        node.call("syncwithvalidationinterfacequeue");
+
+        for (int depth = 1; depth <= 8; depth++) {
+            fixture.mine(1);
+            assertThat(fixture.wallet().receipts(Set.of(paysTo), 100))
+                    .extracting(receipt -> receipt.txid() + "=" + receipt.amount())
+                    .containsExactly(txid + "=500000000");
+            assertThat(fixture.wallet().rewards(100).orElseThrow()).isEmpty();
+        }
     }
 
     @Test

@@ -8,6 +8,8 @@ import io.otedama.chain.RawTransaction;
 import io.otedama.internal.RecentMap;
 import io.otedama.spi.TxOutPoint;
 import io.otedama.spi.WalletReceipt;
+import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -40,22 +42,36 @@ final class ReceiptHistory {
 
     /** See {@link io.otedama.spi.Wallet#rewards}. */
     List<WalletReceipt> rewards(int depth) {
-        return readMatching(
-                entry -> COINBASE.contains(entry.path("category").asText())
-                        && !payee(entry).isEmpty(),
-                depth);
+        return readMatching(entry -> isCoinbase(entry) && !payee(entry).isEmpty(), depth);
+    }
+
+    private boolean isCoinbase(JsonNode entry) {
+        return COINBASE.contains(entry.path("category").asText()) && !isHogEx(entry);
+    }
+
+    private boolean isHogEx(JsonNode entry) {
+        return network.rules().templateRules().contains("mweb") && PegOuts.isHogEx(entry);
     }
 
     private List<WalletReceipt> readMatching(Predicate<JsonNode> isWanted, int depth) {
-        Map<Key, WalletReceipt> receipts = new LinkedHashMap<>();
+        List<WalletReceipt> outputs = new ArrayList<>();
+        PegOuts pegOuts = new PegOuts();
         Set<TxOutPoint> seen = new HashSet<>(); // an entry appears twice if a new transaction shifts the pages
         for (int skip = 0; ; skip += SendHistory.PAGE_SIZE) {
             JsonNode page = rpc.history(SendHistory.PAGE_SIZE, skip);
             for (JsonNode entry : page) {
-                if (isWanted.test(entry) && seen.add(rpc.outPoint(METHOD, entry))) {
-                    String address = payee(entry);
-                    WalletReceipt output = output(entry, address);
-                    receipts.merge(new Key(output.txid(), address), output, ReceiptHistory::sum);
+                if (!isWanted.test(entry)) {
+                    continue;
+                }
+                WalletReceipt output = output(entry, payee(entry));
+                if (PegOuts.isClaim(entry)) {
+                    pegOuts.addClaim(output);
+                } else if (seen.add(rpc.outPoint(METHOD, entry))) {
+                    if (isHogEx(entry)) {
+                        pegOuts.addOutput(output);
+                    } else {
+                        outputs.add(output);
+                    }
                 }
             }
             boolean isComplete = page.size() < SendHistory.PAGE_SIZE;
@@ -63,12 +79,20 @@ final class ReceiptHistory {
             if (isComplete || oldest.path("confirmations").asInt(0) > depth) {
                 // The page may end in the middle of its oldest transaction's outputs.
                 String partialTxid = isComplete ? "" : oldest.path("txid").asText();
-                return receipts.values().stream()
+                outputs.addAll(pegOuts.verified());
+                return byTransaction(outputs).stream()
                         .filter(receipt -> !receipt.txid().toString().equals(partialTxid))
                         .filter(receipt -> receipt.amount() > 0 && isFromOthers(receipt))
                         .toList();
             }
         }
+    }
+
+    private static Collection<WalletReceipt> byTransaction(List<WalletReceipt> outputs) {
+        Map<Key, WalletReceipt> receipts = new LinkedHashMap<>();
+        outputs.forEach(
+                output -> receipts.merge(new Key(output.txid(), output.address()), output, ReceiptHistory::sum));
+        return receipts.values();
     }
 
     /** Returns the input script of a coinbase; empty if the wallet does not have that transaction. */
@@ -81,8 +105,8 @@ final class ReceiptHistory {
 
     /** Returns the canonical address of a confirmed incoming output, and an empty string for any other entry. */
     private String payee(JsonNode entry) {
-        String category = entry.path("category").asText();
-        if (entry.path("confirmations").asInt(0) < 1 || !(category.equals("receive") || COINBASE.contains(category))) {
+        boolean isIncoming = entry.path("category").asText().equals("receive") || isCoinbase(entry) || isHogEx(entry);
+        if (entry.path("confirmations").asInt(0) < 1 || !isIncoming) {
             return "";
         }
         return Address.tryParse(entry.path("address").asText(), network)
@@ -104,7 +128,7 @@ final class ReceiptHistory {
                         ? entry.path("blockheight").asInt()
                         : heights.computeIfAbsent(block, rpc::height),
                 TimeUnit.SECONDS.toMillis(entry.path("blocktime").asLong()),
-                COINBASE.contains(entry.path("category").asText()),
+                isCoinbase(entry),
                 entry.path("confirmations").asInt());
     }
 
