@@ -61,6 +61,7 @@ final class RpcShapes {
             entry("getnetworkinfo", NONE),
             entry("getmempoolinfo", NONE),
             entry("getblockhash", tuple(INDEX)),
+            entry("getblock", tuple(HASH)),
             entry("getblockheader", tuple(HASH, FLAG)),
             entry("getmempoolentry", tuple(HASH)),
             entry("gettxout", tuple(HASH, UINT32, FLAG)),

@@ -3,6 +3,7 @@ package io.otedama.node.wallet;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.otedama.chain.ChainRules;
 import io.otedama.internal.RecentMap;
+import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
 
@@ -23,14 +24,17 @@ final class PhantomOutputs {
     /** Transactions that are deep in the chain or have no MWEB data, so that a large wallet costs no further calls. */
     private final Set<String> verified = RecentMap.set(MAX_REMEMBERED);
 
+    /** By block and txid, so that a lasting phantom does not cost a block at each listing. */
+    private final Map<String, Boolean> listedByBlock = RecentMap.byUse(MAX_REMEMBERED);
+
     PhantomOutputs(WalletRpc rpc, ChainRules chain) {
         this.rpc = rpc;
         this.hasMweb = chain.templateRules().contains("mweb");
     }
 
     /**
-     * Accepts an output of a transaction with MWEB data only while the chain has it unspent. Wallets do not pay others
-     * with such outputs, but with peg-outs, which have no index to look up.
+     * Accepts an output of a transaction with MWEB data only if the chain has it unspent, or its block has that
+     * transaction. For outputs that leave MWEB, see {@link PegOuts}.
      *
      * @param entry of {@code listunspent} or {@code listtransactions}
      */
@@ -44,15 +48,24 @@ final class PhantomOutputs {
             return false;
         }
         JsonNode output = rpc.call("gettxout", txid, entry.path("vout").asLong(), false);
-        if (output.isNull()
-                && MWEB_FLAG
-                        .matcher(rpc.call("gettransaction", txid).path("hex").asText())
-                        .lookingAt()) {
-            return true;
+        if (output.isNull()) {
+            JsonNode transaction = rpc.call("gettransaction", txid);
+            if (MWEB_FLAG.matcher(transaction.path("hex").asText()).lookingAt()) {
+                return !isInBlock(txid, transaction.path("blockhash").asText());
+            }
         }
         if (output.isNull() || output.path("confirmations").asInt() >= WalletRpc.SETTLED_DEPTH) {
             verified.add(txid);
         }
         return false;
+    }
+
+    private boolean isInBlock(String txid, String block) {
+        Boolean isListed = listedByBlock.computeIfAbsent(
+                block + txid,
+                key -> rpc.transactionsOf(block)
+                        .map(txids -> txids.contains(txid))
+                        .orElse(null));
+        return Boolean.TRUE.equals(isListed);
     }
 }

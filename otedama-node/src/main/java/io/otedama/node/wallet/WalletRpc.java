@@ -364,6 +364,13 @@ final class WalletRpc {
         return callOrEmptyIfUnknown("getblockheader", block.toString(), true).isPresent();
     }
 
+    /** Returns the txids of a block; empty if it is pruned or the call is forbidden. */
+    Optional<List<String>> transactionsOf(String block) {
+        return Optional.of(callIfAvailable("getblock", block).path("tx"))
+                .filter(JsonNode::isArray)
+                .map(txids -> Streams.of(txids).map(JsonNode::asText).toList());
+    }
+
     boolean isOrphaned(Hash256 block) {
         return callOrEmptyIfUnknown("getblockheader", block.toString(), true)
                 .filter(header -> header.path("confirmations").asInt() < 0)

@@ -17,6 +17,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class PhantomOutputsTest {
     private static final Network NETWORK = Network.LITECOIN_REGTEST;
@@ -27,6 +29,7 @@ class PhantomOutputsTest {
     private static final String REAL = "aa".repeat(32);
     private static final String PHANTOM = "bb".repeat(32);
     private static final String SPENT = "cc".repeat(32);
+    private static final String BLOCK = "dd".repeat(32);
 
     @Test
     void outputThatTheChainLacksIsNeitherFundsNorIncome() {
@@ -57,6 +60,29 @@ class PhantomOutputsTest {
         }
     }
 
+    @ParameterizedTest
+    @CsvSource({"listed, 1", "replaced, 0", "pruned, 0", "forbidden, 0"})
+    void spentOutputOfAnMwebTransactionIsIncomeIfItsBlockHasIt(String block, int receipts) {
+        try (FakeNode node = new FakeNode(NETWORK);
+                JsonRpcClient client = new JsonRpcClient(node.endpoint(), RpcLimits.DEFAULT)) {
+            node.fault("listtransactions", request -> FakeNode.reply(request, 200, entries(SPENT), null));
+            node.fault(
+                    "gettransaction",
+                    request -> FakeNode.reply(request, 200, Map.of("hex", "02000000000901", "blockhash", BLOCK), null));
+            node.fault("gettxout", request -> FakeNode.reply(request, 200, null, null));
+            node.fault("getblock", request -> switch (block) {
+                case "pruned" -> FakeNode.reply(request, 500, null, Map.of("code", -1, "message", "pruned data"));
+                case "forbidden" -> new FakeNode.Reply(403, "");
+                default ->
+                    FakeNode.reply(request, 200, Map.of("tx", List.of(block.equals("listed") ? SPENT : REAL)), null);
+            });
+            WalletRpc rpc = new WalletRpc(client, NETWORK.rules(), PoolClock.system());
+
+            assertThat(new ReceiptHistory(rpc, NETWORK).read(Set.of(ADDRESS), 100))
+                    .hasSize(receipts);
+        }
+    }
+
     private static List<?> entries(String... txids) {
         return Stream.of(txids)
                 .map(txid -> Map.of(
@@ -73,7 +99,7 @@ class PhantomOutputsTest {
                         "address",
                         ADDRESS,
                         "blockhash",
-                        "dd".repeat(32),
+                        BLOCK,
                         "blockheight",
                         5,
                         "blocktime",

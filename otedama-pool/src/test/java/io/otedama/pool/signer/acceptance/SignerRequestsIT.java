@@ -29,13 +29,13 @@ import org.junit.jupiter.params.ParameterizedTest;
 
 /** What a client of the signer can and cannot get from the daemon behind it. */
 class SignerRequestsIT extends SignerFixture {
-    /** The methods for payments, cancelling and the fee-bump test in docs/reference/nodes.md, without unlocking. */
+    /** The methods for payments, receipts, cancelling and the fee-bump test in docs/reference/nodes.md, without unlocking. */
     private static final Set<String> ALLOWED = Set.of("""
             getblockhash getbestblockhash getblockheader getblockchaininfo getchaintips listunspent lockunspent
             listlockunspent fundrawtransaction signrawtransactionwithwallet decoderawtransaction testmempoolaccept
             sendrawtransaction gettransaction listtransactions gettxout getmempoolentry estimatesmartfee getwalletinfo
             getaddressinfo help getmempoolinfo getnetworkinfo getrawchangeaddress validateaddress abandontransaction
-            getrawmempool getrawtransaction createrawtransaction""".split("\\s"));
+            getrawmempool getrawtransaction createrawtransaction getblock""".split("\\s"));
 
     /** A request that the signer forwards, and never makes by itself. */
     private static final String PROBE = "{\"id\":1,\"method\":\"getchaintips\",\"params\":[]}";
