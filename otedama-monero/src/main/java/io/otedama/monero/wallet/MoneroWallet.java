@@ -122,8 +122,18 @@ public final class MoneroWallet implements Wallet, AutoCloseable {
             long seen = Math.max(
                     balance.required("unlocked_balance").asLong(),
                     balance.required("balance").asLong() - immature);
-            return seen + unseen;
+            return Math.max(0, seen + unseen - spentButForgotten());
         });
+    }
+
+    /**
+     * Returns what the balance has too much after a reorganisation. The wallet keeps counting a pending payment's change when it
+     * loses an input of that payment, such as the change of an earlier one, which is then counted too.
+     */
+    private long spentButForgotten() {
+        return wallet.pendingIds().stream()
+                .mapToLong(txid -> InputAmounts.forgotten(wallet, txid))
+                .sum();
     }
 
     /**
@@ -309,7 +319,8 @@ public final class MoneroWallet implements Wallet, AutoCloseable {
      */
     private PreparedTransaction lockAndRecord(Signed signed, List<Hash256> lockedBefore) {
         List<Hash256> inputs = signed.keyImages();
-        long change = amountOf(inputs) - signed.fee() - sum(signed.outputs());
+        List<Output> spent = unspent(inputs);
+        long change = spent.stream().mapToLong(Output::amount).sum() - signed.fee() - sum(signed.outputs());
         locks.lock(inputs);
         try {
             List<String> images = inputs.stream().map(Hash256::toString).toList();
@@ -320,6 +331,7 @@ public final class MoneroWallet implements Wallet, AutoCloseable {
                             signer.destinations(signed.outputs()),
                             signed.key())
                     .write(wallet, signed.txid());
+            InputAmounts.write(wallet, signed.txid(), spent);
             wallet.store();
         } catch (NodeException e) {
             locks.unlock(inputs.stream().filter(i -> !lockedBefore.contains(i)).toList());

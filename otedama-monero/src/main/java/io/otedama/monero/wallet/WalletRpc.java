@@ -111,8 +111,16 @@ final class WalletRpc implements AutoCloseable {
 
     /** Returns the unconfirmed transactions whose outputs to this wallet are in its balance. */
     Set<Hash256> unconfirmedIds() {
-        JsonNode transfers = call("get_transfers", Map.of("pending", true, "pool", true));
-        return Stream.of("pending", "pool")
+        return ids(call("get_transfers", Map.of("pending", true, "pool", true)), "pending", "pool");
+    }
+
+    /** Returns the unconfirmed transactions that this wallet has relayed. */
+    Set<Hash256> pendingIds() {
+        return ids(call("get_transfers", Map.of("pending", true)), "pending");
+    }
+
+    private static Set<Hash256> ids(JsonNode transfers, String... kinds) {
+        return Stream.of(kinds)
                 .flatMap(kind -> Streams.of(transfers.path(kind)))
                 .map(entry -> Hash256.ofDisplay(entry.required("txid").asText()))
                 .collect(Collectors.toSet());

@@ -173,6 +173,29 @@ class MoneroPayoutProgressIT {
     }
 
     @Test
+    void changeThatAPendingPaymentHasSpentDoesNotCountAgainAfterAReorg() {
+        startPool(1, 100);
+        long reward = adapter.spendable();
+        creditNewPayee(XMR);
+        pool.runRound();
+        Payment first = openPayments().get(0);
+        daemon.generate(11, OUTSIDE_ADDRESS);
+        creditNewPayee(XMR);
+        pool.runRound();
+        Payment second = openPayments().get(openPayments().size() - 1);
+        long funds = reward - 2 * XMR - first.newest().fee() - second.newest().fee();
+        assertThat(adapter.funds()).isEqualTo(funds);
+
+        daemon.popBlocks(11);
+        flushFromMempool(first);
+        daemon.generate(12, MoneroSamples.POOL);
+        wallet.call("refresh", Map.of()); // Lets the round lock the first payment's input again.
+        pool.runRound();
+
+        assertThat(pool.payouts().funds().join()).isEqualTo(funds);
+    }
+
+    @Test
     void detectsViewOnlyWallet() {
         adapter.checkCanSign();
         String viewKey = wallet.call("query_key", Map.of("key_type", "view_key"))

@@ -49,6 +49,8 @@ class MoneroWalletTest {
      */
     private final Map<String, String> responses = new ConcurrentHashMap<>();
 
+    private final Map<String, String> attributes = new ConcurrentHashMap<>();
+
     /** Runs when the wallet is asked for its incoming transfers in the mempool. */
     private volatile Runnable onMempoolListed = () -> {};
 
@@ -77,8 +79,10 @@ class MoneroWalletTest {
             JsonNode request = new ObjectMapper().readTree(exchange.getRequestBody());
             String method = request.path("method")
                     .asText(exchange.getRequestURI().getPath().substring(1));
-            byte[] body = responses
-                    .getOrDefault(method, "{'result':{},'status':'OK'}")
+            String attribute = attributes.get(request.at("/params/key").asText());
+            byte[] body = (attribute == null
+                            ? responses.getOrDefault(method, "{'result':{},'status':'OK'}")
+                            : "{'result':{'value':'" + attribute + "'}}")
                     .replace('\'', '"')
                     .getBytes(ISO_8859_1);
             if (request.at("/params/pool").asBoolean()) {
@@ -241,6 +245,19 @@ class MoneroWalletTest {
                 "'in':[{'type':'block','locked':true,'amount':600},{'type':'block','locked':false,'amount':100}]");
 
         assertThat(wallet.funds()).isEqualTo(400);
+    }
+
+    /** The wallet counts the change of both payments, although a reorganisation has unconfirmed the one that the other spends. */
+    @Test
+    void fundsLeaveOutWhatAPendingPaymentHasSpentOfAnUnconfirmedOne() {
+        stubResult("get_balance", "'balance':1000,'unlocked_balance':100");
+        stubResult("get_transfers", "'pending':[{'txid':'" + TXID + "'}]");
+        attributes.put("otedama.inputs." + TXID, "cd".repeat(32) + "=300");
+        assertThat(wallet.funds()).isEqualTo(1_000);
+
+        stubError("frozen", -1, "Key image not found");
+
+        assertThat(wallet.funds()).isEqualTo(700);
     }
 
     @Test
