@@ -22,8 +22,8 @@ final class OpeningState {
         String tip = daemon.tip();
         String finalBlock = WalletHistory.after(tip, daemon, config).finalBlock();
         List<String> known = new ArrayList<>();
-        for (WalletHistory.Transaction transaction :
-                WalletHistory.after(finalBlock, daemon, config).transactions()) {
+        WalletHistory recent = WalletHistory.after(finalBlock, daemon, config);
+        for (WalletHistory.Transaction transaction : recent.transactions()) {
             if (transaction.confirmations() > 0) {
                 known.add(transaction.txid());
             } else if ((transaction.isSend() || transaction.amount() > config.dailyLimit())
@@ -34,6 +34,11 @@ final class OpeningState {
                         + " when it has confirmed");
             }
         }
+        List<DecodedSend> sends = recent.transactions().stream()
+                .filter(WalletHistory.Transaction::isSend)
+                .map(send -> DecodedSend.read(send.txid(), daemon))
+                .toList();
+        UnlistedSends.after(daemon.height(finalBlock), recent, sends, daemon).forEach(send -> known.add(send.txid()));
         long balance = daemon.balance();
         if (!daemon.tip().equals(tip)) {
             throw new PoolException(

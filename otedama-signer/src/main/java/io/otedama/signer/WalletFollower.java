@@ -63,9 +63,23 @@ final class WalletFollower {
         decodedSends
                 .keySet()
                 .retainAll(transactions.stream().map(Transaction::txid).collect(Collectors.toSet()));
+        followUnlistedSends(followedHeight, history);
         // Going back, as a reindexing node does, would turn the income from before signer init into new rewards.
         if (daemon.height(history.finalBlock()) > followedHeight) {
             log.append(new Event.Followed(history.finalBlock()));
+        }
+    }
+
+    /** They pay nobody, and the signer never signs one, so only their fees matter. */
+    private void followUnlistedSends(int followedHeight, WalletHistory history) {
+        // The signer has seen each input of its own payments as a UTXO.
+        List<DecodedSend> spenders = decodedSends.values().stream()
+                .filter(send -> !log.policy().hasEverSigned(spendOf(send)))
+                .toList();
+        for (DecodedSend send : UnlistedSends.after(followedHeight, history, spenders, daemon)) {
+            if (!log.policy().hasApplied(send.txid()) && !unsignedSends.isTransfer(send)) {
+                unsignedSends.report(send);
+            }
         }
     }
 
@@ -118,11 +132,8 @@ final class WalletFollower {
     private void followSend(Transaction transaction) {
         SignerPolicy policy = log.policy();
         DecodedSend send = decodedSends.computeIfAbsent(transaction.txid(), txid -> DecodedSend.read(txid, daemon));
-        Map<String, Long> payees = new LinkedHashMap<>(send.outputs());
-        boolean paysChange = payees.remove(changeScript) != null;
-        // The fee that the wallet reports depends on MWEB data, which no signature covers.
-        Spend spend = new Spend(send.inputs(), payees, policy.largestSignedFee(send.inputs()));
-        if (paysChange && !policy.recognises(spend)) {
+        Spend spend = spendOf(send);
+        if (send.outputs().containsKey(changeScript) && !policy.recognises(spend)) {
             requireNotForgotten(send);
         }
         if (transaction.confirmations() <= 0) {
@@ -146,6 +157,13 @@ final class WalletFollower {
             log.append(new Event.Settled(send.txid(), spend));
             alerts.onSettled(spend, budget - policy.budget());
         }
+    }
+
+    private Spend spendOf(DecodedSend send) {
+        Map<String, Long> payees = new LinkedHashMap<>(send.outputs());
+        payees.remove(changeScript);
+        // The fee that the wallet reports depends on MWEB data, which no signature covers.
+        return new Spend(send.inputs(), payees, log.policy().largestSignedFee(send.inputs()));
     }
 
     /** What stays in the wallet is not charged to the budget, even if it spends the input of an open signature. */

@@ -3,17 +3,21 @@ package io.otedama.signer;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.otedama.chain.Address;
+import io.otedama.chain.Hash256;
 import io.otedama.chain.Hex;
 import io.otedama.error.NodeException;
 import io.otedama.signer.SignerNotice.Kind;
 import io.otedama.signer.UnsignedTransaction.Output;
 import io.otedama.signer.policy.Reward;
+import io.otedama.spi.TxOutPoint;
 import io.otedama.testkit.Tags;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -150,6 +154,69 @@ class SignerAlertsTest {
         }
 
         assertThat(messages(Kind.UNSIGNED_SEND)).hasSize(1);
+    }
+
+    /** The wallet's history omits each of these sends, and only the last one leaves a UTXO. */
+    @ParameterizedTest
+    @ValueSource(strings = {"unspent", "locked", "spent as change", "sent away"})
+    void feeOfASendWithOnlyChangeIsReported(String change) {
+        String burn = sendAsChange(wallet.utxos.get(0), 1_000_000);
+        TxOutPoint rest = new TxOutPoint(Hash256.ofDisplay(burn), 0);
+        switch (change) {
+            case "locked" -> wallet.daemon.call("lockunspent", false, List.of(Map.of("txid", burn, "vout", 0)));
+            case "spent as change" -> sendAsChange(rest, 999_000);
+            case "sent away" -> send(rest, wallet.stranger(2), 999_000);
+            default -> {}
+        }
+        for (int block = 0; block < 7; block++) {
+            wallet.mine(1);
+            pass(1);
+            wallet.restart();
+        }
+
+        assertThat(messages(Kind.UNSIGNED_SEND))
+                .hasSize(change.equals("sent away") ? 2 : 1)
+                .anyMatch(message -> message.contains("coins to itself") && message.contains(burn));
+    }
+
+    @Test
+    void unconfirmedSendDoesNotHideOneWithOnlyChange() {
+        String burn = sendAsChange(wallet.utxos.get(0), 1_000_000);
+        wallet.mine(1);
+        var unused = sendAsChange(new TxOutPoint(Hash256.ofDisplay(burn), 0), 999_000);
+
+        pass(1);
+
+        assertThat(messages(Kind.UNSIGNED_SEND)).singleElement().asString().contains(burn);
+    }
+
+    @Test
+    void sendWithOnlyChangeIsNotReportedIfItsFeeIsOrdinaryOrItPrecedesTheSigner(@TempDir Path data) {
+        wallet.close();
+        wallet = new GuardedWallet(data);
+        var unused = sendAsChange(wallet.utxos.get(0), 1_000_000);
+        wallet.mine(1);
+        wallet.init();
+        unused = sendAsChange(wallet.utxos.get(1), wallet.reward() - 1_000);
+
+        wallet.mine(1);
+        pass(1);
+
+        assertThat(messages(Kind.UNSIGNED_SEND)).isEmpty();
+    }
+
+    private String sendAsChange(TxOutPoint input, long amount) {
+        return send(
+                input,
+                Address.parse(wallet.daemon.call("getrawchangeaddress").asText(), wallet.chain.network()),
+                amount);
+    }
+
+    private String send(TxOutPoint input, Address payee, long amount) {
+        String unsigned = Transactions.unsigned(List.of(input), List.of(new Output(PolicyKeys.script(payee), amount)));
+        return wallet.daemon
+                .call("sendrawtransaction", wallet.daemon.sign("signrawtransactionwithwallet", Hex.decode(unsigned)))
+                .asText();
     }
 
     @Test
