@@ -1,8 +1,10 @@
 package io.otedama.pool.backup;
 
+import io.otedama.OfflineCoin;
 import io.otedama.chain.Hash256;
 import io.otedama.coin.OfflineReplay;
 import io.otedama.pool.settings.DataDirectory;
+import io.otedama.snapshot.StoredSnapshots;
 import io.otedama.spi.JournalSource;
 import io.otedama.spi.LedgerStore;
 import io.otedama.spi.PoolClock;
@@ -18,11 +20,12 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Proves that the target restores this pool's ledger. A ledger follows from a base and the records after it, so the proof
- * restores each base's ledger once and compares it with the pool's own, and compares each later record once. The {@link Rotation}
+ * restores each base's ledgers once and compares them with the pool's own, and compares each later record once. The {@link Rotation}
  * then watches what is proven. It writes no file, and never involves the share pipeline. Confined to one thread.
  */
 final class BackupProof {
@@ -64,11 +67,12 @@ final class BackupProof {
             throw new DamagedObjectException(base.objectName(), "was replaced by another");
         }
         if (!base.equals(provenBase)) {
-            Optional<Hash256> own = ownDigestAt(base.last().sequence());
+            List<OfflineCoin> coins = coinsAt(base.last().sequence());
+            Optional<List<Hash256>> own = ownDigestsAt(base.last().sequence(), coins);
             if (own.isEmpty()) {
                 return false;
             }
-            if (!restoreDigest(base).equals(own)) {
+            if (!restoreDigests(base, coins).equals(own)) {
                 throw new DamagedObjectException(base.objectName(), "restores another ledger than this pool's");
             }
             provenBase = base;
@@ -81,16 +85,35 @@ final class BackupProof {
         return true;
     }
 
-    private Optional<Hash256> ownDigestAt(long sequence) {
-        return digestAt(sequence, journal, new NioDisk(DataDirectory.SNAPSHOTS.in(data)), () -> {});
+    /** Returns the primary coin, and the merged coins of the last snapshot. A later coin's ledger follows from the records alone. */
+    private List<OfflineCoin> coinsAt(long sequence) {
+        try (LedgerStore files = FileLedgerStore.on(ownSnapshots())) {
+            StoredSnapshots stored =
+                    new StoredSnapshots(Objects.requireNonNullElse(customSnapshots, files), journal, notice -> {});
+            Stream<OfflineCoin> merged = stored.sequences().stream()
+                    .filter(candidate -> candidate <= sequence)
+                    .flatMap(candidate -> stored.load(candidate).stream())
+                    .limit(1)
+                    .flatMap(snapshot -> snapshot.coins().stream())
+                    .map(coin -> new OfflineCoin(coin.chain(), coin.ticker()));
+            return Stream.concat(Stream.of(OfflineCoin.OWN), merged).toList();
+        }
     }
 
-    private Optional<Hash256> restoreDigest(Base base) throws IOException {
+    private JournalDisk ownSnapshots() {
+        return new NioDisk(DataDirectory.SNAPSHOTS.in(data));
+    }
+
+    private Optional<List<Hash256>> ownDigestsAt(long sequence, List<OfflineCoin> coins) {
+        return digestsAt(sequence, coins, journal, ownSnapshots(), () -> {});
+    }
+
+    private Optional<List<Hash256>> restoreDigests(Base base, List<OfflineCoin> coins) throws IOException {
         BaseDisk records = new BaseDisk(store, base, DataDirectory.JOURNAL);
         BaseDisk snapshots = new BaseDisk(store, base, DataDirectory.SNAPSHOTS);
         try (JournalReader restored = JournalReader.open(records)) {
             // Without its snapshot, a replay would download the whole journal.
-            return digestAt(base.last().sequence(), restored, snapshots, () -> abortIfFailed(snapshots));
+            return digestsAt(base.last().sequence(), coins, restored, snapshots, () -> abortIfFailed(snapshots));
         } catch (RuntimeException e) { // A wrong ledger can cause any unchecked exception.
             records.rethrowFailure();
             snapshots.rethrowFailure();
@@ -106,15 +129,26 @@ final class BackupProof {
         }
     }
 
-    private Optional<Hash256> digestAt(
-            long sequence, JournalSource records, JournalDisk snapshots, Runnable onUnusableSnapshot) {
+    /** Returns the digest of each coin's ledger; empty if the journal no longer goes back far enough. */
+    private Optional<List<Hash256>> digestsAt(
+            long sequence,
+            List<OfflineCoin> coins,
+            JournalSource records,
+            JournalDisk snapshots,
+            Runnable onUnusableSnapshot) {
         try (LedgerStore files = FileLedgerStore.on(snapshots)) {
-            return new OfflineReplay(
-                            records,
-                            Objects.requireNonNullElse(customSnapshots, files),
-                            reached -> {},
-                            notice -> onUnusableSnapshot.run())
-                    .digestAt(sequence);
+            LedgerStore ofPool = Objects.requireNonNullElse(customSnapshots, files);
+            List<Hash256> digests = new ArrayList<>();
+            for (OfflineCoin coin : coins) {
+                new OfflineReplay(
+                                coin.journal(records),
+                                coin.snapshots(ofPool),
+                                reached -> {},
+                                notice -> onUnusableSnapshot.run())
+                        .digestAt(sequence)
+                        .ifPresent(digests::add);
+            }
+            return digests.size() == coins.size() ? Optional.of(digests) : Optional.empty();
         }
     }
 

@@ -4,13 +4,23 @@ import static io.otedama.pool.backup.JournalWriter.KEY;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.otedama.OfflineCoin;
+import io.otedama.accounting.Accounting;
+import io.otedama.chain.Network;
+import io.otedama.coin.OfflineReplay;
 import io.otedama.internal.Directories;
 import io.otedama.internal.LittleEndian;
+import io.otedama.pool.settings.DataDirectory;
+import io.otedama.spi.CoinState;
 import io.otedama.spi.ComponentHealth;
+import io.otedama.spi.CorrectionRecord;
+import io.otedama.spi.LedgerSnapshot;
+import io.otedama.spi.LedgerStore;
 import io.otedama.spi.RecordView;
 import io.otedama.spi.StorePosition;
 import io.otedama.spi.TargetRecord;
 import io.otedama.storage.journal.RecordPack;
+import io.otedama.storage.snapshot.FileLedgerStore;
 import io.otedama.testkit.Tags;
 import io.otedama.testkit.VirtualClock;
 import java.io.IOException;
@@ -190,6 +200,46 @@ class BackupProofTest {
         writer.start(true).uploadAndMaintain();
 
         assertReportedAndRepaired(MINUTE, real.objectName());
+    }
+
+    @Test
+    void authenticBaseWithAnotherLedgerOfAMergedCoinFailsTheProof() throws IOException {
+        long sequence = writer.boot().append(10);
+        saveSnapshot(sequence, 5);
+        start();
+        writer.close();
+        store.close();
+        open();
+        saveSnapshot(sequence, 7);
+        writer.start(true).uploadAndMaintain();
+
+        assertReportedAndRepaired(MINUTE, "restores another ledger");
+    }
+
+    /** Saves a snapshot in which a merged coin has credited this amount. */
+    private void saveSnapshot(long sequence, long credit) {
+        Network coin = Network.LITECOIN_REGTEST;
+        try (Accounting primary =
+                        new OfflineReplay(writer.journal, null).run(ledger -> ledger.lastSequence() == sequence);
+                Accounting merged = new OfflineReplay(OfflineCoin.of(coin).journal(writer.journal), null)
+                        .run(ledger -> ledger.lastSequence() == sequence - 1);
+                LedgerStore snapshots = FileLedgerStore.open(DataDirectory.SNAPSHOTS.in(writer.data))) {
+            RecordView correction =
+                    new CorrectionRecord().encode(LittleEndian.bytes(512), 1, credit, "pool:fee", "alice", "test");
+            correction.assignSequence(sequence);
+            merged.apply(correction);
+            byte[] state = primary.state();
+            snapshots.save(new LedgerSnapshot(
+                    sequence,
+                    primary.stateFormat(),
+                    primary.poolName(),
+                    primary.genesis(),
+                    LedgerSnapshot.digest(state),
+                    1,
+                    1,
+                    state,
+                    List.of(new CoinState(coin.name(), coin.rules().ticker(), merged.stateFormat(), merged.state()))));
+        }
     }
 
     @Test
