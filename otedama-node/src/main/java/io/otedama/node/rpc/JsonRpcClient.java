@@ -311,7 +311,10 @@ public final class JsonRpcClient implements AutoCloseable {
             }
             return call.connections
                     .client()
-                    .execute(host, post, r -> RpcResponse.read(r, limits.maxResponseBytes(), deadlineNs, call.mapper));
+                    .execute(
+                            host,
+                            post,
+                            r -> RpcResponse.read(r, call.method, limits.maxResponseBytes(), deadlineNs, call.mapper));
         } catch (SocketException e) {
             boolean staleConnection =
                     call.connections == warmConnections && !post.isCancelled() && !(e instanceof ConnectException);

@@ -19,6 +19,7 @@ final class ResponseStream extends InputStream {
     private final long deadlineNs;
     private final byte[] head = new byte[HEAD_BYTES];
     private long length;
+    private long exemptBytes;
 
     /** @param deadlineNs the {@link System#nanoTime()} at which even a response that is still trickling in times out */
     ResponseStream(InputStream body, long maxBytes, long deadlineNs) {
@@ -43,7 +44,7 @@ final class ResponseStream extends InputStream {
     public int read(byte[] target, int offset, int maxCount) throws IOException {
         int count = body.read(target, offset, maxCount);
         if (count > 0) {
-            requireAtMost(maxBytes, length + count);
+            requireAtMost(maxBytes, length + count - exemptBytes);
             if (System.nanoTime() - deadlineNs > 0) {
                 throw new SocketTimeoutException("the response arrives too slowly");
             }
@@ -53,6 +54,11 @@ final class ResponseStream extends InputStream {
             length += count;
         }
         return count;
+    }
+
+    /** Leaves bytes that the reader has discarded out of the size limit. */
+    void exempt(int bytes) {
+        exemptBytes += bytes;
     }
 
     /** Returns the number of bytes read so far. */

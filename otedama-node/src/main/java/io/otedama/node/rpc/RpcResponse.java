@@ -43,21 +43,29 @@ final class RpcResponse {
      *
      * @param deadlineNs the {@link System#nanoTime()} at which even a response that is still trickling in times out
      */
-    static RpcResponse read(ClassicHttpResponse response, int limitBytes, long deadlineNs, TransactionMapper mapper)
+    static RpcResponse read(
+            ClassicHttpResponse response, String method, int limitBytes, long deadlineNs, TransactionMapper mapper)
             throws IOException {
         long maxBytes = Math.min(limitBytes, ResponseBudget.MAX_BYTES);
         HttpEntity entity = response.getEntity();
-        if (entity != null) {
+        boolean dropsConflicts = ConflictFilter.appliesTo(method);
+        if (entity != null && !dropsConflicts) {
             ResponseStream.requireAtMost(maxBytes, entity.getContentLength());
         }
         InputStream content = entity == null ? InputStream.nullInputStream() : entity.getContent();
-        return read(response.getCode(), new ResponseStream(content, maxBytes, deadlineNs), mapper);
+        return read(response.getCode(), new ResponseStream(content, maxBytes, deadlineNs), mapper, dropsConflicts);
     }
 
     static RpcResponse read(int status, ResponseStream body, TransactionMapper mapper) throws IOException {
+        return read(status, body, mapper, false);
+    }
+
+    private static RpcResponse read(int status, ResponseStream body, TransactionMapper mapper, boolean dropsConflicts)
+            throws IOException {
         Syntax syntax;
-        try (JsonParser parser =
-                new BoundedParser(RpcMessage.JSON.createParser(body), ResponseBudget.MAX_JSON_TOKENS)) {
+        try (JsonParser whole = RpcMessage.JSON.createParser(body);
+                JsonParser parser = new BoundedParser(
+                        dropsConflicts ? new ConflictFilter(whole, body) : whole, ResponseBudget.MAX_JSON_TOKENS)) {
             JsonNode json = parser.nextToken() == null ? MissingNode.getInstance() : readReply(parser, mapper);
             if (parser.nextToken() == null) {
                 return new RpcResponse(status, Syntax.VALID, json, body);
