@@ -62,12 +62,14 @@ class ReleasedHoldsTest {
     }
 
     @Test
-    void allHoldsFitIntoOneRecord() {
+    void allHoldsAreRecognisedInOneRecord() {
         Optional<PayoutPause> pause = Optional.empty();
         for (SafetyHold hold : SafetyHold.values()) {
             pause = Optional.of(PayoutPause.byPool(hold, pause));
         }
 
-        assertThat(pause.orElseThrow().encode()).hasSizeLessThanOrEqualTo(PaymentNoteRecord.MAX_TEXT_CHARS);
+        String stored =
+                PaymentNoteRecord.payoutsHeld(0, pause.orElseThrow().encode()).text();
+        assertThat(PayoutPause.decode(stored).holds()).containsExactlyInAnyOrder(SafetyHold.values());
     }
 }
