@@ -17,10 +17,7 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.extension.AnnotatedElementContext;
-import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.io.TempDirFactory;
 
 /**
  * The events of a hosting company's year, with a real daemon, the real commands and in real time. The operator is notified of three
@@ -43,8 +40,7 @@ class OperatorRoutineIT extends GuideRunner {
     @AutoClose
     private Inbox inbox;
 
-    /** A backup on the data directory's device would hold payouts after the withdrawal from the stopped pool. */
-    @TempDir(factory = InMemory.class)
+    @TempDir
     private static Path backupDisk;
 
     private Daemon node;
@@ -77,8 +73,8 @@ class OperatorRoutineIT extends GuideRunner {
         assertThat(inbox.problems())
                 .extracting(Inbox.Entry::summary)
                 .containsExactly(
-                        "pool: FUNDS_OUTFLOW_UNBOOKED",
-                        "pool: resolved outcomes",
+                        "pool: PAYMENTS_UNBOOKED",
+                        "pool: resolved payments",
                         "pool: PAYMENTS_PAUSED",
                         "pool: resolved payments",
                         "pool: SIGNER_ADDRESS_CHANGED",
@@ -155,12 +151,12 @@ class OperatorRoutineIT extends GuideRunner {
         company.stop();
         String txid = company.withdraw(amount);
         company.startOn(company.host());
-        company.payEverybody();
 
-        String booking = inbox.awaitNext("pool: FUNDS_OUTFLOW_UNBOOKED").command("ledger withdraw");
+        String booking = inbox.awaitNext("pool: PAYMENTS_UNBOOKED").command("ledger withdraw");
         assertThat(booking).contains(txid);
         company.run(booking);
-        inbox.awaitNext("pool: resolved outcomes");
+        inbox.awaitNext("pool: resolved payments");
+        company.payEverybody();
     }
 
     /** The node accepts both passwords until the pool has the new one. */
@@ -304,13 +300,5 @@ class OperatorRoutineIT extends GuideRunner {
 
     private String signerStatus() {
         return vault.run("otedama signer status").output();
-    }
-
-    static final class InMemory implements TempDirFactory {
-        @Override
-        public Path createTempDirectory(AnnotatedElementContext element, ExtensionContext extension)
-                throws IOException {
-            return Files.createTempDirectory(Path.of("/dev/shm"), "otedama-backup");
-        }
     }
 }
