@@ -64,6 +64,15 @@ class WithdrawalBookingsTest extends WalletFixture {
     }
 
     @Test
+    void anUnbookedFeeIsNotOfferedAsColdStorage() {
+        open();
+        book(COIN);
+        assertReported(send(COIN));
+
+        assertThat(fundsDetail()).doesNotContain("payments.coldStorage");
+    }
+
+    @Test
     void coinsOfNoAccountAreNamedUntilTheyAreDeposited() {
         open();
         assertThat(fundsDetail()).doesNotContain("more than the ledger");

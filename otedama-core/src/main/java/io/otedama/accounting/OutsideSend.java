@@ -39,6 +39,11 @@ public record OutsideSend(
         return isRemoved ? 0 : total() - booked;
     }
 
+    /** Returns how much of what is unbooked cold storage can explain. That is never the fee, which may be booked already. */
+    public long storable() {
+        return unbooked() <= fee ? 0 : Math.min(sent, unbooked());
+    }
+
     public boolean isTransfer() {
         return kind == Kind.TRANSFER;
     }

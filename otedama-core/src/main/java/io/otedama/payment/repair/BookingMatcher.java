@@ -71,7 +71,7 @@ public final class BookingMatcher {
             for (int s = 0; s < sends.size(); s++) {
                 OpenBooking booking = bookings.get(b);
                 OutsideSend send = sends.get(s);
-                long amount = Math.min(booking.amount(), booking.isColdStorage() ? storable(send) : send.unbooked());
+                long amount = Math.min(booking.amount(), booking.isColdStorage() ? send.storable() : send.unbooked());
                 if (amount > 0 && rule.test(booking, send) && (!namesUnknown(booking) || mayMean.test(booking, send))) {
                     matches.add(new Match(send, booking, amount));
                     bookings.set(b, booking.less(amount));
@@ -96,11 +96,6 @@ public final class BookingMatcher {
 
     private long unbooked(Predicate<OutsideSend> filter) {
         return sends.stream().filter(filter).mapToLong(OutsideSend::unbooked).sum();
-    }
-
-    /** Cold storage never explains a fee, but the fee may be booked already. */
-    private static long storable(OutsideSend send) {
-        return send.unbooked() <= send.fee() ? 0 : Math.min(send.sent(), send.unbooked());
     }
 
     private boolean namesUnknown(OpenBooking booking) {

@@ -32,8 +32,7 @@ final class OutflowReport {
         String excess = outflows.bookable() < oldest.unbooked()
                 ? ". If it went to cold storage or to the pool's next wallet, change only the settings. It exceeds the pool's own accounts"
                 : "";
-        // The fee is not in cold storage.
-        long arrived = Math.min(oldest.sent(), oldest.unbooked());
+        long arrived = oldest.storable();
         String cold =
                 arrived == 0 ? "" : ". For cold storage, add " + coin.format(arrived) + " to payments.coldStorage";
         String detail = describe(coin, outflows.unexplained())
