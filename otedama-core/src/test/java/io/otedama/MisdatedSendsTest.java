@@ -392,7 +392,7 @@ class MisdatedSendsTest {
         assertThat(hold.indexOf("ledger reconcile") < hold.indexOf("payout book"))
                 .as(hold)
                 .isEqualTo(isLost);
-        assertThat(rig.payouts().previewBooking(List.of(), List.of()).join().showsOldCopy())
+        assertThat(rig.payouts().dryRunBooking(List.of(), List.of()).join().showsOldCopy())
                 .isEqualTo(isLost);
     }
 

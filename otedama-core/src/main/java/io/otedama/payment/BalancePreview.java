@@ -12,25 +12,15 @@ import java.util.List;
  * @param cancelledPayments the ids of the payments whose amounts would return to the balances
  * @param accounts every account that would be paid, debited or credited, in the order of their names
  * @param charges what named accounts would be charged for the addresses that were paid
- * @param showsOldCopy whether the booking would take this ledger for an old copy, and begin the deprecated restore procedure
  */
 @Internal
 public record BalancePreview(
-        List<Hash256> transactions,
-        List<Long> cancelledPayments,
-        List<Change> accounts,
-        List<Charge> charges,
-        boolean showsOldCopy) {
+        List<Hash256> transactions, List<Long> cancelledPayments, List<Change> accounts, List<Charge> charges) {
     public BalancePreview {
         transactions = List.copyOf(transactions);
         cancelledPayments = List.copyOf(cancelledPayments);
         accounts = List.copyOf(accounts);
         charges = List.copyOf(charges);
-    }
-
-    public BalancePreview(
-            List<Hash256> transactions, List<Long> cancelledPayments, List<Change> accounts, List<Charge> charges) {
-        this(transactions, cancelledPayments, accounts, charges, false);
     }
 
     /**

@@ -28,11 +28,11 @@ final class DryRun implements AutoCloseable {
         parts.sends().continueFrom(liveSends);
     }
 
-    BalancePreview book(List<Hash256> txids, List<Charge> charges) {
+    BookingPreview book(List<Hash256> txids, List<Charge> charges) {
         DryRunReport report = new DryRunReport(copy);
         List<Hash256> selected = txids.isEmpty() ? decisions.waiting() : txids;
         decisions.book(txids, Charge.stated(charges));
-        return report.finish(selected);
+        return new BookingPreview(report.finish(selected), report.hasBegunDeprecatedRestore());
     }
 
     /** Throws if the booking of this transaction would be rejected. */

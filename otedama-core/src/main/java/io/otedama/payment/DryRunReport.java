@@ -66,8 +66,11 @@ final class DryRunReport {
                 .filter(change -> change.before() != change.after() || change.received() > 0 || change.excess() > 0)
                 .sorted(Comparator.comparing(Change::account))
                 .toList();
-        return new BalancePreview(
-                List.copyOf(booked), cancelled, changes, charges, !wasDeprecatedRestore && isDeprecatedRestore());
+        return new BalancePreview(List.copyOf(booked), cancelled, changes, charges);
+    }
+
+    boolean hasBegunDeprecatedRestore() {
+        return !wasDeprecatedRestore && isDeprecatedRestore();
     }
 
     private Change change(String name, long from, long to) {

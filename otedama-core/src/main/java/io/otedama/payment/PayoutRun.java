@@ -560,6 +560,12 @@ public final class PayoutRun implements PoolComponent {
      */
     @Internal
     public CompletableFuture<BalancePreview> previewBooking(List<Hash256> transactions, List<Charge> charges) {
+        return dryRunBooking(transactions, charges).thenApply(BookingPreview::balances);
+    }
+
+    /** Like {@link #previewBooking}, and also returns what else the booking would do. */
+    @Internal
+    public CompletableFuture<BookingPreview> dryRunBooking(List<Hash256> transactions, List<Charge> charges) {
         return preview(dryRun -> dryRun.book(List.copyOf(transactions), List.copyOf(charges)));
     }
 

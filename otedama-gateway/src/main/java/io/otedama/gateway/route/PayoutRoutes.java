@@ -186,7 +186,7 @@ public final class PayoutRoutes {
         }
 
         CompletableFuture<?> preview(PayoutRun run) {
-            return run.previewBooking(action().transactions(), charge).thenApply(PreviewViews.Balances::of);
+            return run.dryRunBooking(action().transactions(), charge).thenApply(PreviewViews.Balances::ofBooking);
         }
     }
 

@@ -3,6 +3,7 @@ package io.otedama.gateway.view;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.otedama.chain.Hash256;
 import io.otedama.payment.BalancePreview;
+import io.otedama.payment.BookingPreview;
 import io.otedama.payment.Charge;
 import io.otedama.payment.FeeBumpPreview;
 import io.otedama.payment.PayoutPlan;
@@ -26,12 +27,17 @@ public final class PreviewViews {
             List<Charge> charges,
             boolean showsOldCopy) {
         public static Balances of(BalancePreview preview) {
+            return ofBooking(new BookingPreview(preview, false));
+        }
+
+        public static Balances ofBooking(BookingPreview booking) {
+            BalancePreview preview = booking.balances();
             return new Balances(
                     preview.transactions().stream().map(Hash256::toString).toList(),
                     preview.cancelledPayments(),
                     preview.accounts(),
                     preview.charges(),
-                    preview.showsOldCopy());
+                    booking.showsOldCopy());
         }
     }
 
