@@ -74,6 +74,7 @@ public final class WalletAccess {
     }
 
     /** Returns when one of the {@link #sendsOfRestore} was first seen; empty for a transfer that the wallet does not list. */
+    @SuppressWarnings("exports") // Only this module calls it.
     public Optional<Sighting> firstSeen(WalletSend send) {
         return sends.findSighting(send);
     }
