@@ -5,6 +5,7 @@ import io.otedama.simulation.family.FamilyChain;
 import io.otedama.simulation.feature.Approvals;
 import io.otedama.simulation.feature.Backups;
 import io.otedama.simulation.feature.BitcoinLikeChain;
+import io.otedama.simulation.feature.CatchingUp;
 import io.otedama.simulation.feature.ChainFaults;
 import io.otedama.simulation.feature.Cluster;
 import io.otedama.simulation.feature.ContinuousBackups;
@@ -74,6 +75,7 @@ final class FaultCourse implements Course {
                 new ChainFaults(),
                 new Crashes(),
                 new WrongClock(),
+                new CatchingUp(),
                 new LostInputs(),
                 new Backups(),
                 new RestoreProcedure(),

@@ -17,6 +17,7 @@ abstract class FixedScenarios {
     /** Every optional feature is off, unless a scenario names it again. */
     private static final String PLAIN =
             "days=1,signer=false,family=false,mainnet=false,cluster=false,merged=false,upstreams=false,http=false,approvals=false,ownStorage=false,standbyNode=false,"
+                    + "psbt=false,newHostClock=false,newHostCatchesUp=false,unmarkedCopies=false,"
                     + "perfectRecords=false,regions=false,accounts=false,selfService=false,feeMarket=false,smallCapacity=false,backups=false,continuousBackup=false,payer=wallet,payoutHours=1,threshold=1000000,operatorSteps=2,fee=100,";
 
     /** The operator finishes a restore with {@code payout book} and {@code ledger close-restore}. */

@@ -24,8 +24,8 @@ class OrdinaryYearIT {
     @Test
     void shared() {
         assertThat(simulate(
-                        "year=shared,pplns=false,feePercent=1",
-                        "2:change-minimum-payout,3:change-pool-address,20:booked-consolidation,21:cold-storage,"
+                        "year=shared,pplns=false,feePercent=1,psbt=true",
+                        "2:change-minimum-payout,3:change-pool-address,20:booked-consolidation,21:cold-storage-while-stopped,"
                                 + "22:cold-storage-return,23:unbooked-withdrawal"))
                 .contains("notified of FUNDS_OUTFLOW_UNBOOKED", "--reason outflow");
     }
@@ -34,7 +34,7 @@ class OrdinaryYearIT {
     void sharedWithSigner() {
         assertThat(
                         simulate(
-                                "year=shared-signer,pplns=true,feePercent=1",
+                                "year=shared-signer,pplns=true,feePercent=1,psbt=false",
                                 "18:move-to-signer,19:signer-restart,20:consolidation,21:withdrawal,22:withdrawal-booked-first,23:pause-payouts"))
                 .contains("sends the whole balance", "notifies UNSIGNED_SEND");
     }
@@ -46,7 +46,10 @@ class OrdinaryYearIT {
                         "2:change-own-fee,3:change-threshold,4:hold-account,5:node-upgrade,6:rotate-rpc-password,"
                                 + "152:consolidation,152:restart,153:unbooked-withdrawal-while-stopped,"
                                 + "154:withdrawal-while-stopped,160:move-wallet"))
-                .contains("notified of FUNDS_OUTFLOW_UNBOOKED", "sends the whole balance", "pays from its new wallet");
+                .contains(
+                        "starts with payments: PAYMENTS_UNBOOKED",
+                        "sends the whole balance",
+                        "pays from its new wallet");
     }
 
     @Test

@@ -4,10 +4,6 @@ import io.otedama.health.HealthCode;
 import io.otedama.simulation.world.CrashImage;
 import io.otedama.simulation.world.Feature;
 import io.otedama.simulation.world.World;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.function.IntPredicate;
 
@@ -15,6 +11,7 @@ import java.util.function.IntPredicate;
 public final class Backups implements Feature {
     private static final int UNMARKED_STEPS = 3;
 
+    private final UnmarkedCopies unmarked = new UnmarkedCopies();
     private World world;
     private String directory;
 
@@ -35,7 +32,11 @@ public final class Backups implements Feature {
                 backUp();
             }
         });
-        world.choices().chance("lateMarking", 0);
+        if (!world.choices().chance("lateMarking", 0)
+                && UnmarkedCopies.arePossible(world)
+                && world.choices().chance("unmarkedCopies", 40)) {
+            unmarked.install(world);
+        }
         teachRemedies(world);
         onUnrepeatableChange(world, this::backUp);
         world.addFault("restore", fault -> restore());
@@ -60,6 +61,8 @@ public final class Backups implements Feature {
             restoreOldCopy(world, rollback, () -> world.host().restore(directory));
             if (world.choices().isChosen("lateMarking")) {
                 markLate();
+            } else if (world.choices().isChosen("unmarkedCopies")) {
+                unmarked.unmark();
             }
         } else {
             world.note("there is no backup to restore yet");
@@ -68,16 +71,11 @@ public final class Backups implements Feature {
 
     /** Lets miners work on a copy that the pool takes for current, as one made with rsync. */
     private void markLate() {
-        Path marker = world.directory().resolve("data/journal/RESTORED");
-        CrashImage.delete(marker);
+        CrashImage.delete(UnmarkedCopies.marker(world));
         world.after(UNMARKED_STEPS, () -> {
             world.note("the operator marks the copy");
             world.host().stop();
-            try {
-                Files.createFile(marker);
-            } catch (IOException e) {
-                throw new UncheckedIOException(e);
-            }
+            UnmarkedCopies.mark(world);
         });
     }
 
@@ -110,5 +108,6 @@ public final class Backups implements Feature {
             world.excuses().allow("RESTORE_COINBASES_ESTIMATED", World.STEPS_PER_DAY);
         }
         world.fire(World.Hook.RESTORED);
+        world.fire(World.Hook.DISK_REPLACED);
     }
 }

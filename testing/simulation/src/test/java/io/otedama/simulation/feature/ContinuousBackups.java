@@ -93,13 +93,11 @@ public final class ContinuousBackups implements Feature {
         return isTargetDown;
     }
 
-    /** A pool that starts more than an hour after its last record, by its own clock, is an old copy. */
+    /** A pool that starts more than an hour from its last record, by its own clock, is an old copy. */
     boolean canRestartAtOnce() {
-        return world.isReachable(world.coin()) && world.fleet().hasWorkingSource() && hasTrueClock();
-    }
-
-    boolean hasTrueClock() {
-        return Math.abs(world.time().epochMillis() - world.time().trueMillis()) < World.STEP.toMillis();
+        return world.isReachable(world.coin())
+                && world.fleet().hasWorkingSource()
+                && world.clock().isSteady();
     }
 
     private boolean mayLoseDisk() {
@@ -240,6 +238,7 @@ public final class ContinuousBackups implements Feature {
             world.setIsolated(false);
             world.host().restore(target.toString());
             world.note("the operator restores the continuous backup");
+            world.fire(World.Hook.DISK_REPLACED);
         }
     }
 }

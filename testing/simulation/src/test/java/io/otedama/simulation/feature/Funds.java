@@ -20,7 +20,6 @@ import io.otedama.simulation.world.RegtestCoin;
 import io.otedama.simulation.world.World;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.math.BigDecimal;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -32,7 +31,6 @@ import java.util.regex.Pattern;
 
 /** How the operator ties the ledger to the wallet again, and the faults that separate them. */
 public final class Funds implements Feature {
-    private static final Pattern SETTLED = Pattern.compile("([0-9.]+) \\S+ in pool:settled");
     private static final Pattern BLOCK = Pattern.compile("\\b[0-9a-f]{64}\\b");
     private static final int MARGINS_PER_SUBSIDY = 100;
 
@@ -88,6 +86,7 @@ public final class Funds implements Feature {
                 .anyMatch(issue -> issue.code().startsWith("PAYMENT_"));
         if (!hasPaid
                 || isPaymentInTrouble
+                || world.coin().isCatchingUp()
                 || !world.isReachable(world.coin())
                 || !world.fleet().hasWorkingSource()) {
             world.note("skipped because the last run paid nobody, or the pool could not start");
@@ -180,17 +179,6 @@ public final class Funds implements Feature {
         return issue.amount("atStake");
     }
 
-    private long settledOf(Issue issue) {
-        String coins = SETTLED.matcher(issue.detail())
-                .results()
-                .findFirst()
-                .orElseThrow()
-                .group(1);
-        return new BigDecimal(coins)
-                .movePointRight(world.coinOf(issue).decimals())
-                .longValueExact();
-    }
-
     private void coverShortfall(Issue issue) {
         Coin coin = world.coinOf(issue);
         long amount = amountOf(issue);
@@ -202,14 +190,14 @@ public final class Funds implements Feature {
 
     /** Books a theft against the settled coins, then the fees. The operator makes up for whatever they cannot bear. */
     private void bookOutflow(Issue issue) {
-        if (WalletRoutine.namesTransaction(issue)
+        if (WalletRoutine.transactionOf(issue).isPresent()
                 || Issue.of(world.host().health()).stream()
                         .anyMatch(other -> other.component().matches("(blocks|payments).*"))) {
             return;
         }
         Coin coin = world.coinOf(issue);
         Treasury treasury = world.poolCoin(coin).treasury();
-        long settled = issue.detail().contains(AccountTable.SETTLED) ? settledOf(issue) : 0;
+        long settled = treasury.finances().join().settled();
         long amount = Math.min(
                 amountOf(issue),
                 settled > 0 ? settled : treasury.finances().join().fees());

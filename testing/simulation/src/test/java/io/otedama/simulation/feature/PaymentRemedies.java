@@ -15,7 +15,6 @@ import java.util.List;
 import java.util.Set;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /** How the operator carries out the remedies for payments that have stopped, on any coin. */
 public final class PaymentRemedies implements Feature {
@@ -23,7 +22,6 @@ public final class PaymentRemedies implements Feature {
     public static final Set<HealthCode> BOOKING = Set.of(HealthCode.PAYMENTS_UNBOOKED, HealthCode.PAYMENT_INPUT_SPENT);
 
     private static final Pattern HASH = Pattern.compile("\\b[0-9a-f]{64}\\b");
-    private static final Pattern PAYMENT = Pattern.compile("payment (\\d+)");
     private static final int FUNDING_BLOCKS = 4;
 
     private World world;
@@ -50,12 +48,14 @@ public final class PaymentRemedies implements Feature {
                         HealthCode.PAYMENT_ABANDONED,
                         HealthCode.PAYMENT_INPUT_REORGANISED,
                         HealthCode.PAYMENT_INPUT_SPENT),
-                issue -> matches(PAYMENT, issue).forEach(match -> {
-                    world.note("the operator cancels " + match.group());
-                    operator.attempt(() -> payouts(issue)
-                            .cancel(Long.parseLong(match.group(1)))
-                            .join());
-                }));
+                issue -> issue.actions("payout cancel").stream()
+                        .map(action -> action.after("cancel").orElseThrow())
+                        .forEach(payment -> {
+                            world.note("the operator cancels payment " + payment);
+                            operator.attempt(() -> payouts(issue)
+                                    .cancel(Long.parseLong(payment))
+                                    .join());
+                        }));
         operator.on(HealthCode.WALLET_INSUFFICIENT_FUNDS, issue -> {
             Coin coin = world.coinOf(issue);
             world.note("the operator funds the wallet of " + coin.name());
@@ -70,9 +70,10 @@ public final class PaymentRemedies implements Feature {
                 HealthCode.WALLET_BUSY);
     }
 
-    /** Returns false if the detail of a {@link #BOOKING} issue says that a stranger has spent a payment's input. */
+    /** Returns false if a stranger has spent a payment's input, for which a {@link #BOOKING} issue offers no booking. */
     public static boolean paysMiners(Issue issue) {
-        return !issue.detail().contains("find out who else has the wallet's keys");
+        return issue.isAnyOf(Set.of(HealthCode.PAYMENTS_UNBOOKED))
+                || !issue.actions("payout book").isEmpty();
     }
 
     /** Keeps {@code payout book} from counting a theft as a payment. */
@@ -90,15 +91,15 @@ public final class PaymentRemedies implements Feature {
     }
 
     private void reverseLostBlocks(Issue issue) {
-        matches(HASH, issue).map(MatchResult::group).distinct().forEach(block -> {
-            world.note("the operator reverses block " + block);
-            Reversal reversal = new Reversal(Hash256.ofDisplay(block), "reorganisation");
-            world.operator().attempt(() -> coin(issue).treasury().reverse(reversal));
-        });
-    }
-
-    private static Stream<MatchResult> matches(Pattern pattern, Issue issue) {
-        return pattern.matcher(issue.detail()).results();
+        HASH.matcher(issue.detail())
+                .results()
+                .map(MatchResult::group)
+                .distinct()
+                .forEach(block -> {
+                    world.note("the operator reverses block " + block);
+                    Reversal reversal = new Reversal(Hash256.ofDisplay(block), "reorganisation");
+                    world.operator().attempt(() -> coin(issue).treasury().reverse(reversal));
+                });
     }
 
     private PoolCoin coin(Issue issue) {

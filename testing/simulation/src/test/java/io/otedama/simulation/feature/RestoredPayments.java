@@ -26,11 +26,12 @@ final class RestoredPayments {
     }
 
     void install() {
-        world.on(World.Hook.BACKED_UP, () -> openInBackup = readOpen().orElse(List.of()));
+        world.on(
+                World.Hook.BACKED_UP, () -> openInBackup = readOpen(world, coin).orElse(List.of()));
         world.on(World.Hook.RESTORED, () -> reopened = new ArrayList<>(openInBackup));
         world.on(World.Hook.AFTER_MINING, () -> {
             if (!reopened.isEmpty()) {
-                readOpen().ifPresent(reopened::retainAll);
+                readOpen(world, coin).ifPresent(reopened::retainAll);
             }
         });
         world.excuses().allowIf("PAYMENT_INPUT_SPENT", this::namesPaymentAndSpender);
@@ -46,7 +47,7 @@ final class RestoredPayments {
     }
 
     /** Returns nothing if the pool has just been killed. */
-    private Optional<List<Hash256>> readOpen() {
+    static Optional<List<Hash256>> readOpen(World world, RegtestCoin coin) {
         try {
             return Optional.of(world.poolCoin(coin).treasury().operatorLedger().preview(new OpenTransactions()));
         } catch (RuntimeException e) {

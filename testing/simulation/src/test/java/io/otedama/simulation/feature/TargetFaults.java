@@ -19,7 +19,7 @@ import java.util.SplittableRandom;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
-/** A stale, a rolled-back and a damaged target of the continuous backup, each followed by a lost disk. One happens at a time. */
+/** A lost disk together with a continuous backup that is, or seems to be, stale, rolled back or damaged. One happens at a time. */
 final class TargetFaults {
     /** In this order, a copy of a target that is in use has everything that its newest base needs. */
     private static final List<String> FOLDERS = List.of("base", "chunks", "log", "claims");
@@ -30,6 +30,7 @@ final class TargetFaults {
     private final ContinuousBackups backups;
     private final Path target;
     private final Path snapshot;
+    private final UnmarkedCopies unmarked = new UnmarkedCopies();
 
     /** Ends the current fault, or returns false to be asked again in the next step; null if there is no fault. */
     private BooleanSupplier ending;
@@ -50,6 +51,13 @@ final class TargetFaults {
         offer("stale-target", this::abandon);
         offer("rolled-back-target", this::rollBack);
         offer("damaged-target", this::damage);
+        if (world.choices().isChosen("wrongClocks")) {
+            offer("lost-disk-to-wrong-clock", this::restoreWithAnotherClock);
+        }
+        if (UnmarkedCopies.arePossible(world)) {
+            unmarked.install(world);
+            offer("reverted-host", this::revertHost);
+        }
         world.on(World.Hook.STEP_ENDED, this::onStep);
         world.on(World.Hook.STARTED, this::requireOpenRestore);
         Backups.teachRemedies(world);
@@ -73,10 +81,10 @@ final class TargetFaults {
 
     private void offer(String name, Consumer<SplittableRandom> fault) {
         world.addFault(name, random -> {
-            if (ending == null && backups.hasTrueClock() && backups.backUp()) {
+            if (ending == null && world.clock().isSteady() && backups.backUp()) {
                 fault.accept(random);
             } else {
-                world.note("skipped because the target has another fault, or the clock is wrong");
+                world.note("skipped because the target has another fault, or the clock jumps");
             }
         });
     }
@@ -107,10 +115,14 @@ final class TargetFaults {
         world.fire(World.Hook.BACKED_UP);
         isAbandoned = true;
         // Within the hour, only a block reveals the gap.
-        boolean isShort = backups.findsLostBlocks() && !backups.hasRoutineRequests() && fault.nextBoolean();
+        boolean blockRevealsGap = backups.findsLostBlocks() && !backups.hasRoutineRequests();
+        boolean isShort = blockRevealsGap && fault.nextBoolean();
         int start = world.step();
+        long startMillis = world.time().epochMillis();
         endAfter(isShort ? 2 : fault.nextInt(World.STEPS_PER_HOUR + 1, 12 * World.STEPS_PER_HOUR), () -> {
-            if (world.step() - start <= World.STEPS_PER_HOUR && !findBlock()) {
+            long apparentSteps = Math.abs(world.time().epochMillis() - startMillis) / World.STEP.toMillis();
+            boolean seemsCurrent = Math.min(world.step() - start, apparentSteps) <= World.STEPS_PER_HOUR;
+            if (seemsCurrent && !(blockRevealsGap && findBlock())) {
                 return false;
             }
             isAbandoned = false;
@@ -124,6 +136,47 @@ final class TargetFaults {
             }
             expectsOpenRestore = true;
             world.note("the operator restores a target that is " + (world.step() - start) + " steps old");
+            return true;
+        });
+    }
+
+    /** The backup is current, but the new host cannot know that. */
+    private void restoreWithAnotherClock(SplittableRandom fault) {
+        if (world.clock().isWrong() || !backups.canRestartAtOnce()) {
+            world.note("skipped because the clock is already wrong, or the pool could not start");
+            return;
+        }
+        Runnable rollback = world.oracle().backup();
+        world.fire(World.Hook.BACKED_UP);
+        Backups.restoreOldCopy(world, rollback, () -> {
+            world.setIsolated(false);
+            if (fault.nextBoolean()) {
+                world.clock().setAhead(fault);
+            } else {
+                world.clock().setBehind(fault);
+            }
+            world.host().restore(target.toString());
+        });
+        expectsOpenRestore = true;
+    }
+
+    /** A virtual machine returns to a snapshot of all its disks, so the data and its backup agree, and nothing marks them. */
+    private void revertHost(SplittableRandom fault) {
+        takeSnapshot();
+        Path data = world.directory().resolve("data");
+        CrashImage image = CrashImage.take(data);
+        Runnable rollback = world.oracle().backup();
+        world.fire(World.Hook.BACKED_UP);
+        isAbandoned = true;
+        endAfter(fault.nextInt(2, 3 * World.STEPS_PER_HOUR), () -> {
+            isAbandoned = false;
+            Backups.restoreOldCopy(world, rollback, () -> {
+                world.setIsolated(false);
+                returnToSnapshot();
+                image.revert();
+            });
+            unmarked.unmark();
+            world.note("the data and its backup are reverted together");
             return true;
         });
     }

@@ -4,6 +4,7 @@ import io.otedama.Reconciliation;
 import io.otedama.Reconciliation.Kind;
 import io.otedama.chain.Hash256;
 import io.otedama.health.HealthCode;
+import io.otedama.simulation.world.Action;
 import io.otedama.simulation.world.Coin;
 import io.otedama.simulation.world.Feature;
 import io.otedama.simulation.world.RegtestCoin;
@@ -12,12 +13,9 @@ import io.otedama.simulation.world.SheetDraft;
 import io.otedama.simulation.world.World;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.regex.Pattern;
 
 /** What the operator does when health asks for {@code ledger reconcile}. */
 public final class RestoreProcedure implements Feature {
-    private static final Pattern CANCEL = Pattern.compile("Run `otedama payout cancel (\\d+)");
-
     private World world;
 
     @Override
@@ -65,14 +63,17 @@ public final class RestoreProcedure implements Feature {
     }
 
     private void cancelReplacedPayments(SheetDraft draft) {
-        CANCEL.matcher(String.join(" ", draft.shown().waitsFor())).results().forEach(command -> {
-            world.note("the operator cancels payment " + command.group(1) + " for the sheet");
-            world.poolCoin(draft.coin())
-                    .payouts()
-                    .orElseThrow()
-                    .cancel(Long.parseLong(command.group(1)))
-                    .join();
-        });
+        Action.in(String.join(" ", draft.shown().waitsFor())).stream()
+                .filter(action -> action.is("payout cancel"))
+                .map(action -> action.after("cancel").orElseThrow())
+                .forEach(payment -> {
+                    world.note("the operator cancels payment " + payment + " for the sheet");
+                    world.poolCoin(draft.coin())
+                            .payouts()
+                            .orElseThrow()
+                            .cancel(Long.parseLong(payment))
+                            .join();
+                });
     }
 
     /**

@@ -50,7 +50,7 @@ public interface Coin extends ObservedChain, AutoCloseable {
         return 0;
     }
 
-    /** Returns what the operator's withdrawals in the best chain have taken, with their transaction fees. */
+    /** Returns what the operator's withdrawals and sweeps in the best chain have taken, with the fees that it books. */
     default long withdrawn() {
         return 0;
     }
@@ -70,6 +70,11 @@ public interface Coin extends ObservedChain, AutoCloseable {
     void setCongested(boolean isCongested);
 
     boolean isCongested();
+
+    /** Returns whether the pool's first node reindexes, or its wallet rescans. */
+    default boolean isCatchingUp() {
+        return false;
+    }
 
     /** Runs an action once, on the daemon's thread, when the pool's next payment reaches the given stage. */
     void onNextPayment(PaymentStage stage, Runnable action);

@@ -113,6 +113,12 @@ public final class CrashImage {
         delete(image);
     }
 
+    /** Like {@link #restore}, for a disk that returns to a snapshot. The pool has to rebuild its query store. */
+    public void revert() {
+        files(data).forEach(file -> delete(data.resolve(file)));
+        restore();
+    }
+
     public void discard() {
         delete(image);
     }

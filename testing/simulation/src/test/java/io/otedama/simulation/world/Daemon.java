@@ -27,6 +27,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 
@@ -37,6 +38,9 @@ public final class Daemon implements AutoCloseable {
 
     /** A block version that the chain rejects. It leaves the value of a job as it is. */
     private static final int OBSOLETE_VERSION = 1;
+
+    /** Enough for a starting pool to ask about its blocks meanwhile. */
+    private static final int POLLS_DURING_START = 3;
 
     private static final String POOL_USER = "pool";
     private static final String FIRST_PASSWORD = "secret";
@@ -58,6 +62,12 @@ public final class Daemon implements AutoCloseable {
     private volatile boolean isReachable = true;
     private volatile boolean isCongested;
     private volatile boolean areTemplatesInvalid;
+
+    /** What the first node or its wallet has yet to process; null if they are current. */
+    private volatile Backlog backlog;
+
+    /** How often the node reports its progress before it has caught up; negative if that takes {@link #catchUp}. */
+    private final AtomicInteger pollsLeft = new AtomicInteger();
 
     /** The tip that each RPC user last got work for. A long poll that begins after the next block returns at once. */
     private final Map<String, Hash256> servedTips = new ConcurrentHashMap<>();
@@ -108,7 +118,7 @@ public final class Daemon implements AutoCloseable {
         return "http://" + loginOf(user) + "@127.0.0.1:" + at.getAddress().getPort();
     }
 
-    /** Returns the URL of a second node on the same chain. It shares every fault but {@link #setTemplatesInvalid}. */
+    /** Returns the URL of a second node on the same chain. It shares every fault but invalid templates and a backlog. */
     String openStandby() {
         return url(listen(() -> isReachable), "standby");
     }
@@ -130,6 +140,26 @@ public final class Daemon implements AutoCloseable {
     /** Returns the blocks that were submitted on invalid templates, which the chain does not keep. */
     Map<String, RegtestBlock> invalidBlocks() {
         return invalidBlocks;
+    }
+
+    /** Sets the first node or its wallet back by a number of blocks, until {@link #catchUp}. */
+    public void fallBehind(Backlog.Kind kind, int blocks) {
+        pollsLeft.set(-1);
+        backlog = new Backlog(chain, wallets, kind, blocks);
+    }
+
+    /** Lets the first node finish a reindex while a starting pool waits for its first template. */
+    public void reindexDuringStart(int blocks) {
+        fallBehind(Backlog.Kind.REINDEX, blocks);
+        pollsLeft.set(POLLS_DURING_START);
+    }
+
+    public void catchUp() {
+        backlog = null;
+    }
+
+    boolean isCatchingUp() {
+        return backlog != null;
     }
 
     void setReachable(boolean reachable) {
@@ -200,8 +230,11 @@ public final class Daemon implements AutoCloseable {
             RpcMethods.Response response = respond(exchange.getRequestURI().getPath(), credentials, method, request);
             observe(method, request);
             if (isUp.getAsBoolean()) {
-                boolean isFaulty =
-                        areTemplatesInvalid && exchange.getLocalAddress().equals(server.getAddress());
+                boolean isFirstNode = exchange.getLocalAddress().equals(server.getAddress());
+                if (isFirstNode) {
+                    response = withBacklog(method, request, response);
+                }
+                boolean isFaulty = areTemplatesInvalid && isFirstNode;
                 byte[] body = Json.write(
                         isFaulty && method.equals("getblocktemplate") ? invalidate(response.body()) : response.body());
                 exchange.sendResponseHeaders(response.status(), body.length);
@@ -210,6 +243,19 @@ public final class Daemon implements AutoCloseable {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
+    }
+
+    private RpcMethods.Response withBacklog(String method, JsonNode request, RpcMethods.Response current)
+            throws IOException {
+        Backlog behind = backlog;
+        if (behind == null) {
+            return current;
+        }
+        if (method.equals("getblockchaininfo") && pollsLeft.decrementAndGet() == 0) {
+            catchUp();
+            return current;
+        }
+        return behind.apply(request, current);
     }
 
     private static JsonNode invalidate(JsonNode response) throws IOException {

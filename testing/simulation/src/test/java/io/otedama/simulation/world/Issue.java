@@ -47,6 +47,11 @@ public record Issue(String component, String code, Map<String, String> facts, St
         return Boolean.parseBoolean(facts.get(Obstacle.AWAITS_SHEET));
     }
 
+    /** Returns the commands of one kind that the issue offers, such as {@code payout cancel}. */
+    public List<Action> actions(String command) {
+        return Action.in(detail).stream().filter(action -> action.is(command)).toList();
+    }
+
     /** Returns a fact that is in base units. */
     public long amount(String fact) {
         return Long.parseLong(facts.get(fact));

@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletionException;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /**
  * The pool's operator, who knows nothing but what health reports and does exactly what its remedies say. Features teach
@@ -18,6 +19,7 @@ import java.util.function.Consumer;
 public final class Operator {
     private final World world;
     private final List<Procedure> procedures = new ArrayList<>();
+    private final List<Predicate<Issue>> exceptions = new ArrayList<>();
     private final int reactionSteps;
 
     /** The step at which each current issue was first seen, or last acted on. */
@@ -39,6 +41,11 @@ public final class Operator {
 
     public void on(Set<HealthCode> codes, Consumer<Issue> action) {
         procedures.add(new Procedure(codes, action));
+    }
+
+    /** Teaches a remedy that replaces the usual ones whenever it returns true, because the operator's own records say more. */
+    public void instead(HealthCode code, Predicate<Issue> action) {
+        exceptions.add(issue -> issue.isAnyOf(Set.of(code)) && action.test(issue));
     }
 
     /** Teaches what to do, instead of the usual remedy, about an issue that waits for a reconciliation sheet. */
@@ -83,6 +90,9 @@ public final class Operator {
     public void follow(Issue issue) {
         if (issue.awaitsSheet() && sheetProcedure.isPresent()) {
             attempt(() -> sheetProcedure.get().accept(issue));
+            return;
+        }
+        if (exceptions.stream().anyMatch(exception -> exception.test(issue))) {
             return;
         }
         List<Procedure> matching = procedures.stream()

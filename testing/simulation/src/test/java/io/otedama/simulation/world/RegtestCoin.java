@@ -27,12 +27,14 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Deque;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -45,6 +47,9 @@ public final class RegtestCoin implements Coin {
     private static final long OUTSIDE_FEE = 10_000;
     private static final long THEFT_FEE = 200_000;
     private static final int VERSION = 0x20000000;
+
+    /** With lock time 0, this is what {@code walletcreatefundedpsbt} gives an input, and so does the pool. */
+    private static final int REPLACEABLE = 0xfffffffd;
 
     /** The rewards that {@link #payFee} leaves for the operator's deposits and payments. */
     private static final int RESERVED_REWARDS = 50;
@@ -74,8 +79,22 @@ public final class RegtestCoin implements Coin {
     private final List<Hash256> thefts = new ArrayList<>();
     private final List<Hash256> replacements = new ArrayList<>();
 
-    /** The operator's transactions, each with the base units of it that are the operator's to book. */
-    private final Map<Hash256, Long> operatorSends = new HashMap<>();
+    private final Map<Hash256, OperatorSend> operatorSends = new HashMap<>();
+
+    /** The consolidations and sweeps whose fees the operator has booked. */
+    private final Set<Hash256> bookedFees = new HashSet<>();
+
+    private boolean usesPsbts;
+
+    /** Why the operator spends from the pool's wallet. */
+    public enum Purpose {
+        CONSOLIDATION,
+        WITHDRAWAL,
+        COLD_STORAGE
+    }
+
+    /** @param amount what leaves the wallet, without the fee */
+    private record OperatorSend(Purpose purpose, long amount) {}
 
     public RegtestCoin(Network network, Schedule schedule, RegtestChainBuilder builder) {
         this.network = network;
@@ -331,8 +350,17 @@ public final class RegtestCoin implements Coin {
         }
     }
 
-    /** Spends the wallet's confirmed UTXOs on a withdrawal, unless that is 0, and one new UTXO. Empty if they do not suffice. */
-    public Optional<Hash256> spendAsOperator(long withdrawal) {
+    /** Makes the operator's transactions look like the pool's own. */
+    public void setUsesPsbts(boolean psbts) {
+        usesPsbts = psbts;
+    }
+
+    public boolean usesPsbts() {
+        return usesPsbts;
+    }
+
+    /** Spends the wallet's confirmed UTXOs on a withdrawal or a sweep, unless that is 0, and one new UTXO. Empty if they do not suffice. */
+    public Optional<Hash256> spendAsOperator(Purpose purpose, long withdrawal) {
         List<JsonNode> utxos = daemon.callForJson("listunspent")
                 .valueStream()
                 .limit(MAX_OPERATOR_INPUTS)
@@ -354,10 +382,12 @@ public final class RegtestCoin implements Coin {
                         new TxOutput(withdrawal, scriptOf("the operator")))
                 .filter(output -> output.value() > 0)
                 .toList();
-        RegtestTransaction transaction =
-                signed(utxos.stream().map(RegtestCoin::spending).toList(), outputs);
+        RegtestTransaction transaction = signed(
+                utxos.stream().map(RegtestCoin::spending).toList(),
+                outputs,
+                usesPsbts ? REPLACEABLE : TxInput.FINAL_SEQUENCE);
         daemon.call("sendrawtransaction", Hex.encode(transaction.toBytes()));
-        operatorSends.put(transaction.txid(), withdrawal == 0 ? 0 : withdrawal + OPERATOR_FEE);
+        operatorSends.put(transaction.txid(), new OperatorSend(purpose, withdrawal));
         return Optional.of(transaction.txid());
     }
 
@@ -367,9 +397,18 @@ public final class RegtestCoin implements Coin {
         return new TxInput(outPoint, new byte[0], TxInput.FINAL_SEQUENCE, List.of());
     }
 
-    /** Counts the fee of a consolidation as {@link #withdrawn}. */
-    public void onFeeBooked(Hash256 consolidation) {
-        operatorSends.put(consolidation, OPERATOR_FEE);
+    /** Counts the fee of a consolidation or a sweep as {@link #withdrawn} while the ledger has its booking. */
+    public void setFeeBooked(Hash256 transfer, boolean isBooked) {
+        if (isBooked) {
+            bookedFees.add(transfer);
+        } else {
+            bookedFees.remove(transfer);
+        }
+    }
+
+    /** Returns nothing unless the transaction is one of {@link #spendAsOperator}. */
+    public Optional<Purpose> purposeOf(Hash256 txid) {
+        return Optional.ofNullable(operatorSends.get(txid)).map(OperatorSend::purpose);
     }
 
     /** Returns the transactions of {@link #spendAsOperator}. */
@@ -381,8 +420,16 @@ public final class RegtestCoin implements Coin {
     public long withdrawn() {
         return bestChain()
                 .flatMap(block -> block.transactions().stream())
-                .mapToLong(transaction -> operatorSends.getOrDefault(transaction.txid(), 0L))
+                .map(RegtestTransaction::txid)
+                .filter(operatorSends::containsKey)
+                .mapToLong(this::withdrawnBy)
                 .sum();
+    }
+
+    /** The pool bears the fee of a transfer by itself, without a withdrawal. */
+    private long withdrawnBy(Hash256 txid) {
+        OperatorSend send = operatorSends.get(txid);
+        return send.amount + (send.purpose == Purpose.WITHDRAWAL || bookedFees.contains(txid) ? OPERATOR_FEE : 0);
     }
 
     private RegtestTransaction theft(List<TxInput> inputs, long amount) {
@@ -405,8 +452,12 @@ public final class RegtestCoin implements Coin {
     }
 
     private RegtestTransaction signed(List<TxInput> inputs, List<TxOutput> outputs) {
+        return signed(inputs, outputs, TxInput.FINAL_SEQUENCE);
+    }
+
+    private RegtestTransaction signed(List<TxInput> inputs, List<TxOutput> outputs, int sequence) {
         List<TxInput> unsigned = inputs.stream()
-                .map(input -> new TxInput(input.previous(), new byte[0], TxInput.FINAL_SEQUENCE, List.of()))
+                .map(input -> new TxInput(input.previous(), new byte[0], sequence, List.of()))
                 .toList();
         String raw = Hex.encode(RegtestInternals.transaction(unsigned, outputs).toBytes());
         return RegtestTransaction.parse(Hex.decode(daemon.callForJson("signrawtransactionwithwallet", raw)
@@ -534,6 +585,11 @@ public final class RegtestCoin implements Coin {
     }
 
     @Override
+    public boolean isCatchingUp() {
+        return daemon.isCatchingUp();
+    }
+
+    @Override
     public void setCongested(boolean isCongested) {
         daemon.setCongested(isCongested);
     }
@@ -638,6 +694,17 @@ public final class RegtestCoin implements Coin {
             }
         }
         return fees;
+    }
+
+    public Set<Hash256> confirmedOrPendingSends() {
+        return sendsOfWallet().keySet().stream().map(Hash256::ofDisplay).collect(Collectors.toSet());
+    }
+
+    /** Returns whether a send is in the best chain, and has replaced no other. */
+    public boolean isConfirmedWithoutRival(Hash256 txid) {
+        JsonNode send = daemon.callForJson("gettransaction", txid.toString());
+        return send.path("confirmations").asInt() > 0
+                && send.path("walletconflicts").isEmpty();
     }
 
     private long otherPeoplesFees(RegtestBlock block) {

@@ -51,9 +51,11 @@ public final class World implements AutoCloseable {
     private final Restores restores;
     private final Fleet fleet = new Fleet(this);
     private final Excuses excuses = new Excuses(this);
+    private final HostClock clock = new HostClock(this);
     private final AccountTerms accountTerms = new AccountTerms(this);
     private final List<Coin> coins = new ArrayList<>();
     private final Set<Coin> unreachable = ConcurrentHashMap.newKeySet();
+    private final Set<Coin> unsynced = ConcurrentHashMap.newKeySet();
 
     /** Outlasts the end of a node outage, or a killed pool could still pay. Guarded by this. */
     private boolean isIsolated;
@@ -84,6 +86,8 @@ public final class World implements AutoCloseable {
         STARTED(true),
         /** The supervisor is about to start the pool. */
         BEFORE_START(false),
+        /** The data directory is ready, and nothing else precedes that start. */
+        STARTING(false),
         /** The primary chain has a new tip. */
         NEW_TIP(false),
         /** A step has its foreign blocks, and the supervisor has started the pool if it can. */
@@ -110,6 +114,8 @@ public final class World implements AutoCloseable {
         BEFORE_RESTORE(true),
         /** The data directory has been replaced by the newest backup. */
         RESTORED(false),
+        /** The data directory has been replaced by any copy, old or current. */
+        DISK_REPLACED(false),
         /** Every miner has been paid, and the pool is about to stop for good. */
         FINISHED(true);
 
@@ -140,6 +146,10 @@ public final class World implements AutoCloseable {
 
     public SimulatedTime time() {
         return time;
+    }
+
+    public HostClock clock() {
+        return clock;
     }
 
     public Choices choices() {
@@ -203,10 +213,33 @@ public final class World implements AutoCloseable {
     public void supervise() {
         if (!host.isUp() && step >= downUntilStep && isReachable(coin()) && fleet.hasWorkingSource()) {
             fire(Hook.BEFORE_START);
+            fire(Hook.STARTING);
             host.start();
             awaitFirstPayoutCheck();
             fire(Hook.STARTED);
         }
+    }
+
+    /** Fails unless the pool that has just started reports why it pays nothing of its primary coin. */
+    public void requireHold(String reason) {
+        awaitFirstPayoutCheck();
+        if (!host.isUp()) {
+            return;
+        }
+        Issue hold = Issue.of(host.health()).stream()
+                .filter(issue -> issue.component().matches("(payments|restore).*")
+                        && coinOf(issue).equals(coin()))
+                .findFirst()
+                .orElseThrow(() -> new AssertionError("payouts go on although " + reason));
+        note("the pool starts with " + hold.key());
+    }
+
+    /** Returns whether the running pool pays a customer at a payout address. */
+    public boolean hasPayoutAddresses() {
+        return payees.stream()
+                .flatMap(name -> host.pool().accounts().registered(name).stream())
+                .flatMap(account -> account.settings().payouts().values().stream())
+                .anyMatch(payout -> !payout.payTo().isEmpty());
     }
 
     /** Time must not jump while that check runs, or it would look stalled. */
@@ -308,8 +341,17 @@ public final class World implements AutoCloseable {
         return payees;
     }
 
+    /** Returns whether the pool has a node of that coin that responds, and is at the tip. */
     public boolean isReachable(Coin coin) {
-        return !unreachable.contains(coin);
+        return !unreachable.contains(coin) && !unsynced.contains(coin);
+    }
+
+    public void setSynced(Coin coin, boolean isSynced) {
+        if (isSynced) {
+            unsynced.remove(coin);
+        } else {
+            unsynced.add(coin);
+        }
     }
 
     public synchronized void setReachable(Coin coin, boolean isReachable) {
@@ -324,7 +366,7 @@ public final class World implements AutoCloseable {
     /** Cuts the pool off from all nodes and wallets, so that a killed pool can change nothing more. Thread-safe. */
     public synchronized void setIsolated(boolean isolated) {
         isIsolated = isolated;
-        coins.forEach(coin -> coin.setReachable(!isIsolated && isReachable(coin)));
+        coins.forEach(coin -> coin.setReachable(!isIsolated && !unreachable.contains(coin)));
         isolationListeners.forEach(listener -> listener.accept(isolated));
     }
 
@@ -440,7 +482,7 @@ public final class World implements AutoCloseable {
      * has been skipped for an outage.
      */
     public void announceTip() {
-        oracle.newTip(chain -> !unreachable.contains(chain));
+        oracle.newTip(chain -> !unreachable.contains(chain) && !unsynced.contains(chain));
         fire(Hook.BEFORE_TIMERS);
         time.runLoops();
         fire(Hook.NEW_TIP);

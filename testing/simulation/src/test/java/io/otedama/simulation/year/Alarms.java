@@ -9,6 +9,7 @@ import io.otedama.payment.PayoutRun;
 import io.otedama.payment.PayoutStatus;
 import io.otedama.pool.WatchedSettings;
 import io.otedama.simulation.time.SimulatedTime;
+import io.otedama.simulation.world.Action;
 import io.otedama.simulation.world.Issue;
 import io.otedama.simulation.world.RegtestCoin;
 import io.otedama.simulation.world.World;
@@ -16,20 +17,15 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** Fails the run for every health issue, hold and notification that no event has declared to be true. */
 final class Alarms {
-    private static final Pattern COMMAND = Pattern.compile("`otedama ([^`]+)`");
-    private static final Pattern WORD = Pattern.compile("\"([^\"]*)\"|\\S+");
-
     /** Together with the wait for the pool's threads, these pauses make the 30 seconds after which the operator is notified. */
     private static final List<Integer> GRACE_SECONDS = List.of(0, 1, 4, 10, 10);
 
@@ -174,7 +170,8 @@ final class Alarms {
         awaitsOperator = current.stream().anyMatch(truth -> truth.remedy != null);
         world.host().pool().payouts().map(PayoutRun::status).ifPresent(status -> {
             if (status.state() == PayoutStatus.State.HELD
-                    && find(HealthCode.PAYMENTS_PAUSED).isEmpty()) {
+                    && find(HealthCode.PAYMENTS_PAUSED).isEmpty()
+                    && find(HealthCode.PAYMENTS_UNBOOKED).isEmpty()) {
                 throw new AssertionError("needless hold: " + status);
             }
         });
@@ -203,7 +200,7 @@ final class Alarms {
 
     /** Returns the commands in a text, each without the program's name. */
     static List<String> commandsIn(String text) {
-        return COMMAND.matcher(text).results().map(command -> command.group(1)).toList();
+        return Action.in(text).stream().map(Action::toString).toList();
     }
 
     /** Returns the words of the first command in an issue's detail, or else in its remedy. */
@@ -212,11 +209,8 @@ final class Alarms {
                 .filter(trouble -> trouble.code().equals(issue.code()))
                 .map(Trouble::remedy)
                 .collect(Collectors.joining(" "));
-        List<String> commands = commandsIn(issue.detail() + remedies);
+        List<Action> commands = Action.in(issue.detail() + remedies);
         assertThat(commands).as("the commands of %s", issue).isNotEmpty();
-        return WORD.matcher(commands.get(0))
-                .results()
-                .map(word -> Objects.requireNonNullElse(word.group(1), word.group()))
-                .toArray(String[]::new);
+        return commands.get(0).words().toArray(String[]::new);
     }
 }

@@ -9,7 +9,6 @@ import io.otedama.simulation.world.Commands;
 import io.otedama.simulation.world.CrashImage;
 import io.otedama.simulation.world.Settings;
 import io.otedama.simulation.world.World;
-import io.otedama.storage.backup.DirectoryTarget;
 import io.otedama.testkit.FreePort;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -34,7 +33,6 @@ final class Installation {
     private final World world;
     private final Settings settings;
     private final Optional<Upstream> upstream;
-    private boolean holdsForUnseenSends;
 
     Installation(World world) {
         this.world = world;
@@ -102,13 +100,7 @@ final class Installation {
         }
         Path target = Files.createTempDirectory("otedama-simulation-backup");
         world.onClose(() -> CrashImage.delete(target));
-        holdsForUnseenSends = new DirectoryTarget(target).sharesDeviceWith(world.directory());
         return target;
-    }
-
-    /** Returns true for a hosting pool on a host that has no second device for its backup. */
-    boolean holdsForUnseenSends() {
-        return holdsForUnseenSends;
     }
 
     private List<String> modeOfPayingPool() {

@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.otedama.chain.Hash256;
 import io.otedama.health.HealthCode;
+import io.otedama.simulation.world.Issue;
 import io.otedama.simulation.world.RegtestCoin;
+import io.otedama.simulation.world.RegtestCoin.Purpose;
 import io.otedama.simulation.world.World;
 import java.util.HashSet;
 import java.util.Set;
@@ -22,6 +24,13 @@ final class WalletSends {
     private final WalletMoves moves;
     private final RegtestCoin coin;
     private final Set<String> unbooked = new HashSet<>();
+
+    /** Those of the current step, which the pool may not have seen yet. */
+    private final Set<String> fresh = new HashSet<>();
+
+    /** Those that a start has followed at once, in a pool that must then hold its payouts. */
+    private final Set<String> suspect = new HashSet<>();
+
     private boolean isBookedAhead;
     private long cold;
 
@@ -34,14 +43,22 @@ final class WalletSends {
     }
 
     void install() {
+        coin.setUsesPsbts(world.choices().chance("psbt", 40));
+        world.on(World.Hook.STARTED, () -> {
+            if (coin.usesPsbts() || world.hasPayoutAddresses()) {
+                suspect.addAll(fresh);
+            }
+        });
+        world.on(World.Hook.BEFORE_MINING, fresh::clear);
         agenda.offer(
                 "consolidation",
                 () -> spendable() >= LEAST_AMOUNT,
-                random -> assertThat(coin.spendAsOperator(0)).isPresent());
+                random -> assertThat(coin.spendAsOperator(Purpose.CONSOLIDATION, 0))
+                        .isPresent());
         offer("booked-consolidation", amount -> {
-            Hash256 txid = coin.spendAsOperator(0).orElseThrow();
+            Hash256 txid = coin.spendAsOperator(Purpose.CONSOLIDATION, 0).orElseThrow();
             book(FEE, "--reference", txid.toString());
-            coin.onFeeBooked(txid);
+            coin.setFeeBooked(txid, true);
         });
         offer("withdrawal", amount -> book(amount, "--reference", send(amount)));
         offerUnnamed("withdrawal-booked-first", amount -> {
@@ -60,14 +77,16 @@ final class WalletSends {
                     book(amount);
                 }));
         offer("unbooked-withdrawal-while-stopped", amount -> {
-            if (installation.holdsForUnseenSends()) {
-                world.note("the pool keeps running, because its backup could not prove that it is no old copy");
-                leaveUnbooked(send(amount));
-            } else {
-                whileStopped(() -> leaveUnbooked(send(amount)));
+            whileStopped(() -> leaveUnbooked(send(amount)));
+            if (coin.usesPsbts() || world.hasPayoutAddresses()) {
+                world.requireHold("a send is neither witnessed nor booked");
             }
         });
         offerUnnamed("cold-storage", this::store);
+        offerUnnamed("cold-storage-while-stopped", amount -> {
+            world.host().stop();
+            store(amount);
+        });
         agenda.offer("cold-storage-return", () -> cold > 0 && !moves.isMoving(), random -> fetch());
         agenda.alarms()
                 .declare(
@@ -77,6 +96,25 @@ final class WalletSends {
                             installation.run(agenda.alarms().printedCommand(issue));
                             unbooked.removeIf(issue.detail()::contains);
                         });
+        agenda.alarms()
+                .declare(
+                        HealthCode.PAYMENTS_UNBOOKED,
+                        issue -> suspect.stream().anyMatch(issue.detail()::contains),
+                        this::bookHeldWithdrawal);
+        // While a send is held, the wallet lacks it too.
+        agenda.alarms()
+                .declareIntended(
+                        HealthCode.FUNDS_OUTFLOW_UNBOOKED,
+                        () -> suspect.stream().anyMatch(unbooked::contains));
+    }
+
+    /** The operator knows that the data directory is no old copy, and that the transaction paid no miner. */
+    private void bookHeldWithdrawal(Issue issue) {
+        assertThat(issue.actions("ledger withdraw"))
+                .as("the bookings that %s offers", issue)
+                .isNotEmpty();
+        installation.run(issue.actions("ledger withdraw").get(0).words().toArray(String[]::new));
+        unbooked.removeIf(issue.detail()::contains);
     }
 
     /** Offers an event that takes all the fees that the pool calls withdrawable, or a part of them. */
@@ -105,7 +143,12 @@ final class WalletSends {
     }
 
     private String send(long amountWithFee) {
-        String txid = coin.spendAsOperator(amountWithFee - FEE).orElseThrow().toString();
+        return send(Purpose.WITHDRAWAL, amountWithFee);
+    }
+
+    private String send(Purpose purpose, long amountWithFee) {
+        String txid =
+                coin.spendAsOperator(purpose, amountWithFee - FEE).orElseThrow().toString();
         world.note("the operator takes " + amountWithFee + " in " + txid);
         moves.signer().ifPresent(signer -> signer.onOutflow(txid));
         return txid;
@@ -120,6 +163,7 @@ final class WalletSends {
 
     private void leaveUnbooked(String txid) {
         unbooked.add(txid);
+        fresh.add(txid);
         world.on(
                 World.Hook.FINISHED,
                 () -> assertThat(unbooked)
@@ -134,9 +178,7 @@ final class WalletSends {
     }
 
     private void store(long amountWithFee) {
-        send(amountWithFee);
-        // The chain counts the fee as withdrawn, but the ledger charges it to the pool.
-        world.addOutsideFunds(coin, FEE);
+        send(Purpose.COLD_STORAGE, amountWithFee);
         cold += amountWithFee - FEE;
         declareColdStorage();
     }
