@@ -77,16 +77,16 @@ public final class RestoreProcedure implements Feature {
     }
 
     /**
-     * The sheet proposes a withdrawal for whatever pays no known miner. Unless the operator has made one, that is a theft or
-     * a payment by hand to somebody whom the backup lacks.
+     * The sheet proposes a withdrawal for whatever pays no known miner, and nothing for what may follow the restore. Unless it is
+     * the operator's routine, that is a theft or a payment by hand.
      */
     private void checkKinds(RegtestCoin coin, SheetDraft draft, boolean ignoresThefts) {
         for (Reconciliation.Transaction transaction : draft.shown().transactions()) {
             Hash256 txid = Hash256.ofDisplay(transaction.txid());
             boolean isTheft = coin.thefts().contains(txid);
-            if (isTheft && ignoresThefts) {
-                draft.setKind(transaction.txid(), Kind.IGNORE);
-            } else if (!isTheft && !coin.operatorSends().contains(txid) && transaction.kind() == Kind.WITHDRAWAL) {
+            if (isTheft) {
+draft.setKind(transaction.txid(), ignoresThefts ? Kind.IGNORE : Kind.WITHDRAWAL);
+} else if (coin.purposeOf(txid).isEmpty() && (transaction.kind() == null || transaction.kind() == Kind.WITHDRAWAL)) {
                 draft.setKind(transaction.txid(), Kind.PAYMENT);
             }
         }
