@@ -1,6 +1,7 @@
 package io.otedama.coin;
 
 import io.otedama.accounting.Accounting;
+import io.otedama.accounting.PayoutPause;
 import io.otedama.accounting.Reconciliations;
 import io.otedama.accounting.SafetyHold;
 import io.otedama.block.BlockClaim;
@@ -183,7 +184,8 @@ public final class CoinAccounting implements BlockStatusListener, AutoCloseable 
             startupRecords.addAll(mergeAddressSpellings(accounting, coin.chain(), now));
         }
         if (coin.wallet() == null) {
-            untrackedPayments = LedgerWarnings.untrackedPayments(accounting, coin.manualPayments(), clock);
+            untrackedPayments =
+                    LedgerWarnings.untrackedPayments(accounting, coin.chain(), coin.manualPayments(), clock);
         }
         ConfigRecord terms = PayoutSchemeChange.record(accounting, coin.terms(), coin.chain(), now);
         PayoutSchemeChange.requireFormat(accounting, coin.terms(), terms, bootFormat);
@@ -219,7 +221,7 @@ public final class CoinAccounting implements BlockStatusListener, AutoCloseable 
         boot = gate.ask(Accounting::bootNumber);
         journalsLosses = gate.ask(Accounting::takesReversals);
         finishApprovedSheet(); // First, because a backup may have been taken in the middle of it.
-        if (gate.ask(ledger -> ledger.tracksRestores() && ledger.restoreStatus().needsNote())) {
+        if (gate.ask(ledger -> ledger.tracksRestores() && ledger.restore().isMarked())) {
             gate.write(PaymentNoteRecord.restored(clock.epochMillis()));
         }
     }
@@ -528,7 +530,7 @@ public final class CoinAccounting implements BlockStatusListener, AutoCloseable 
 
     /** Returns whether the journal has this hold. Does not block. */
     public boolean isHeldFor(SafetyHold hold) {
-        return hold.isIn(accounting.payments().hold());
+        return hold.isIn(PayoutPause.of(accounting));
     }
 
     /** Returns the ledger's reconciliations, of which only the thread-safe methods may be called. */
@@ -556,7 +558,7 @@ public final class CoinAccounting implements BlockStatusListener, AutoCloseable 
         health.accept(() -> coin.labelled(blocksHealth(isNodeDown)));
         health.accept(this::lateBlocksHealth);
         health.accept(() -> cutRunBlocks == null ? null : coin.labelled(cutRunBlocks.health()));
-        health.accept(() -> coin.labelled(NewLedgerCheck.health(accounting.origin())));
+        health.accept(() -> coin.labelled(NewLedgerCheck.health(accounting.origin(), coin.chain())));
         health.accept(() -> fundsAudit == null ? null : coin.labelled(fundsAudit.addressHealth()));
         health.accept(() -> coin.labelled(remoteCoinbases.health()));
         health.accept(() -> missingCoinbases == null ? null : missingCoinbases.health());
@@ -572,14 +574,15 @@ public final class CoinAccounting implements BlockStatusListener, AutoCloseable 
 
     /** Failed lookups are no issue of their own while the node's outage is reported. */
     private ComponentHealth blocksHealth(BooleanSupplier isNodeDown) {
-        ComponentHealth losses = tracker.health(this::isLossResolved);
+        ComponentHealth losses = tracker.health(this::isLossResolved, coin.chain());
         return tracker.lookupHealth()
                 .filter(unknown -> losses.status() == ComponentHealth.Status.UP && !isNodeDown.getAsBoolean())
                 .orElse(losses);
     }
 
     private @Nullable ComponentHealth walletlessHealth() {
-        ComponentHealth held = PayoutHolds.health(accounting.payments().hold()).orElse(null);
+        ComponentHealth held =
+                PayoutHolds.health(PayoutPause.of(accounting), coin.chain()).orElse(null);
         return held == null ? untrackedPayments.get() : held;
     }
 

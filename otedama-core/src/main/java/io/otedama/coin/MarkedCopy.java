@@ -1,6 +1,8 @@
 package io.otedama.coin;
 
 import io.otedama.accounting.Accounting;
+import io.otedama.accounting.RestoreState.Procedure;
+import io.otedama.chain.Network;
 import io.otedama.operation.Operation;
 import io.otedama.pipeline.BooksGate;
 import io.otedama.spi.JournalSource;
@@ -22,18 +24,18 @@ public final class MarkedCopy {
     }
 
     /** Describes the hold that the first start will place. It places none once the deprecated procedure has booked a payment. */
-    public static Optional<String> hold(BooksGate coin) {
+    public static Optional<String> hold(BooksGate coin, Network chain) {
         return awaitsFirstStart(coin) && !hasBookedPayment(coin)
                 ? Optional.of(
                         "payouts are on hold until the sheet of this old copy is approved. Start the pool, and run "
-                                + Operation.LEDGER_RECONCILE.command())
+                                + Operation.LEDGER_RECONCILE.command().coin(chain))
                 : Optional.empty();
     }
 
     /** The format of an older release does not say why a payment was booked. */
     private static boolean hasBookedPayment(BooksGate coin) {
         return coin.ask(Accounting::tracksFunds)
-                ? coin.ask(ledger -> ledger.restores().hasBookedPayment())
+                ? coin.ask(ledger -> ledger.restore().procedure() == Procedure.DEPRECATED)
                 : BackupGap.hasRecordSince(
                         coin.journal(), coin.journal().restoredSequence(), RecordType.PAYMENT_INTENT);
     }

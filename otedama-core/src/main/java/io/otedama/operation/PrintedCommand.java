@@ -6,8 +6,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A command that the operator can paste into a shell. {@link Operation#command} returns it complete, with a placeholder for each
@@ -17,13 +17,13 @@ public final class PrintedCommand {
     static final String CONFIG = "--config";
     static final String DATA = "--data";
     private static final String COIN = "--coin";
-    private static final String ANY_COIN = COIN + " COIN";
+
     private static final Pattern PLAIN = Pattern.compile("[\\w@%+:,./-][\\w@%+=:,./-]*");
     private static final Pattern SPECIAL_IN_DOUBLE_QUOTES = Pattern.compile("[$`\"!]|\\\\(\\\\|\\R|$)");
 
     /** A quoted or absolute path of an {@link Invocation}. Those of the Debian package are the same on every host. */
     private static final Pattern PRIVATE_PATH = Pattern.compile(
-            " (--config|--data) (?!/etc/otedama/)(?:\"[^\"]*+\"|'[^']*+'(?:\\\\''[^']*+')*+|/[^\\s`]*+)");
+            " (--config|--data) (?!/etc/otedama/(?!\\S*\\.\\./))(?:\"[^\"]*+\"|'[^']*+'(?:\\\\''[^']*+')*+|/[^\\s`]*+)");
 
     private final String program;
     private final Operation operation;
@@ -79,9 +79,13 @@ public final class PrintedCommand {
         return withOptions(all -> all.remove(option));
     }
 
-    /** Selects a coin, which may be the primary one. A command that covers all coins stays as it is. */
-    public PrintedCommand coin(Network chain) {
-        return coin(nameOf(chain));
+    /**
+     * Selects a coin, which may be the primary one. A command that covers all coins stays as it is.
+     *
+     * @param chain null if the coin is unknown, which leaves the placeholder
+     */
+    public PrintedCommand coin(@Nullable Network chain) {
+        return chain == null ? this : coin(nameOf(chain));
     }
 
     /** A ticker selects the primary coin first, so a merge-mined chain that borrows a parent chain's is selected by its name. */
@@ -103,13 +107,6 @@ public final class PrintedCommand {
         return without(COIN);
     }
 
-    /** Selects the coin in the commands of a text that was written for any coin, such as a fixed remedy. */
-    public static String forCoin(Network chain, String text) {
-        return text.contains(ANY_COIN)
-                ? text.replaceAll(ANY_COIN + "\\b", Matcher.quoteReplacement(COIN + " " + quote(nameOf(chain))))
-                : text;
-    }
-
     /** @param program what the operator types in place of {@code otedama}, already quoted */
     public PrintedCommand startedAs(String program) {
         return new PrintedCommand(program, operation, isLocal, arguments, options);
@@ -120,7 +117,10 @@ public final class PrintedCommand {
         return new PrintedCommand(program, operation, false, arguments, options);
     }
 
-    /** Replaces the paths in the commands of a text with placeholders, for an anonymous reader. */
+    /**
+     * Replaces the paths in the commands of a text with placeholders, for an anonymous reader. It filters the finished text where that
+     * becomes public, so it also covers a plug-in's remedy, and the report of another process or version.
+     */
     public static String withoutPaths(String text) {
         return PRIVATE_PATH.matcher(text).replaceAll(path -> CONFIG.equals(path.group(1)) ? " $1 FILE" : " $1 DIR");
     }

@@ -1,6 +1,7 @@
 package io.otedama.payment;
 
 import io.otedama.accounting.Accounting;
+import io.otedama.accounting.RestoreState.Procedure;
 import io.otedama.chain.Hash256;
 import io.otedama.ledger.AccountTable;
 import io.otedama.ledger.Bucket;
@@ -25,6 +26,7 @@ import java.util.stream.IntStream;
 final class DryRunReport {
     private final LedgerCopy copy;
     private final long[] before;
+    private final boolean wasDeprecatedRestore;
     private final Set<Hash256> booked = new LinkedHashSet<>();
     private final List<Long> cancelled = new ArrayList<>();
     private final List<Charge> charges = new ArrayList<>();
@@ -38,6 +40,11 @@ final class DryRunReport {
     DryRunReport(LedgerCopy copy) {
         this.copy = copy;
         this.before = copy.ask(DryRunReport::payable);
+        this.wasDeprecatedRestore = isDeprecatedRestore();
+    }
+
+    private boolean isDeprecatedRestore() {
+        return copy.ask(accounting -> accounting.restore().procedure() == Procedure.DEPRECATED);
     }
 
     private static long[] payable(Accounting accounting) {
@@ -59,7 +66,8 @@ final class DryRunReport {
                 .filter(change -> change.before() != change.after() || change.received() > 0 || change.excess() > 0)
                 .sorted(Comparator.comparing(Change::account))
                 .toList();
-        return new BalancePreview(List.copyOf(booked), cancelled, changes, charges);
+        return new BalancePreview(
+                List.copyOf(booked), cancelled, changes, charges, !wasDeprecatedRestore && isDeprecatedRestore());
     }
 
     private Change change(String name, long from, long to) {

@@ -9,7 +9,6 @@ import io.otedama.internal.FailureStreak;
 import io.otedama.internal.Log;
 import io.otedama.internal.Plurals;
 import io.otedama.operation.Operation;
-import io.otedama.operation.PrintedCommand;
 import io.otedama.payment.PayoutStatus.State;
 import io.otedama.payment.context.Obstacle;
 import io.otedama.payment.context.Obstacle.Occurrence;
@@ -79,6 +78,9 @@ final class PayoutRounds {
 
     /** Why all payouts are held or being retried. Written before the status. */
     private volatile Obstacle obstacle = Obstacle.OTHER;
+
+    /** Whether the latest failure is the signer's refusal of the run, which the status then describes. Written before the status. */
+    private volatile boolean isRunRefused;
 
     // Confined to the payment thread.
     private Optional<String> receiptFailure = Optional.empty();
@@ -217,6 +219,7 @@ final class PayoutRounds {
         Obstacle direct = Obstacle.of(failure);
         boolean lacksFunds =
                 direct == Obstacle.WALLET_BUSY || direct == Obstacle.CHANGE_PENDING || direct == Obstacle.WALLET_EMPTY;
+        isRunRefused = direct == Obstacle.SIGNER_REFUSES;
         obstacle = lacksFunds ? paymentProblems.map(Occurrence::obstacle).orElse(direct) : direct;
         status = status.with(
                 State.RETRYING,
@@ -238,10 +241,10 @@ final class PayoutRounds {
             }
             transfers.returnStopped(); // Only now is it certain that the wallet has not paid them.
             Optional<String> oldCopy = ledger.query(
-                            accounting -> accounting.reconciliations().oldCopyHold())
+                            accounting -> accounting.reconciliations().oldCopyHold(ledger.network()))
                     .or(unstartedCopyHold);
             if (oldCopy.isPresent()) {
-                setHeld(Obstacle.OLD_COPY.withDetail(PrintedCommand.forCoin(ledger.network(), oldCopy.get())));
+                setHeld(Obstacle.OLD_COPY.withDetail(oldCopy.get()));
                 return Optional.empty();
             }
             if (approval != null && !startRun(approval)) {
@@ -272,7 +275,7 @@ final class PayoutRounds {
     private Occurrence withUnrecordedSends(Occurrence hold) {
         if (hold.obstacle() == Obstacle.OPERATOR
                 && broadcastCheck.comparison().sends().isDecisionOverdue()
-                && !ledger.isUnreconciled()) {
+                && !ledger.restore().isUnreconciled()) {
             try {
                 broadcastCheck.comparison().checkForPending();
             } catch (PaymentsHeldException e) {
@@ -528,15 +531,15 @@ final class PayoutRounds {
         return unverifiedReceipts
                 .lasting()
                 .filter(reason -> health.status() == ComponentHealth.Status.UP)
-                .map(reason -> Obstacle.UNVERIFIED_RECEIPTS.explain(ComponentHealth.degraded(name, reason)))
+                .map(reason -> explain(Obstacle.UNVERIFIED_RECEIPTS, ComponentHealth.degraded(name, reason)))
                 .orElse(health);
     }
 
     /** A missing division comes before a refusal, which it may have caused and which would then need no command. */
     private ComponentHealth withSignerProblems(ComponentHealth health) {
         Optional<Occurrence> undivided = divider.flatMap(RewardDivider::lastingFailure);
-        Optional<Occurrence> refusal =
-                refusals.issue().filter(found -> !health.detail().contains(found.detail()));
+        boolean isInStatus = status.state() == State.RETRYING && isRunRefused;
+        Optional<Occurrence> refusal = isInStatus ? Optional.empty() : refusals.issue();
         return Stream.concat(undivided.stream(), refusal.stream())
                 .reduce(Occurrence::and)
                 .map(problem -> health.status() == ComponentHealth.Status.UP
@@ -549,7 +552,7 @@ final class PayoutRounds {
 
     /** Adds an obstacle's cause, and the remedy that suits this wallet. */
     ComponentHealth explain(Obstacle cause, ComponentHealth health) {
-        return (divider.isPresent() ? cause.behindSigner() : cause).explain(health);
+        return (divider.isPresent() ? cause.behindSigner() : cause).explain(health, ledger.network());
     }
 
     private ComponentHealth runHealth(String name) {
@@ -564,7 +567,9 @@ final class PayoutRounds {
                         : explain(cause, ComponentHealth.degraded(name, current.reason()));
             case AWAITING_APPROVAL ->
                 stuck.map(problem -> problem.obstacle()
-                                .explain(ComponentHealth.degraded(name, join(problem.detail(), current.reason()))))
+                                .explain(
+                                        ComponentHealth.degraded(name, join(problem.detail(), current.reason())),
+                                        ledger.network()))
                         .orElseGet(() -> ComponentHealth.up(name, current.reason())
                                 .withRemedy("Approve the run with "
                                         + Operation.PAYOUT_APPROVE.command().coin(ledger.network()) + "."));
@@ -580,7 +585,7 @@ final class PayoutRounds {
         return stuck.map(Occurrence::obstacle)
                 .or(skipWarnings::obstacle)
                 .or(() -> Optional.of(Obstacle.OWN_ADDRESS).filter(problem -> ownAddresses.isAnyWithheld()))
-                .map(problem -> problem.explain(ComponentHealth.degraded(name, detail)))
+                .map(problem -> problem.explain(ComponentHealth.degraded(name, detail), ledger.network()))
                 .orElseGet(() -> ComponentHealth.up(name, detail));
     }
 }

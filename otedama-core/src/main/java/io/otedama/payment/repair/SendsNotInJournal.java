@@ -133,7 +133,7 @@ public final class SendsNotInJournal {
     private void noteHeld(List<WalletSend> holding) {
         List<WalletSend> fresh =
                 holding.stream().filter(send -> !held.contains(send.txid())).toList();
-        if (!fresh.isEmpty() && !ledger.isGapOpen()) { // Otherwise the sheet lists the ancestors too.
+        if (!fresh.isEmpty() && !ledger.restore().isGapOpen()) { // Otherwise the sheet lists the ancestors too.
             fresh.forEach(notes::recordAncestorsOf);
         }
         if (fresh.size() == holding.size()) {
@@ -223,6 +223,11 @@ public final class SendsNotInJournal {
         return sightings.of(send);
     }
 
+    /** Like {@link #firstSeen}, but empty for a transaction that the last review did not return. */
+    public Optional<Sighting> findSighting(WalletSend send) {
+        return held.contains(send.txid()) ? Optional.of(sightings.of(send)) : Optional.empty();
+    }
+
     /** Whether this send is partly recorded, so that {@link #review} returned only its remainder. */
     public boolean isPartlyRecorded(WalletSend send) {
         return history.isPartlyRecorded(send);
@@ -248,8 +253,8 @@ public final class SendsNotInJournal {
      * the last one that was confirmed by the restore's height.
      */
     public List<WalletSend> ofRestore(List<WalletSend> unrecorded) {
-        OptionalInt height = ledger.restoreHeight();
-        if (height.isEmpty() || ledger.isGapOpen()) {
+        OptionalInt height = ledger.restore().height();
+        if (height.isEmpty() || ledger.restore().isGapOpen()) {
             return height.isEmpty() ? List.of() : unrecorded;
         }
         int end = unrecorded.size();
@@ -264,20 +269,6 @@ public final class SendsNotInJournal {
         return notes.withUnnotedAncestors(ofRestore(review()));
     }
 
-    /**
-     * Whether nothing shows that a transaction of a sheet was made before the restore. It may then have paid what miners have earned
-     * since, and only the operator knows.
-     */
-    public boolean mayFollowRestore(WalletSend send) {
-        int height = ledger.restoreHeight().orElseThrow();
-        if (!held.contains(send.txid()) || Sightings.isConfirmedBy(send, height)) {
-            return false;
-        }
-        Sighting sighting = sightings.of(send);
-        return sighting.isWitnessed()
-                || (sighting.height() > height && context.wallet().origin(send.txid()) != Wallet.Origin.POOL);
-    }
-
     /** Returns the reason why these transactions from the last {@link #review} hold payouts, with its remedy. */
     PaymentsHeldException explain(List<WalletSend> unrecorded, FeePayer feePayer) {
         WalletSend first = unrecorded.get(0);
@@ -288,7 +279,7 @@ public final class SendsNotInJournal {
         if (first.payeesUnknown()) {
             return advice.forUnknownPayees(feePayer);
         }
-        if (ledger.isGapOpen()) {
+        if (ledger.restore().isGapOpen()) {
             return advice.forDeprecatedRestore();
         }
         return isPartlyRecorded(first) || ledger.minerScripts().hasOwner(first.outputs())
@@ -314,12 +305,12 @@ public final class SendsNotInJournal {
 
         @Override
         public boolean isRestoreOpen() {
-            return ledger.isGapOpen();
+            return ledger.restore().isGapOpen();
         }
 
         @Override
         public boolean precedesRestore() {
-            return Sightings.isConfirmedBy(send, ledger.restoreHeight().orElse(0));
+            return Sightings.isConfirmedBy(send, ledger.restore().height().orElse(0));
         }
 
         @Override

@@ -2,7 +2,6 @@ package io.otedama.payment.repair;
 
 import io.otedama.chain.Hash256;
 import io.otedama.ledger.BlockBook;
-import io.otedama.operation.PrintedCommand;
 import io.otedama.payment.context.Obstacle;
 import io.otedama.payment.context.ObstacleException.PaymentsHeldException;
 import io.otedama.payment.context.PaymentContext;
@@ -101,7 +100,7 @@ public final class WalletComparison {
     }
 
     private void check(boolean isForNewPayment) {
-        if (!context.ledger().hasMiners() && !context.ledger().isUnreconciled()) {
+        if (!context.ledger().hasMiners() && !context.ledger().restore().isUnreconciled()) {
             sends.skipComparison();
 
             return;
@@ -128,11 +127,10 @@ public final class WalletComparison {
             throw sends.explain(unknown, feePayer);
         }
         Optional<String> sheet = context.ledger()
-                .query(accounting -> accounting.reconciliations().whyBalancesWait());
+                .query(accounting -> accounting.reconciliations().whyBalancesWait())
+                .map(hold -> hold.apply(context.ledger().network()));
         if (isForNewPayment && sheet.isPresent()) {
-            throw new PaymentsHeldException(
-                    Obstacle.SHEET_OPEN,
-                    "payouts are " + PrintedCommand.forCoin(context.ledger().network(), sheet.get()));
+            throw new PaymentsHeldException(Obstacle.SHEET_OPEN, "payouts are " + sheet.get());
         }
         context.ledger().markReconciled();
     }

@@ -9,6 +9,7 @@ import io.otedama.Reconciliation.Edits;
 import io.otedama.Reconciliation.WalletBalance;
 import io.otedama.accounting.Accounting;
 import io.otedama.accounting.RegionBook;
+import io.otedama.accounting.RestoreState.Stage;
 import io.otedama.accounting.SheetApproval;
 import io.otedama.block.ChainCoinbase;
 import io.otedama.chain.Hash256;
@@ -17,7 +18,6 @@ import io.otedama.funds.FundsAudit;
 import io.otedama.internal.FutureResults;
 import io.otedama.internal.Plurals;
 import io.otedama.operation.Operation;
-import io.otedama.operation.PrintedCommand;
 import io.otedama.payment.PayoutRun;
 import io.otedama.payment.WalletAccess;
 import io.otedama.payment.repair.ApprovedBookings;
@@ -138,7 +138,7 @@ public final class Reconciler {
     }
 
     private Optional<Sheet> draft(Optional<WalletAccess> access, Edits edits) {
-        if (!coin.ledger().ask(this::hasGap)) {
+        if (!coin.ledger().ask(this::hasSheet)) {
             return Optional.empty();
         }
         Findings findings = new Findings();
@@ -217,20 +217,22 @@ public final class Reconciler {
                         + " cannot take that back, so move it from that account's part to the block's other miners."));
     }
 
-    private boolean hasGap(Accounting accounting) {
+    private boolean hasSheet(Accounting accounting) {
         if (accounting.reconciliations().nextBooking().isPresent()) {
             throw new PoolException("payouts are "
-                    + PrintedCommand.forCoin(
-                            coin.chain(),
-                            accounting.reconciliations().whyBalancesWait().orElseThrow()));
+                    + accounting
+                            .reconciliations()
+                            .whyBalancesWait()
+                            .orElseThrow()
+                            .apply(coin.chain()));
         }
-        boolean hasGap = accounting.reconciliations().gap().isPresent();
-        if (!hasGap && accounting.restores().openGap().isPresent()) {
+        Stage stage = accounting.restore().stage();
+        if (stage == Stage.WITHOUT_SHEET) {
             throw new PoolException("this restore has no sheet, because " + PAYOUT_BOOK.mention()
                     + " or an older version has begun it. Finish it as docs/appendix/old-copies.md#the-deprecated-procedure describes, and run "
                     + LEDGER_CLOSE_RESTORE.command().coin(coin.chain()));
         }
-        return hasGap;
+        return stage.hasSheet();
     }
 
     private LostPeriod readPeriod(Optional<WalletAccess> wallet, Findings findings) {
@@ -250,7 +252,7 @@ public final class Reconciler {
             return new LostPeriod(LostIncome.inLedger(coin), List.of(), null);
         }
         List<LostSend> sends = LostSend.read(funds.coin(), access, findings);
-        LostIncome income = LostIncome.read(coin, funds, access, !sends.isEmpty(), findings);
+        LostIncome income = LostIncome.read(coin, funds, access, sends, findings);
         WalletBalance balance = funds.surplusUnlessConflicted(access)
                 .map(surplus ->
                         new WalletBalance(access.funds() + funds.coin().policy().coldStorage(), surplus.unexplained()))

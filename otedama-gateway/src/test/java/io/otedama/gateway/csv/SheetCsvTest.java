@@ -14,6 +14,7 @@ import io.otedama.Reconciliation.PaidAddress;
 import io.otedama.Reconciliation.Row;
 import io.otedama.Reconciliation.Transaction;
 import io.otedama.Reconciliation.TransactionEdit;
+import io.otedama.chain.CoinUnit;
 import io.otedama.chain.Network;
 import io.otedama.error.ConfigurationException;
 import io.otedama.testkit.Tags;
@@ -103,6 +104,14 @@ class SheetCsvTest {
     }
 
     @Test
+    void aCellInXecIsNotReadAsMillions() {
+        SheetCells cells = new SheetCells(CoinUnit.ofTicker("XEC"), "XEC", false);
+
+        assertThatThrownBy(() -> cells.amount("5000 XEC")).hasMessageContaining("MXEC");
+        assertThat(cells.amount("0.005 MXEC")).isEqualTo(500_000);
+    }
+
+    @Test
     void anUntouchedExportHasOnlyTheEditsOfItsSheet() throws IOException {
         assertThat(read(export(ROWS, Edits.NONE))).isEqualTo(UNEDITED);
         assertThat(read(export(ROWS, EDITED))).isEqualTo(EDITED);
@@ -174,7 +183,7 @@ class SheetCsvTest {
             7 | line       | total       | line       | not a kind of line
             3 | amount     | 3           | amount     | read-only
             4 | proposed   | withdrawal  | proposed   | fill its kind
-            4 | kind       | gift        | kind       | Write payment, withdrawal, transfer or ignore
+            4 | kind       | gift        | kind       | Write payment, withdrawal, transfer, ignore or later
             4 | account    | pool:fee    | kind       | is empty
             5 | paid       | 2           | paid       | fill its account and amount
             5 | amount     | -1          | amount     | is negative
