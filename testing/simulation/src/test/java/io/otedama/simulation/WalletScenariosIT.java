@@ -55,15 +55,17 @@ class WalletScenariosIT extends FixedScenarios {
                 2,
                 ROUTINE
                         + "psbt=true,backups=true,backupHours=12,unmarkedCopies=true,newHostClock=true,newHostCatchesUp=true",
-                "44:cold-storage,54:withdrawal,62:restore,90:unbooked-withdrawal");
+                "44:cold-storage,54:withdrawal,62:restore,93:unbooked-withdrawal");
 
         assertThat(String.join("\n", result.notes()))
                 .contains(
                         "the pool's clock is wrong",
                         "starts with payments: WALLET_BEHIND",
                         "starts with payments: PAYMENTS_UNBOOKED",
-                        "transaction as TRANSFER",
-                        "the operator runs ledger withdraw");
+                        "to cold storage",
+                        "the operator runs ledger withdraw")
+                .as("the declaration of the lost sweep explains no part of the next withdrawal")
+                .doesNotContain("books an outflow");
     }
 
     /** Raft's elections take real time. */

@@ -85,8 +85,9 @@ public final class RestoreProcedure implements Feature {
             Hash256 txid = Hash256.ofDisplay(transaction.txid());
             boolean isTheft = coin.thefts().contains(txid);
             if (isTheft) {
-draft.setKind(transaction.txid(), ignoresThefts ? Kind.IGNORE : Kind.WITHDRAWAL);
-} else if (coin.purposeOf(txid).isEmpty() && (transaction.kind() == null || transaction.kind() == Kind.WITHDRAWAL)) {
+                draft.setKind(transaction.txid(), ignoresThefts ? Kind.IGNORE : Kind.WITHDRAWAL);
+            } else if (coin.purposeOf(txid).isEmpty()
+                    && (transaction.kind() == null || transaction.kind() == Kind.WITHDRAWAL)) {
                 draft.setKind(transaction.txid(), Kind.PAYMENT);
             }
         }
