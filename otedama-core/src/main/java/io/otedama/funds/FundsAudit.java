@@ -57,6 +57,11 @@ public final class FundsAudit implements SurplusSource {
         Optional.ofNullable(coin.rewardAddress()).ifPresent(payouts::expectRewardsAt);
     }
 
+    /** Returns whether an audit has ever run on this ledger. Call on the ledger's thread. */
+    public static boolean hasSeenWallet(Accounting accounting) {
+        return RewardScan.hasSeenWallet(accounting);
+    }
+
     /** Sets who receives the unbooked rewards, mature or not, in each audit. It is called on the payment thread. */
     public void afterScan(Consumer<List<WalletReceipt>> listener) {
         scanListener = listener;
@@ -89,6 +94,11 @@ public final class FundsAudit implements SurplusSource {
     /** Reads the wallet's history for this pool's rewards that the ledger lacks, mature or not. */
     public List<WalletReceipt> findUnbookedRewards(WalletAccess access) {
         return rewards.findUnbooked(access.wallet());
+    }
+
+    /** Lists the wallet's rewards that may be this pool's, at least to this depth, on the payment thread. */
+    public CompletableFuture<List<WalletReceipt>> listRewards(int depth) {
+        return payouts.inspect(access -> rewards.list(access.wallet(), depth));
     }
 
     /** Compares the wallet with the ledger as it is; empty while a pending payment has lost an input. */
