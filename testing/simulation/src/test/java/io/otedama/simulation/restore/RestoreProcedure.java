@@ -4,6 +4,7 @@ import io.otedama.Reconciliation;
 import io.otedama.Reconciliation.Kind;
 import io.otedama.chain.Hash256;
 import io.otedama.health.HealthCode;
+import io.otedama.simulation.world.Action;
 import io.otedama.simulation.world.Coin;
 import io.otedama.simulation.world.Feature;
 import io.otedama.simulation.world.RegtestCoin;
@@ -12,12 +13,9 @@ import io.otedama.simulation.world.SheetDraft;
 import io.otedama.simulation.world.World;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.regex.Pattern;
 
 /** What the operator does when health asks for {@code ledger reconcile}. */
 public final class RestoreProcedure implements Feature {
-    private static final Pattern CANCEL = Pattern.compile("Run `otedama payout cancel (\\d+)");
-
     private World world;
 
     @Override
@@ -65,27 +63,31 @@ public final class RestoreProcedure implements Feature {
     }
 
     private void cancelReplacedPayments(SheetDraft draft) {
-        CANCEL.matcher(String.join(" ", draft.shown().waitsFor())).results().forEach(command -> {
-            world.note("the operator cancels payment " + command.group(1) + " for the sheet");
-            world.poolCoin(draft.coin())
-                    .payouts()
-                    .orElseThrow()
-                    .cancel(Long.parseLong(command.group(1)))
-                    .join();
-        });
+        Action.in(String.join(" ", draft.shown().waitsFor())).stream()
+                .filter(action -> action.is("payout cancel"))
+                .map(action -> action.after("cancel").orElseThrow())
+                .forEach(payment -> {
+                    world.note("the operator cancels payment " + payment + " for the sheet");
+                    world.poolCoin(draft.coin())
+                            .payouts()
+                            .orElseThrow()
+                            .cancel(Long.parseLong(payment))
+                            .join();
+                });
     }
 
     /**
-     * The sheet proposes a withdrawal for whatever pays no known miner. Unless the operator has made one, that is a theft or
-     * a payment by hand to somebody whom the backup lacks.
+     * The sheet proposes a withdrawal for whatever pays no known miner, and nothing for what may follow the restore. Unless it is
+     * the operator's routine, that is a theft or a payment by hand.
      */
     private void checkKinds(RegtestCoin coin, SheetDraft draft, boolean ignoresThefts) {
         for (Reconciliation.Transaction transaction : draft.shown().transactions()) {
             Hash256 txid = Hash256.ofDisplay(transaction.txid());
             boolean isTheft = coin.thefts().contains(txid);
-            if (isTheft && ignoresThefts) {
-                draft.setKind(transaction.txid(), Kind.IGNORE);
-            } else if (!isTheft && !coin.operatorSends().contains(txid) && transaction.kind() == Kind.WITHDRAWAL) {
+            if (isTheft) {
+                draft.setKind(transaction.txid(), ignoresThefts ? Kind.IGNORE : Kind.WITHDRAWAL);
+            } else if (coin.purposeOf(txid).isEmpty()
+                    && (transaction.kind() == null || transaction.kind() == Kind.WITHDRAWAL)) {
                 draft.setKind(transaction.txid(), Kind.PAYMENT);
             }
         }
