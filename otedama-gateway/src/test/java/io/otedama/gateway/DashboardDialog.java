@@ -21,13 +21,22 @@ final class DashboardDialog {
 
     /** Presses the action's first button, which a refresh of the page may replace at any moment. */
     static DashboardDialog open(DashboardPage page, String action) {
-        await(action)
+        return press(page, "[data-order=" + action + "]");
+    }
+
+    /** Presses the action's button whose accessible name contains this text. */
+    static DashboardDialog open(DashboardPage page, String action, String subject) {
+        return press(page, "[data-order=" + action + "][aria-label*='" + subject + "']");
+    }
+
+    private static DashboardDialog press(DashboardPage page, String button) {
+        await(button)
                 .atMost(DashboardPage.TIMEOUT)
                 .pollInterval(POLL)
                 .ignoreException(StaleElementReferenceException.class)
                 .until(() -> {
                     if (page.count(ROOT) == 0) {
-                        page.find("[data-order=" + action + "]").sendKeys(Keys.ENTER);
+                        page.find(button).sendKeys(Keys.ENTER);
                     }
                     return page.count(ROOT) > 0;
                 });

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.otedama.Reconciliation.Edits;
+import io.otedama.chain.Hash256;
 import io.otedama.chain.Network;
 import io.otedama.gateway.csv.SheetImport;
 import java.nio.file.Files;
@@ -210,14 +211,18 @@ class ReconciliationSheetIT extends BrowserSession {
         page.awaitText(ACCOUNTS, text -> !text.contains(RestoredRig.miner(1)));
 
         DashboardDialog approval = DashboardDialog.open(page, "reconcile");
-        rig.send(RigPool.ALICE, 1_000_000);
+        Hash256 later = rig.send(RigPool.ALICE, 1_000_000);
         assertThat(approval.submitForError()).contains("nothing was booked");
         page.awaitText(".sheet", "Wallet transactions (3)");
         assertThat(approval.submitForError())
                 .as("the dialog keeps the sheet that it showed")
                 .contains("nothing was booked");
         approval.back();
-
+        page.awaitText(".sheet", later + " was not confirmed");
+        DashboardDialog.open(page, "edit-transaction", later.toString().substring(0, 6))
+                .click("[name=kind] option:last-child")
+                .finish();
+        page.awaitText(EDITS, ": later");
         DashboardDialog.open(page, "reconcile").finish();
         assertThat(rig.treasury().openRestore().join()).isEmpty();
     }

@@ -18,6 +18,7 @@ import io.otedama.spi.InMemoryJournal;
 import io.otedama.spi.JournalCursor;
 import io.otedama.spi.PaymentNoteRecord;
 import io.otedama.spi.PaymentOutput;
+import io.otedama.spi.ReconciliationRecord;
 import io.otedama.testkit.FakeAddresses;
 import io.otedama.testkit.FakeWallet;
 import io.otedama.testkit.InMemoryQueryStore;
@@ -34,6 +35,7 @@ final class RestoredRig implements AutoCloseable {
     static final String SHARED_ADDRESS = RigPool.BOB;
 
     private static final long BACKUP_MILLIS = 1_700_000_000_000L;
+    private static final int RESTORE_HEIGHT = 100;
 
     final RigPool pool;
     final GatewayRig gateway;
@@ -71,13 +73,14 @@ final class RestoredRig implements AutoCloseable {
         restored.append(PaymentNoteRecord.restored(System.currentTimeMillis()));
         restored.append(FundsRecord.restoreOpened(System.currentTimeMillis(), BACKUP_MILLIS));
         restored.append(FundsRecord.rewardRecovered(1, Hash256.ofDisplay("2e".repeat(32)), 0, 50_000_000));
+        restored.append(ReconciliationRecord.boundary(System.currentTimeMillis(), RESTORE_HEIGHT));
         restored.flush();
 
         wallet.now = () -> BACKUP_MILLIS + Duration.ofDays(1).toMillis();
         wallet.fund(140_000_000 + furtherMiners * 100_000L);
         paymentToAlice = send(RigPool.ALICE, 150_000_000);
         send(SHARED_ADDRESS, 60_000_000);
-        if (hasUnconfirmedWithdrawal) { // Sent after the pool's start, it would not belong to the restore.
+        if (hasUnconfirmedWithdrawal) {
             wallet.reportsHeights = true;
             send(FakeAddresses.of(7), 1_000_000);
         }
@@ -127,6 +130,7 @@ final class RestoredRig implements AutoCloseable {
     void revealPaymentWithoutPayees(long amount) {
         synchronized (wallet) {
             Hash256 txid = send(miner(0), amount);
+            wallet.reportsHeights = true;
             wallet.payeesUnknown.add(txid);
             wallet.amountsSent.put(txid, amount);
             wallet.mine(1);

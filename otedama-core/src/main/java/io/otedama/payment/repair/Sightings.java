@@ -86,7 +86,7 @@ final class Sightings {
         }
         FirstRead first = firstRead;
         if (first == null) {
-            return hasStartedEmpty && context.wallet().origin(send.txid()) != Wallet.Origin.POOL;
+            return hasStartedEmpty && (isFirstRun() || context.wallet().origin(send.txid()) != Wallet.Origin.POOL);
         }
         if (first.abandoned.contains(send.txid()) || isConfirmedBy(send, first.height)) {
             return false;
@@ -97,6 +97,12 @@ final class Sightings {
                         .map(held::get)
                         .filter(Objects::nonNull)
                         .allMatch(Sighting::isWitnessed);
+    }
+
+    /** A ledger in its first run is no old copy, so another pool on this wallet has built what it lacks. */
+    private boolean isFirstRun() {
+        return ledger.query(
+                accounting -> accounting.bootNumber() == accounting.origin().firstBoot());
     }
 
     static boolean isConfirmedBy(WalletSend send, int height) {
