@@ -305,7 +305,7 @@ final class PayoutRig implements AutoCloseable {
                 .withNewestRules());
     }
 
-    /** Like {@link #reboot}, but journals the start and the wallet's first listing, as a restarted pool does. */
+    /** Like {@link #reboot}, but journals the start, as a restarted pool does. */
     void rebootAsPool(long bootNumber) throws Exception {
         reboot();
         bootWithNewestRules(bootNumber);

@@ -110,7 +110,7 @@ class RepeatedCreditsTest {
         } else {
             rig.restoreCopy(rig.backup);
         }
-        rig.bootWithNewestRules();
+        rig.rebootAsPool(2);
     }
 
     private void recordAllSends() {
