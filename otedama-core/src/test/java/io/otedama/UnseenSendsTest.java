@@ -1,6 +1,7 @@
 package io.otedama;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
 
 import io.otedama.Reconciliation.Edits;
 import io.otedama.Reconciliation.Transaction;
@@ -100,13 +101,18 @@ class UnseenSendsTest extends WalletFixture {
         changeAlicesAddress();
 
         assertThat(treasury().reconciliation(Edits.NONE).orElseThrow().transactions())
-                .extracting(Transaction::txid)
-                .containsExactly(txid.toString());
+                .extracting(Transaction::txid, Transaction::kind)
+                .containsExactly(tuple(txid.toString(), Reconciliation.Kind.PAYMENT));
         approveSheet();
+        rig.node.now = rig.clock::epochMillis; // The delay must end by the node's clock too.
+        rig.clock.advance(rig.pool.accounts().policy().addressDelay());
+        rig.nextBlock();
         wallet.mine(1);
         payouts().runNow().join();
 
-        assertThat(wallet.received(to(OUTSIDE, 1).script())).isBetween(COIN, 6 * COIN);
+        assertThat(wallet.received(to(OUTSIDE, 1).script()))
+                .as(payouts().status().toString())
+                .isEqualTo(6 * COIN);
         assertThat(received()).isZero();
     }
 
