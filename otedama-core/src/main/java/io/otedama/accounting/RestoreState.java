@@ -3,7 +3,7 @@ package io.otedama.accounting;
 import java.util.OptionalInt;
 
 /**
- * Where one coin's ledger stands after the restore of an old copy. Code outside this package asks only this. Immutable.
+ * Where one coin's ledger stands after the restore of an old copy. Immutable.
  *
  * @param height the chain's height at the latest restore that has a sheet, or {@link RestoreGap#UNKNOWN_HEIGHT}; empty if
  *     there is none

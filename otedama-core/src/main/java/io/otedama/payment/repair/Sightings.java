@@ -23,7 +23,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Knows when the pool first saw each wallet transaction that has no verdict, and whether it <em>witnessed</em> it: this
+ * Records when the pool first saw each wallet transaction that has no verdict, and whether it <em>witnessed</em> it: this
  * process's first read of a synced wallet lacked the transaction, and it is not confirmed at or below that read's height. The
  * sighting of a transaction that holds payouts is journaled, so that a restart does not change how it is booked. Confined to the
  * payment thread.
@@ -32,7 +32,7 @@ final class Sightings {
     private final PaymentContext context;
     private final PaymentLedger ledger;
 
-    /** Those of the transactions that have held payouts. */
+    /** The sighting of each transaction that has held payouts. */
     private final Map<Hash256, Sighting> held = new HashMap<>();
 
     private boolean isJournalRead;

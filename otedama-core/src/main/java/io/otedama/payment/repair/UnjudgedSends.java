@@ -80,7 +80,8 @@ final class UnjudgedSends {
         partlyRecorded.keySet().retainAll(listed);
         sends.removeIf(send -> journaled.contains(send.txid()));
 
-        // The timestamp only shortens the search, which then falls back to the whole journal.
+        // The ledger's state and the journal's end cover a recent send. For any other, the search falls back to the
+        // whole journal.
         long oldestMillis =
                 sends.stream().mapToLong(WalletSend::epochMillis).min().orElse(0);
         removeJournaled(sends, oldestMillis - HOUR_MS);
