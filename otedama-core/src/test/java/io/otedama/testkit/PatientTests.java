@@ -11,7 +11,7 @@ import org.junit.jupiter.api.extension.ExtensionContext;
  * Later checks stay that far apart, because they cost CPU time and count against the gateway's rate limits.
  */
 public final class PatientTests implements BeforeAllCallback {
-    private static final Duration TIMEOUT = Duration.ofSeconds(Long.getLong("otedama.patience", 300));
+    public static final Duration TIMEOUT = Duration.ofSeconds(Long.getLong("otedama.patience", 300));
     private static final Duration FIRST_DELAY = Duration.ofMillis(25);
 
     @Override

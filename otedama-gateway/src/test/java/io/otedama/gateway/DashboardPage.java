@@ -3,6 +3,7 @@ package io.otedama.gateway;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.otedama.testkit.PatientTests;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -31,7 +32,7 @@ final class DashboardPage {
     static final boolean SAVES_PICTURES = Boolean.getBoolean("otedama.pictures");
 
     static final int PHONE_WIDTH = 360;
-    static final Duration TIMEOUT = Duration.ofMinutes(5);
+    static final Duration TIMEOUT = PatientTests.TIMEOUT;
     private static final String AXE = "META-INF/resources/webjars/axe-core/4.6.3/axe.min.js";
 
     private final ChromeDriver browser;

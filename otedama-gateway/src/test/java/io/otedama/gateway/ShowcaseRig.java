@@ -31,6 +31,7 @@ import io.otedama.spi.PaymentNoteRecord;
 import io.otedama.spi.PaymentOutput;
 import io.otedama.spi.PoolClock;
 import io.otedama.spi.ReceiptRecord;
+import io.otedama.spi.ReconciliationRecord;
 import io.otedama.spi.ShareRecord;
 import io.otedama.spi.WalletReceipt;
 import io.otedama.spi.WorkerMark;
@@ -90,6 +91,10 @@ final class ShowcaseRig implements AutoCloseable {
 
     private static final int SATS_PER_TERAHASH_DAY = 50;
     private static final int JOB = 99;
+
+    /** Above every block of the lost period. The fake node's own tip is below them. */
+    private static final int RESTORE_HEIGHT = 100;
+
     private static final String PAYS_TO = address("upstream").toString();
 
     private record Customer(String name, String model, int asics, int terahashes) {
@@ -271,6 +276,7 @@ final class ShowcaseRig implements AutoCloseable {
         receive(lastMidnight);
         journal.append(PaymentNoteRecord.restored(now));
         journal.append(FundsRecord.restoreOpened(now, end));
+        journal.append(ReconciliationRecord.boundary(now, RESTORE_HEIGHT));
     }
 
     private static Hash256 hash(String text) {
