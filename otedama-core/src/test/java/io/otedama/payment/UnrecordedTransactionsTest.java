@@ -352,8 +352,7 @@ class UnrecordedTransactionsTest {
         assertThat(rig.received(1)).isEqualTo(50_000);
         // The journal now starts between the payment's intent and its status record.
         rig.journal.first = rig.journal.durableSequence() - 1;
-        assertThat(new PaymentJournal(rig.journal).transactionsSince(0, rig.journal.durableSequence()))
-                .isEqualTo(new KnownTransactions());
+        assertThat(new PaymentJournal(rig.journal).transactionsFrom(0)).isEqualTo(new KnownTransactions());
     }
 
     /** Each transaction from before a start is looked up in the whole journal, of which shares are nearly all. */
@@ -378,7 +377,7 @@ class UnrecordedTransactionsTest {
             }
         };
 
-        KnownTransactions known = new PaymentJournal(withoutShares).transactionsSince(0, rig.journal.durableSequence());
+        KnownTransactions known = new PaymentJournal(withoutShares).transactionsFrom(0);
 
         assertThat(known.accounted()).hasSize(1);
     }

@@ -136,8 +136,12 @@ public final class LedgerHistory {
      * accounts are resolved. Scans the journal.
      */
     public KnownTransactions transactionsSince(long epochMillis) {
-        long last = ledger.lastSequence();
-        KnownTransactions known = journal().transactionsSince(epochMillis, last);
+        return transactionsFrom(journal().sequenceBefore(epochMillis, ledger.lastSequence()));
+    }
+
+    /** Like {@link #transactionsSince}, from a record on. */
+    public KnownTransactions transactionsFrom(long sequence) {
+        KnownTransactions known = journal().transactionsFrom(sequence);
         return ledger.query(accounting -> {
             known.accounted().addAll(accounting.payments().explained());
             accounting.payments().paidByHand().forEach(known::addManual);

@@ -267,15 +267,13 @@ public final class PaymentJournal {
     }
 
     /**
-     * Collects the transactions journaled since a time. Cancelled payments are left out, so that one which confirms
+     * Collects the transactions journaled from a record on. Cancelled payments are left out, so that one which confirms
      * anyway is noticed.
-     *
-     * @param lastSequence the sequence of a record that the journal has
      */
-    public KnownTransactions transactionsSince(long epochMillis, long lastSequence) {
+    public KnownTransactions transactionsFrom(long sequence) {
         KnownTransactions found = new KnownTransactions();
         Map<Long, Set<Hash256>> versions = new HashMap<>();
-        try (JournalCursor cursor = journal.readWithoutShares(sequenceBefore(epochMillis, lastSequence))) {
+        try (JournalCursor cursor = journal.readWithoutShares(Math.max(sequence, journal.firstSequence()))) {
             while (cursor.next()) {
                 RecordView record = cursor.record();
                 if (record.type() == RecordType.PAYMENT_INTENT) {
@@ -355,7 +353,7 @@ public final class PaymentJournal {
     }
 
     /** Finds, by binary search, a sequence at or before the first record of the given time. */
-    private long sequenceBefore(long epochMillis, long lastSequence) {
+    long sequenceBefore(long epochMillis, long lastSequence) {
         long low = journal.firstSequence();
         long high = lastSequence;
         while (high - low > MIN_SEARCH_RANGE) {

@@ -14,7 +14,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -25,8 +24,6 @@ import org.jspecify.annotations.Nullable;
  * payment, a manual booking of all that it paid, or a note. Writes nothing. Confined to the payment thread.
  */
 final class UnjudgedSends {
-    private static final long HOUR_MS = TimeUnit.HOURS.toMillis(1);
-
     private final Wallet wallet;
     private final PaymentLedger ledger;
 
@@ -46,6 +43,7 @@ final class UnjudgedSends {
     private final Set<Hash256> checkpointCandidates = new HashSet<>();
 
     private Set<Hash256> listed = Set.of();
+    private long firstReadSequence;
     private boolean isJournalRead;
     private @Nullable Predicate<WalletSend> isOlderThanDebts;
 
@@ -60,6 +58,7 @@ final class UnjudgedSends {
         partlyRecorded.putAll(other.partlyRecorded);
         checkpoints.addAll(other.checkpoints);
         listed = other.listed;
+        firstReadSequence = other.firstReadSequence;
         isJournalRead = other.isJournalRead;
         isOlderThanDebts = other.isOlderThanDebts;
     }
@@ -68,9 +67,12 @@ final class UnjudgedSends {
      * Returns the transactions without a verdict, oldest first, except those from before the ledger could owe anything.
      *
      * @param returned transactions to include even if they are older than the last payment
-     * @param isRecent matches those that only the end of the journal can mention
+     * @param isRecent matches those that appeared after the first read
      */
     List<WalletSend> readUnjudged(Set<Hash256> returned, Predicate<WalletSend> isRecent) {
+        if (firstReadSequence == 0) {
+            firstReadSequence = ledger.lastSequence();
+        }
         ledger.open().forEach(p -> p.transactions().forEach(t -> journaled.add(t.txid())));
         checkpointCandidates.clear();
         List<WalletSend> sends = read(returned);
@@ -80,13 +82,10 @@ final class UnjudgedSends {
         partlyRecorded.keySet().retainAll(listed);
         sends.removeIf(send -> journaled.contains(send.txid()));
 
-        // The ledger's state and the journal's end cover a recent send. For any other, the search falls back to the
-        // whole journal.
-        long oldestMillis =
-                sends.stream().mapToLong(WalletSend::epochMillis).min().orElse(0);
-        removeJournaled(sends, oldestMillis - HOUR_MS);
-        sends.stream().filter(isRecent).forEach(send -> missing.add(send.txid()));
-        removeJournaled(sends, 0);
+        removeJournaled(sends, ledger.lastSequence()); // The ledger's state has nearly every verdict.
+        boolean areRecent =
+                sends.stream().filter(send -> !missing.contains(send.txid())).allMatch(isRecent);
+        removeJournaled(sends, areRecent ? firstReadSequence : 0);
         sends.forEach(send -> missing.add(send.txid()));
 
         // An old copy may also lack the debts that a send paid.
@@ -112,10 +111,10 @@ final class UnjudgedSends {
         return sends;
     }
 
-    /** Removes the sends that the journal has recorded since the given time. */
-    private void removeJournaled(List<WalletSend> sends, long epochMillis) {
+    /** Removes the sends that the ledger's state has, or the journal from this record on. */
+    private void removeJournaled(List<WalletSend> sends, long sequence) {
         if (sends.stream().anyMatch(send -> !missing.contains(send.txid()))) {
-            KnownTransactions known = ledger.history().transactionsSince(epochMillis);
+            KnownTransactions known = ledger.history().transactionsFrom(sequence);
             journaled.addAll(known.accounted());
             partlyRecorded.putAll(known.manual());
             sends.stream().filter(send -> hasNote(send, known)).forEach(send -> journaled.add(send.txid()));
