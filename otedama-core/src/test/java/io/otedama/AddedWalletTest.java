@@ -57,6 +57,17 @@ class AddedWalletTest {
         assertThat(rig.received(ALICE)).isEqualTo(2 * COIN);
     }
 
+    @Test
+    void soDoThoseOfACopyWhoseWalletHadBeenRemoved() {
+        rig.scheme = "tides";
+        rig.start();
+        rig.coin().accounting().fundsAudit().request().join();
+
+        restore("tides", false, 3 * COIN);
+
+        assertThat(rig.pay().reason()).contains("coinbases may have paid");
+    }
+
     @ParameterizedTest
     @CsvSource({"tides, true, 100000000", "tides, false, 0", "pplns, false, 100000000"})
     void nothingWaitsIfNoCoinbaseCanHavePaidABalance(String scheme, boolean hadWallet, long balance) {

@@ -7,6 +7,7 @@ import io.otedama.internal.Log;
 import io.otedama.ledger.AccountTable;
 import io.otedama.ledger.Bucket;
 import io.otedama.payment.PayoutHolds;
+import io.otedama.spi.FundsRecord;
 import java.util.List;
 import java.util.stream.IntStream;
 
@@ -27,10 +28,17 @@ final class AddedWallet {
             context.coin()
                     .warn(
                             LOG,
-                            "The restored ledger is from before the pool had a wallet, so later coinbases may have paid the"
+                            "The restored ledger is from a time when the pool had no wallet, so later coinbases may have paid the"
                                     + " balances of these accounts. Look at their addresses on the chain: "
                                     + String.join(", ", owed));
             holds.place(SafetyHold.COINBASES_UNCHECKED);
+        }
+    }
+
+    /** Call it for a pool that pays in its coinbases and has no wallet, so that one which returns counts as new. */
+    static void forgetRemoved(CoinContext context) {
+        if (context.gate().ask(FundsAudit::hasSeenWallet)) {
+            context.gate().write(FundsRecord.rewardsChecked(context.clock().epochMillis(), 0));
         }
     }
 

@@ -468,6 +468,9 @@ public final class CoinAccounting implements BlockStatusListener, AutoCloseable 
      * its coinbases never pay earlier balances; for an {@link AddedWallet}, the operator decides. Call this after {@link #splits}.
      */
     public void checkCoinbases(CoinNode node, byte[] poolScript) {
+        if (coinbasePays() && coin.wallet() == null) {
+            AddedWallet.forgetRemoved(context);
+        }
         if (gate.ask(state -> state.restoreStatus().uncheckedSince()) == 0) {
             return;
         }
