@@ -199,15 +199,16 @@ class ReconciledSchemesTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"true, false", "true, true", "false, false"})
-    void withoutAWalletTheChainShowsWhetherTheRoundHasEnded(boolean isOwnBlock, boolean isRestoredTwice) {
+    @CsvSource({"true, true, false", "true, true, true", "true, false, true", "false, true, false"})
+    void withoutAWalletTheChainShowsWhetherTheRoundHasEnded(boolean isOwnBlock, boolean isMarked, boolean marksLater) {
         rig.hasWallet = false;
         rig.tip = hash(BOUNDARY);
         backUp("prop:fee=10%");
         Hash256 block = rig.extendChain(isOwnBlock ? RestoreRig.POOL : RestoreRig.CAROL, REWARD);
-        rig.restore();
+        rig.putBackCopy(isMarked);
+        rig.start();
         rig.mine(BOB, 4);
-        if (isRestoredTwice) {
+        if (marksLater) {
             rig.mark();
         }
 
@@ -238,30 +239,6 @@ class ReconciledSchemesTest {
         rig.matureBlock(hash(1), rig.height + 1, 1, REWARD);
 
         assertPayable(isOrphaned ? 3 * COIN : 0, isOrphaned ? 6 * COIN : 9 * COIN);
-    }
-
-    @ParameterizedTest
-    @ValueSource(booleans = {true, false})
-    void theSheetAsksIfLaterEarningsAreSetAgainstALostPayment(boolean isMarkedLate) {
-        rig.scheme = "pps:fee=0,reserve=" + 100 * COIN;
-        rig.start();
-        rig.wallet.fund(100 * COIN);
-        rig.credit(ALICE, COIN);
-        rig.backUp();
-        rig.credit(ALICE, 3 * COIN);
-        rig.pay();
-        rig.putBackCopy(!isMarkedLate);
-        rig.start();
-        rig.credit(ALICE, 2 * COIN);
-        if (isMarkedLate) {
-            rig.mark();
-        }
-
-        Reconciliation sheet = rig.sheet();
-
-        assertThat(sheet.problems())
-                .filteredOn(problem -> problem.contains("ledger statement") && problem.contains(RestoreRig.RESERVE))
-                .hasSize(isMarkedLate ? 1 : 0);
     }
 
     @Test

@@ -10,6 +10,7 @@ import io.otedama.spi.FundsRecord;
 import io.otedama.spi.JobRecord;
 import io.otedama.spi.JournalSource;
 import io.otedama.spi.ReconciliationRecord;
+import io.otedama.spi.RecordType;
 import io.otedama.spi.RecordView;
 import java.util.Optional;
 
@@ -120,10 +121,14 @@ final class BackupEndSearch {
     }
 
     private static boolean settlesRestore(RecordView record) {
+        return finishesRestore(record)
+                || (record.type() == RecordType.RECONCILIATION
+                        && ReconciliationRecord.of(record).isLostBlocks());
+    }
+
+    static boolean finishesRestore(RecordView record) {
         return switch (record.type()) {
-            case RECONCILIATION ->
-                ReconciliationRecord.of(record).isLostBlocks()
-                        || ReconciliationRecord.of(record).isApproval();
+            case RECONCILIATION -> ReconciliationRecord.of(record).isApproval();
             case FUNDS -> FundsRecord.of(record).kind() == FundsRecord.Kind.RESTORE_CLOSED;
             default -> false;
         };

@@ -10,7 +10,6 @@ import io.otedama.block.ChainCoinbase.Tip;
 import io.otedama.chain.Address;
 import io.otedama.chain.Hash256;
 import io.otedama.error.PoolException;
-import io.otedama.ledger.HistoryGap;
 import io.otedama.payout.PayoutBook;
 import io.otedama.payout.PayoutBook.DirectPayment;
 import io.otedama.spi.BootRecord;
@@ -21,6 +20,7 @@ import io.otedama.spi.RecordType;
 import io.otedama.spi.RecordView;
 import io.otedama.traits.FamilyTraits;
 import io.otedama.traits.FamilyTraits.Feature;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.LongPredicate;
@@ -28,12 +28,13 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Reads the chain for the blocks that an old copy lacks, where neither a wallet nor the check of coinbase payouts shows them. Such a
- * block pays the pool's address, and has the number of the backup's last start or of a lost one. Not thread-safe.
+ * block pays the pool's address, and has the number of the last start before a downtime, or of a lost one. Not thread-safe.
  */
 final class LostBlockSearch {
     private final CoinContext context;
-    private long lastBoot;
-    private @Nullable Tip lastTip;
+
+    /** The time between two runs that mined, in which a lost run may have found blocks. */
+    private record Downtime(Tip from, Tip to, LongPredicate isBootNumber) {}
 
     /** Null until the chain has been read. A restore opens at most once in a run. */
     private @Nullable List<ChainCoinbase> found;
@@ -76,16 +77,11 @@ final class LostBlockSearch {
 
     private List<ChainCoinbase> search(byte[] poolScript) {
         JournalSource journal = context.gate().journal();
-        HistoryGap period =
-                context.gate().ask(ledger -> ledger.restores().openGap()).orElseThrow();
         long opened = context.gate().ask(ledger -> ledger.restores().openedSequence());
-        JournalScan.withoutShares(journal, journal.firstSequence(), opened, record -> {
-            if (record.epochMillis() <= period.fromMillis()) {
-                readBackup(record);
-            }
-        });
-        Tip from = lastTip;
-        if (from == null) {
+        Downtimes downtimes =
+                new Downtimes(context.gate().ask(ledger -> ledger.regions().hasServers()));
+        JournalScan.withoutShares(journal, journal.firstSequence(), opened, downtimes::read);
+        if (downtimes.lastTip == null) {
             return List.of();
         }
         LastJob newest = LastJob.upTo(journal, context.gate().ask(Accounting::lastSequence))
@@ -98,28 +94,63 @@ final class LostBlockSearch {
                                 .orElse(0))) {
             throw new PoolException("the pool has no job on the chain's tip yet");
         }
-        // Regional servers have boot numbers of their own, and send their blocks themselves.
-        long newestBoot =
-                context.gate().ask(ledger -> ledger.regions().hasServers() ? lastBoot : ledger.bootNumber() - 1);
-        LongPredicate isBootNumber = boot -> boot >= lastBoot && boot <= newestBoot;
-        return ChainCoinbase.since(
-                        from,
-                        new Tip(newest.tip(), newest.tipHeight()),
-                        context.coin().view()::block,
-                        isBootNumber)
-                .stream()
+        downtimes.onRun(
+                new Tip(newest.tip(), newest.tipHeight()), context.gate().ask(Accounting::bootNumber));
+        return downtimes.found.stream()
+                .flatMap(
+                        downtime -> ChainCoinbase.since(
+                                downtime.from, downtime.to, context.coin().view()::block, downtime.isBootNumber)
+                                .stream())
                 .filter(coinbase ->
                         coinbase.outputs().stream().anyMatch(output -> Arrays.equals(output.script(), poolScript)))
                 .toList();
     }
 
-    private void readBackup(RecordView record) {
-        if (record.type() == RecordType.BOOT) {
-            lastBoot = BootRecord.of(record).bootNumber();
-        } else if (record.type() == RecordType.JOB) {
-            JobRecord job = JobRecord.of(record);
+    /** Collects those since the last finished restore, because any start may have been the first one of an unmarked copy. */
+    private static final class Downtimes {
+        private final boolean hasRegions;
+        private final List<Downtime> found = new ArrayList<>();
+
+        /** The boot numbers from the last run that mined on. */
+        private final List<Long> boots = new ArrayList<>(List.of(0L));
+
+        private @Nullable Tip lastTip;
+
+        Downtimes(boolean hasRegions) {
+            this.hasRegions = hasRegions;
+        }
+
+        void read(RecordView record) {
+            if (record.type() == RecordType.BOOT) {
+                boots.add(BootRecord.of(record).bootNumber());
+            } else if (record.type() == RecordType.JOB) {
+                onJob(JobRecord.of(record));
+            } else if (BackupEndSearch.finishesRestore(record)) {
+                found.clear();
+            }
+        }
+
+        private void onJob(JobRecord job) {
             if (job.hasTemplate() && !job.ownTip().equals(Hash256.ZERO)) {
-                lastTip = new Tip(job.ownTip(), job.height() - 1);
+                Tip tip = new Tip(job.ownTip(), job.height() - 1);
+                if (boots.size() > 1 && (lastTip == null || lastTip.height() < tip.height())) {
+                    onRun(tip, boots.get(boots.size() - 1));
+                }
+                boots.subList(0, boots.size() - 1).clear();
+                lastTip = tip;
+            }
+        }
+
+        void onRun(Tip tip, long boot) {
+            List<Long> known = List.copyOf(boots);
+            long first = known.get(0);
+            if (lastTip != null) {
+                // Regional servers have boot numbers of their own, and send their blocks themselves.
+                found.add(new Downtime(
+                        lastTip,
+                        tip,
+                        other -> other != boot
+                                && (hasRegions ? known.contains(other) : other >= first && other < boot)));
             }
         }
     }
