@@ -67,11 +67,6 @@ public enum SafetyHold {
         return pause.filter(found -> found.holds().contains(this)).isPresent();
     }
 
-    /** Returns whether a message names this hold. For tests: an operator's reason can name it too. */
-    public boolean isNamedIn(String message) {
-        return message.contains(reason);
-    }
-
     /**
      * Returns why no coinbase, settlement or manual payment may pay a balance now, as a message for the ledger's coin. Call on the
      * ledger's thread.

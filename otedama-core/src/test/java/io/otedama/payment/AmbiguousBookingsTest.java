@@ -175,7 +175,7 @@ class AmbiguousBookingsTest {
         accounts.pay();
         rig.restore();
 
-        assertThatThrownBy(this::book).hasMessageContaining("First repeat the changes of payout addresses");
+        assertThatThrownBy(this::book).hasMessageContaining("If this data directory is an older copy, first repeat");
         accounts.payTo("bob", to(1));
         assertThatThrownBy(() -> book(LISTED)).hasMessageContaining("listed by alice, bob");
         book(new Charge(address(1), "alice", 50_000L), new Charge(address(1), "bob"));

@@ -3,6 +3,8 @@ package io.otedama.recovery.frozen.payment;
 import io.otedama.accounting.MinerScripts;
 import io.otedama.chain.CoinUnit;
 import io.otedama.error.PoolException;
+import io.otedama.recovery.frozen.payment.MissingChargesException.Payee;
+import io.otedama.recovery.frozen.payment.MissingChargesException.Question;
 import io.otedama.security.WorkerNames;
 import io.otedama.spi.PaymentOutput;
 import io.otedama.spi.WalletSend;
@@ -29,6 +31,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Charges {
     private static final int MAX_LISTED = 20;
+    private static final String REJECTED = "nothing more was booked: ";
 
     private static final String CARRIED_OVER =
             " An address's own balance is used first, so charge the accounts also for"
@@ -121,7 +124,7 @@ public final class Charges {
     }
 
     private static PoolException rejection(String problem) {
-        return new PoolException("nothing more was booked: " + problem);
+        return new PoolException(REJECTED + problem);
     }
 
     /** Returns every account from which booking this transaction may take money. */
@@ -170,14 +173,25 @@ public final class Charges {
                 cases.add("and so on for " + (all.size() - MAX_LISTED) + " more");
             }
         });
-        throw rejection("in transaction " + send.txid() + ", " + String.join("; ", cases) + ". "
-                + (mayBeLost ? "First repeat the changes of payout addresses that the backup lacks. Then say" : "Say")
+        List<Payee> payees = open.values().stream()
+                .flatMap(List::stream)
+                .map(excess -> new Payee(
+                        miners.address(excess.output),
+                        excess.amount,
+                        listed.hasOwnEarnings(excess),
+                        miners.listing(excess.output).stream().map(miners::name).toList()))
+                .toList();
+        String message = REJECTED + "in transaction " + send.txid() + ", " + String.join("; ", cases) + ". "
+                + (mayBeLost
+                        ? "If this data directory is an older copy, first repeat the changes of payout addresses that it lacks. Say"
+                        : "Say")
                 + " whose money that was with `--charge ADDRESS=NAME[:AMOUNT]`. Use the name " + StatedCharge.POOL
                 + " for what an address earned itself, by mining or from a correction."
                 + (mayBeLost && open.values().stream().flatMap(List::stream).anyMatch(listed::hasOwnEarnings)
                         ? CARRIED_OVER
                         : "")
-                + open.keySet().stream().map(doubt -> doubt.advice).collect(Collectors.joining()));
+                + open.keySet().stream().map(doubt -> doubt.advice).collect(Collectors.joining());
+        throw new MissingChargesException(message, new Question(send.txid(), mayBeLost, payees));
     }
 
     /** Returns why only the operator can attribute an excess, or null if it needs no further charge. */

@@ -2,34 +2,26 @@ package io.otedama.simulation.customers;
 
 import io.otedama.Reconciliation;
 import io.otedama.accounting.SafetyHold;
-import io.otedama.chain.Hash256;
 import io.otedama.health.HealthCode;
 import io.otedama.payment.Charge;
 import io.otedama.payment.PayoutRun;
+import io.otedama.recovery.frozen.payment.MissingChargesException;
+import io.otedama.recovery.frozen.payment.MissingChargesException.Payee;
+import io.otedama.recovery.frozen.payment.MissingChargesException.Question;
 import io.otedama.simulation.feature.PaymentRemedies;
 import io.otedama.simulation.world.Coin;
 import io.otedama.simulation.world.Feature;
 import io.otedama.simulation.world.Restores;
 import io.otedama.simulation.world.SheetDraft;
 import io.otedama.simulation.world.World;
-import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletionException;
-import java.util.regex.MatchResult;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /** What the operator of a restored pool does about its named accounts. */
 final class RestoreRemedies implements Feature {
-    private static final Pattern MISSING_CHARGE = Pattern.compile("in transaction ([0-9a-f]{64}), .*--charge");
-    private static final Pattern EXCESS = Pattern.compile(
-            "(\\w+) received ([0-9.]+) more than its balance(, has earnings of its own)? and is listed by"
-                    + " (?:([\\w-]+), which is owed)?");
-    private static final String REPEAT_CHANGES = "First repeat the changes of payout addresses";
-
     private final Application application;
     private final SelfService selfService;
     private final Map<Coin, PaymentRecords> records = new HashMap<>();
@@ -72,7 +64,7 @@ final class RestoreRemedies implements Feature {
         world.excuses()
                 .allowIf(
                         "PAYMENTS_HELD_BY_POOL",
-                        issue -> SafetyHold.CREDITS_DOUBLED.isNamedIn(issue.detail()) && !issue.awaitsSheet());
+                        issue -> issue.isHeldFor(SafetyHold.CREDITS_DOUBLED, world) && !issue.awaitsSheet());
         world.operator().on(HealthCode.TRANSFERS_SUSPENDED, issue -> {
             if (application.catchUp()) {
                 world.note("the operator resumes the payouts to named accounts");
@@ -103,36 +95,31 @@ final class RestoreRemedies implements Feature {
                 payouts.bookSends(List.of()).join();
                 return;
             } catch (CompletionException rejected) {
-                Matcher question = MISSING_CHARGE.matcher(rejected.getMessage());
-                if (!question.find()) {
+                if (!(rejected.getCause() instanceof MissingChargesException missing)) {
                     throw rejected;
                 }
-                if (!hasRepeatedChanges && question.group().contains(REPEAT_CHANGES)) {
+                Question question = missing.question();
+                if (!hasRepeatedChanges && question.mayBeLost()) {
                     hasRepeatedChanges = application.catchUp();
                     continue;
                 }
-                String txid = question.group(1);
-                List<Charge> charges = EXCESS.matcher(question.group())
-                        .results()
-                        .flatMap(excess -> answer(coin, txid, excess).stream())
+                List<Charge> charges = question.payees().stream()
+                        .flatMap(payee -> answer(coin, question.txid().toString(), payee).stream())
                         .distinct()
                         .toList();
                 world.note("the operator books with --charge " + charges);
-                payouts.bookSends(List.of(Hash256.ofDisplay(txid)), charges).join();
+                payouts.bookSends(List.of(question.txid()), charges).join();
             }
         }
     }
 
     /** Confirms the address's group if the records agree with the pool's suggestion, and otherwise gives the amounts. */
-    private List<Charge> answer(Coin coin, String txid, MatchResult excess) {
-        String address = excess.group(1);
-        long amount =
-                new BigDecimal(excess.group(2)).movePointRight(coin.decimals()).longValueExact();
-        Map<String, Long> byName = records.get(coin).attribute(txid, address, amount);
-        String onlyListing = excess.group(4);
-        return onlyListing != null && byName.equals(Map.of(onlyListing, amount))
-                ? List.of(new Charge(excess.group(3) == null ? Charge.LISTED : Charge.MINING, Charge.PAY_TO))
-                : charges(address, byName);
+    private List<Charge> answer(Coin coin, String txid, Payee payee) {
+        Map<String, Long> byName = records.get(coin).attribute(txid, payee.address(), payee.excess());
+        return payee.listedBy().size() == 1
+                        && byName.equals(Map.of(payee.listedBy().get(0), payee.excess()))
+                ? List.of(new Charge(payee.hasOwnEarnings() ? Charge.MINING : Charge.LISTED, Charge.PAY_TO))
+                : charges(payee.address(), byName);
     }
 
     /** What no name is charged for, the address has earned itself. */

@@ -60,8 +60,7 @@ final class SecondMainPool implements Feature {
         exchange();
         world.excuses().allow("MAIN_POOL_DUPLICATE|REGION_UNHEALTHY", 1);
         // A backup can bring the hold back
-        world.excuses()
-                .allowIf("PAYMENTS_HELD_BY_POOL", issue -> SafetyHold.SECOND_MAIN_POOL.isNamedIn(issue.detail()));
+        world.excuses().allowIf("PAYMENTS_HELD_BY_POOL", issue -> issue.isHeldFor(SafetyHold.SECOND_MAIN_POOL, world));
         for (Coin coin : world.coins()) {
             if (world.host().isUp()
                     && !world.poolCoin(coin).treasury().operatorLedger().preview(new PayoutHoldAction(false, ""))) {

@@ -1,17 +1,16 @@
 package io.otedama.simulation.restore;
 
 import io.otedama.Deposit;
+import io.otedama.Reconciliation;
+import io.otedama.ledger.AccountTable;
+import io.otedama.ledger.Bucket;
 import io.otedama.simulation.world.Coin;
 import io.otedama.simulation.world.OwnEntries;
 import io.otedama.simulation.world.World;
-import java.math.BigDecimal;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 
 /** The operator pays for edits that the pool's own accounts cannot cover, which is the only problem that may remain. */
 final class SheetFunds {
-    private static final Pattern LACK = Pattern.compile("the pool's own accounts would lack ([0-9.]+)");
-
     private final World world;
     private final Coin coin;
     private final OwnEntries<Long> deposits;
@@ -28,22 +27,40 @@ final class SheetFunds {
         });
     }
 
-    void solve(String problem) {
-        Matcher lack = LACK.matcher(problem);
-        if (!lack.find()) {
-            throw new AssertionError("the operator cannot solve this problem of a sheet: " + problem);
+    void solve(Reconciliation sheet) {
+        long lack = lack(sheet);
+        if (lack <= 0 || sheet.problems().size() > 1) {
+            throw new AssertionError("the operator cannot solve the problems of a sheet: " + sheet.problems());
         }
         if (coin.isCongested()) {
             return;
         }
-        long amount =
-                new BigDecimal(lack.group(1)).movePointRight(coin.decimals()).longValueExact() + coin.subsidy();
+        long amount = lack + coin.subsidy();
         world.note("the operator pays " + amount + " of " + coin.name() + " for its edits");
         world.fundWallet(coin, amount);
-        if (problem.endsWith("book a deposit first.")) {
+        if (world.poolCoin(coin).payouts().isEmpty()) {
             world.poolCoin(coin).treasury().deposit(new Deposit("pool:fee", amount, "edits", "sheet-" + ++references));
             world.addOutsideFunds(coin, -amount);
             deposits.add(amount);
         }
+    }
+
+    /** Returns what the pool's own accounts and the wallet's surplus would lack, if the edits credit miners anything. */
+    private long lack(Reconciliation sheet) {
+        long added = 0;
+        long own = sheet.wallet() == null ? 0 : Math.max(0, sheet.wallet().difference());
+        for (Reconciliation.Row row : sheet.rows()) {
+            if (AccountTable.isOwn(row.account())) {
+                own += row.balance() - row.restored();
+            } else {
+                added += row.correction() + row.part() - row.proposed();
+            }
+        }
+        own += world.ask(
+                coin,
+                ledger -> IntStream.range(AccountTable.POOL, AccountTable.CHAIN)
+                        .mapToLong(account -> ledger.ledger().balance(account, Bucket.PAYABLE))
+                        .sum());
+        return added > 0 ? -own : 0;
     }
 }

@@ -17,9 +17,6 @@ import java.util.SplittableRandom;
 final class SheetOperator {
     private static final List<Integer> STEPS_BEFORE_APPROVAL = List.of(0, 1, 3, 8);
 
-    /** Ends the problems that only ask the operator to confirm the proposal. */
-    private static final String CONFIRMATION = "and in any case that of pool:fee.";
-
     private final World world;
     private final Coin coin;
     private final SheetOracle oracle;
@@ -72,15 +69,15 @@ final class SheetOperator {
                 return Optional.empty();
             }
         }
-        if (draft.shown().problems().stream().anyMatch(problem -> problem.endsWith(CONFIRMATION))) {
+        if (!draft.shown().problems().isEmpty()) { // Some only ask for that confirmation.
             world.note("the operator confirms the part of pool:fee");
             draft.confirmPart("pool:fee");
             if (!show(draft)) {
                 return Optional.empty();
             }
         }
-        draft.shown().problems().forEach(funds::solve);
         if (!draft.shown().problems().isEmpty()) {
+            funds.solve(draft.shown());
             return Optional.empty();
         }
         world.note("the operator reads " + describe(draft));

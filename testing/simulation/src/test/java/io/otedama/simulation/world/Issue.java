@@ -1,6 +1,8 @@
 package io.otedama.simulation.world;
 
 import io.otedama.PoolHealth;
+import io.otedama.accounting.PayoutPause;
+import io.otedama.accounting.SafetyHold;
 import io.otedama.health.HealthCode;
 import io.otedama.payment.context.Obstacle;
 import io.otedama.spi.ComponentHealth;
@@ -45,6 +47,11 @@ public record Issue(String component, String code, Map<String, String> facts, St
 
     public boolean awaitsSheet() {
         return Boolean.parseBoolean(facts.get(Obstacle.AWAITS_SHEET));
+    }
+
+    /** Returns whether the pool has placed this hold on the issue's coin. */
+    public boolean isHeldFor(SafetyHold hold, World world) {
+        return hold.isIn(world.ask(world.coinOf(this), PayoutPause::of));
     }
 
     /** Returns the commands of one kind that the issue offers, such as {@code payout cancel}. */

@@ -1,6 +1,9 @@
 package io.otedama.simulation.world;
 
 import io.otedama.PoolCoin;
+import io.otedama.accounting.Accounting;
+import io.otedama.operator.CoinLedger;
+import io.otedama.operator.OperatorAction;
 import io.otedama.simulation.oracle.Oracle;
 import io.otedama.simulation.time.SimulatedTime;
 import java.nio.file.Path;
@@ -22,6 +25,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.IntPredicate;
 import java.util.stream.Stream;
 
@@ -529,5 +533,20 @@ public final class World implements AutoCloseable {
         } finally {
             closers.forEach(Runnable::run);
         }
+    }
+
+    /** Reads a coin's ledger in the running pool. */
+    public <T> T ask(Coin coin, Function<Accounting, T> question) {
+        return poolCoin(coin).treasury().operatorLedger().preview(new OperatorAction<T>() {
+            @Override
+            public T preview(CoinLedger ledger) {
+                return ledger.gate().ask(question);
+            }
+
+            @Override
+            public T apply(CoinLedger ledger) {
+                throw new UnsupportedOperationException("only a preview");
+            }
+        });
     }
 }
