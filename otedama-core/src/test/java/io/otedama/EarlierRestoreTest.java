@@ -11,7 +11,6 @@ import static io.otedama.RestoreRig.row;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.otedama.Reconciliation.AccountEdit;
 import io.otedama.Reconciliation.Edits;
 import io.otedama.Reconciliation.Kind;
 import io.otedama.Reconciliation.TransactionEdit;
@@ -313,8 +312,7 @@ class EarlierRestoreTest {
 
         assertThatThrownBy(() -> rig.payouts().bookSends(List.of()).join()).hasMessageContaining("journal/RESTORED");
         restoreAgain();
-        rig.approve(rig.sheet(
-                new AccountEdit(FEE, 0, RestoreRig.row(rig.sheet(), FEE).proposed())));
+        rig.approve(rig.sheet());
         assertEachReceives(PART + COIN);
     }
 

@@ -150,6 +150,48 @@ class MisdatedSendsTest {
     }
 
     @ParameterizedTest
+    @CsvSource({"true,true", "true,false", "false,true"})
+    void soItDoesIfThePoolWasStoppedWhateverTheFormat(boolean reportsOrigins, boolean hasEarned) {
+        rig.wallet.reportsOrigins = reportsOrigins;
+        rig.restore();
+        awaitComparison();
+        if (hasEarned) {
+            earnTenCoins();
+        }
+        rig.pool.close();
+        Hash256 txid = payInThePoolsFormat();
+        start();
+
+        assertThat(rig.sheet().problems()).singleElement().asString().contains(txid.toString());
+        rig.approve(rig.sheet(new TransactionEdit(txid.toString(), Kind.LATER, "")));
+        start();
+
+        assertThat(balanceAfterBooking()).isEqualTo((hasEarned ? 10 * COIN : 0) + COIN / 2);
+        assertThat(rig.issue("RESTORE_OPEN")).isNull();
+    }
+
+    private Hash256 payInThePoolsFormat() {
+        PreparedTransaction sent = rig.wallet.prepare(new TransactionPlan(
+                List.of(new PaymentOutput(script(ALICE), COIN / 2)),
+                rig.policy.feeRate(),
+                FeePayer.WALLET,
+                rig.policy.maxFee()));
+        rig.wallet.broadcast(sent.raw(), sent.txid());
+        return sent.txid();
+    }
+
+    @Test
+    void aHoldOffersNoBookingThatAnApprovedSheetRulesOut() {
+        rig.restore();
+        rig.approve(rig.sheet());
+        rig.pool.close();
+        payInThePoolsFormat();
+        start();
+
+        assertThat(rig.pay().reason()).contains("journal/RESTORED").doesNotContain("payout book");
+    }
+
+    @ParameterizedTest
     @CsvSource({"0,1", "72,3", "-2,1", "-2,3"})
     void paymentsBeforeARestoreAreOnItsSheet(int errorHours, int payments) {
         rig.pool.close();
@@ -276,12 +318,7 @@ class MisdatedSendsTest {
     void aWitnessedPaymentShowsNoOldCopyEvenAfterARestart(int errorHours, boolean reportsOrigins) {
         rig.wallet.reportsOrigins = reportsOrigins;
         setClockError(errorHours);
-        PreparedTransaction sent = rig.wallet.prepare(new TransactionPlan(
-                List.of(new PaymentOutput(script(ALICE), COIN / 2)),
-                rig.policy.feeRate(),
-                FeePayer.WALLET,
-                rig.policy.maxFee()));
-        rig.wallet.broadcast(sent.raw(), sent.txid());
+        payInThePoolsFormat();
         awaitComparison();
 
         start();

@@ -167,13 +167,7 @@ class ReconciledAccountsTest {
 
             Optional<Reconciliation> open = rig.treasury().reconciliation(Edits.NONE);
             assertThat(open.isPresent()).isEqualTo(isRestoredAgain || !isApproved);
-            if (open.isPresent() && !isApproved) {
-                // A copy that has run since the lost payments asks for the pool's part.
-                rig.approve(editedSheet(new AccountEdit(
-                        RestoreRig.FEE, 0, row(sheet, RestoreRig.FEE).part())));
-            } else {
-                open.ifPresent(rig::approve);
-            }
+            open.ifPresent(next -> rig.approve(isApproved ? next : editedSheet()));
             assertThat(rig.payouts().refresh().join().state()).isEqualTo(State.IDLE);
             assertThat(unpaidBalances()).as("cut after %d", last).isEqualTo(after);
         }
@@ -181,11 +175,11 @@ class ReconciledAccountsTest {
     }
 
     /** Has enough rows for several records, and every kind of booking. */
-    private Reconciliation editedSheet(Object... more) {
+    private Reconciliation editedSheet() {
         Stream<Object> corrections =
                 IntStream.range(100, 4_100).mapToObj(i -> new AccountEdit(FakeAddresses.of(i), 1, null));
         Stream<Object> manual = Stream.of(new ManualPayment(RestoreRig.hash(5).toString(), "ben", COIN));
-        return rig.sheet(Stream.of(Stream.of(attributions()), corrections, manual, Stream.of(more))
+        return rig.sheet(Stream.of(Stream.of(attributions()), corrections, manual)
                 .flatMap(lines -> lines)
                 .toArray());
     }

@@ -81,12 +81,13 @@ public final class BackupGap {
 
     /** Only a job proves an earlier start, because commands write other records to a stopped pool. */
     public static boolean hasMinedSince(JournalSource journal, long sequence) {
-        return hasRecordSince(journal, sequence, RecordType.JOB);
+        return hasRecordBetween(journal, sequence, Long.MAX_VALUE, RecordType.JOB);
     }
 
-    static boolean hasRecordSince(JournalSource journal, long sequence, RecordType type) {
+    /** Searches the records after {@code sequence}, up to and including {@code last}. */
+    public static boolean hasRecordBetween(JournalSource journal, long sequence, long last, RecordType type) {
         try (JournalCursor cursor = journal.readWithoutShares(Math.max(sequence + 1, journal.firstSequence()))) {
-            while (cursor.next()) {
+            while (cursor.next() && cursor.record().sequence() <= last) {
                 if (cursor.record().type() == type) {
                     return true;
                 }

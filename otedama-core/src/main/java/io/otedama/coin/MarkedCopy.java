@@ -36,7 +36,7 @@ public final class MarkedCopy {
     private static boolean hasBookedPayment(BooksGate coin) {
         return coin.ask(Accounting::tracksFunds)
                 ? coin.ask(ledger -> ledger.restore().procedure() == Procedure.DEPRECATED)
-                : BackupGap.hasRecordSince(
-                        coin.journal(), coin.journal().restoredSequence(), RecordType.PAYMENT_INTENT);
+                : BackupGap.hasRecordBetween(
+                        coin.journal(), coin.journal().restoredSequence(), Long.MAX_VALUE, RecordType.PAYMENT_INTENT);
     }
 }

@@ -79,6 +79,16 @@ public final class WalletAccess {
         return sends.findSighting(send);
     }
 
+    /** Journals that one of the {@link #sendsOfRestore} was made after the restore, and so shows no old copy. */
+    public void markLater(Hash256 txid) {
+        sends.markWitnessed(txid);
+    }
+
+    /** Returns what each account has earned since each of these {@link #sendsOfRestore}, and was not paid by a record. Replays the journal. */
+    public Map<Hash256, Map<String, Long>> unpaidEarningsSince(List<WalletSend> seen, long sequence) {
+        return sends.unpaidEarningsSince(seen, sequence);
+    }
+
     /** Returns whether one of the {@link #sendsOfRestore} is only what a manual booking has left of its transaction. */
     public boolean isPartlyRecorded(WalletSend send) {
         return sends.isPartlyRecorded(send);

@@ -9,6 +9,7 @@ import static io.otedama.operation.Operation.PAYOUT_PAID;
 import static io.otedama.operation.Operation.PAYOUT_PLAN;
 
 import io.otedama.accounting.OutsideSend;
+import io.otedama.accounting.RestoreState.Procedure;
 import io.otedama.chain.CoinUnit;
 import io.otedama.chain.Network;
 import io.otedama.internal.Plurals;
@@ -71,13 +72,18 @@ final class HeldSendAdvice {
 
     /** @param mayBeLostPayout whether an old copy is the likeliest cause, so that its remedy comes first */
     PaymentsHeldException forPayment(boolean mayBeLostPayout) {
+        String finding = ON_HOLD + "the wallet has sent " + count
+                + " to miners that the journal lacks in whole or in part, " + describeFirst();
+        if (mayBeLostPayout && ledger.restore().procedure() == Procedure.SHEET) {
+            return new PaymentsHeldException(
+                    Obstacle.UNKNOWN_SENDS,
+                    finding + ". Only a sheet can book that, even if this data directory is current: " + mark()
+                            + ". If that one was not a payout of this pool, run " + ignore("not-a-payout"));
+        }
         String remedy = "a manual booking may have been incomplete, or another program may use the wallet. Run "
                 + PAYOUT_BOOK.command("all").coin(network) + " to count them as payments, or " + ignore("not-a-payout")
                 + " if that one was not a payout of this pool" + adviseAccounts();
-        return new PaymentsHeldException(
-                Obstacle.UNKNOWN_SENDS,
-                ON_HOLD + "the wallet has sent " + count + " to miners that the journal lacks in whole or in part, "
-                        + describeFirst() + withOldCopyAdvice(remedy, mayBeLostPayout));
+        return new PaymentsHeldException(Obstacle.UNKNOWN_SENDS, finding + withOldCopyAdvice(remedy, mayBeLostPayout));
     }
 
     /** @param mayBeLostPayout see {@link #forPayment} */
@@ -93,13 +99,17 @@ final class HeldSendAdvice {
 
     /** Booking a lost payout would commit the ledger to the deprecated procedure. */
     private String withOldCopyAdvice(String remedy, boolean comesFirst) {
-        String oldCopy = "stop the pool, make journal/RESTORED in it an empty file, start the pool and run "
-                + LEDGER_RECONCILE.command().coin(network);
+        String oldCopy = mark();
         return comesFirst
                 ? ". If this data directory is an older copy, book nothing: " + oldCopy + ". If it is current, "
                         + remedy
                 : ". " + Character.toUpperCase(remedy.charAt(0)) + remedy.substring(1)
                         + ". If this data directory is an older copy, do neither: " + oldCopy;
+    }
+
+    private String mark() {
+        return "stop the pool, make journal/RESTORED in it an empty file, start the pool and run "
+                + LEDGER_RECONCILE.command().coin(network);
     }
 
     /** Returns the advice up to the case for {@code payout ignore}, without a booking that would be rejected or count coins twice. */

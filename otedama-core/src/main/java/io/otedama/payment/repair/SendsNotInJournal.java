@@ -7,6 +7,7 @@ import io.otedama.payment.context.ObstacleException.PaymentsHeldException;
 import io.otedama.payment.context.PaymentContext;
 import io.otedama.payment.context.PaymentLedger;
 import io.otedama.payment.repair.SendClassifier.Verdict;
+import io.otedama.recovery.frozen.payment.Bookings;
 import io.otedama.recovery.frozen.payment.Sighting;
 import io.otedama.registry.BackupStatus.CutRun;
 import io.otedama.spi.TransactionPlan.FeePayer;
@@ -226,6 +227,16 @@ public final class SendsNotInJournal {
     /** Like {@link #firstSeen}, but empty for a transaction that the last review did not return. */
     public Optional<Sighting> findSighting(WalletSend send) {
         return held.contains(send.txid()) ? Optional.of(sightings.of(send)) : Optional.empty();
+    }
+
+    /** Journals the operator's word that a transaction from the last {@link #review} was made after the restore. */
+    public void markWitnessed(Hash256 txid) {
+        sightings.markWitnessed(txid);
+    }
+
+    /** See {@link Bookings#unpaidEarningsSince}. The transactions must be from the last {@link #review}. */
+    public Map<Hash256, Map<String, Long>> unpaidEarningsSince(List<WalletSend> sends, long sequence) {
+        return Bookings.unpaidEarningsSince(new PayoutRestoreAdapter(context), sends, sightings::of, sequence);
     }
 
     /** Whether this send is partly recorded, so that {@link #review} returned only its remainder. */

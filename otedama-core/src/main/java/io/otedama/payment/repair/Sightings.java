@@ -122,16 +122,26 @@ final class Sightings {
         }
         long sequence = ledger.lastSequence();
         int height = newestHeight();
-        boolean isJournaled = ledger.query(Accounting::supportsListings);
         for (WalletSend send : unseen) {
-            boolean isWitnessed = cancelled.contains(send.txid()) || isWitnessed(send);
-            if (isJournaled) {
-                ledger.writeDurably(
-                        WalletListingRecord.sighting(context.clock().epochMillis(), height, send.txid(), isWitnessed),
-                        "the sighting of transaction " + send.txid());
-            }
-            held.put(send.txid(), new Sighting(sequence, height, isWitnessed));
+            record(send.txid(), new Sighting(sequence, height, cancelled.contains(send.txid()) || isWitnessed(send)));
         }
+    }
+
+    /** Takes the operator's word that no restore has lost a transaction that holds payouts. */
+    void markWitnessed(Hash256 txid) {
+        find(txid)
+                .filter(first -> !first.isWitnessed())
+                .ifPresent(first -> record(txid, new Sighting(first.sequence(), first.height(), true)));
+    }
+
+    private void record(Hash256 txid, Sighting sighting) {
+        if (ledger.query(Accounting::supportsListings)) {
+            ledger.writeDurably(
+                    WalletListingRecord.sighting(
+                            context.clock().epochMillis(), sighting.height(), txid, sighting.isWitnessed()),
+                    "the sighting of transaction " + txid);
+        }
+        held.put(txid, sighting);
     }
 
     /** Returns the sighting of a transaction that holds payouts. */
@@ -145,7 +155,14 @@ final class Sightings {
                 if (record.type() == RecordType.WALLET_LISTING) {
                     WalletListingRecord listing = WalletListingRecord.of(record);
                     Sighting sighting = new Sighting(listing.sequence(), listing.height(), listing.isWitnessed());
-                    listing.txids().forEach(listed -> held.putIfAbsent(listed, sighting));
+                    listing.txids()
+                            .forEach(listed -> held.merge(
+                                    listed,
+                                    sighting,
+                                    (first, next) -> new Sighting(
+                                            first.sequence(),
+                                            first.height(),
+                                            first.isWitnessed() || next.isWitnessed())));
                 }
             });
             isJournalRead = true;

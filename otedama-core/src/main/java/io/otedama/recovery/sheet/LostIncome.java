@@ -1,5 +1,6 @@
 package io.otedama.recovery.sheet;
 
+import io.otedama.Reconciliation.Edits;
 import io.otedama.Reconciliation.Income;
 import io.otedama.accounting.Accounting;
 import io.otedama.accounting.Earnings;
@@ -41,7 +42,7 @@ record LostIncome(
         Map<Integer, Long> earlierReceipts) {
     /** Reads the income of a coin without a wallet, or whose wallet cannot be read now. */
     static LostIncome inLedger(RestoredCoin coin) {
-        return coin.ledger().ask(accounting -> of(coin, accounting, List.of(), List.of(), List.of()));
+        return coin.ledger().ask(accounting -> of(coin, accounting, List.of(), List.of(), List.of(), Edits.NONE));
     }
 
     /**
@@ -50,7 +51,12 @@ record LostIncome(
      * @param sends the wallet's transactions that the ledger lacks
      */
     static LostIncome read(
-            RestoredCoin coin, FundsAudit funds, WalletAccess access, List<LostSend> sends, Findings findings) {
+            RestoredCoin coin,
+            FundsAudit funds,
+            WalletAccess access,
+            List<LostSend> sends,
+            Edits edits,
+            Findings findings) {
         AuditedCoin audited = funds.coin();
         List<WalletReceipt> rewards = fromGap(coin, funds.findUnbookedRewards(access));
         long immature = rewards.stream()
@@ -69,7 +75,7 @@ record LostIncome(
                 .ask(accounting -> all.stream()
                         .filter(receipt -> WalletFunds.isUnbookedEarning(accounting, receipt))
                         .toList());
-        int endHeight = coin.ledger().ask(accounting -> endHeight(accounting, sends));
+        int endHeight = coin.ledger().ask(accounting -> endHeight(accounting, sends, edits));
         List<WalletReceipt> receipts = unbooked.stream()
                 .filter(receipt -> receipt.height() <= endHeight)
                 .map(receipt -> asFinal(coin, audited, receipt))
@@ -82,7 +88,7 @@ record LostIncome(
                             unconfirmed, "payment from an upstream pool needs", "payments from upstream pools need")
                     + " more confirmations.");
         }
-        return coin.ledger().ask(accounting -> of(coin, accounting, rewards, receipts, sends));
+        return coin.ledger().ask(accounting -> of(coin, accounting, rewards, receipts, sends, edits));
     }
 
     private static List<WalletReceipt> fromGap(RestoredCoin coin, List<WalletReceipt> income) {
@@ -95,9 +101,9 @@ record LostIncome(
      * Returns the height up to which an upstream's payment is lost income. A lost payment above the restore's height shows that the
      * node was behind. What arrived after both cannot have been paid out, and is matched with its work as usual.
      */
-    private static int endHeight(Accounting accounting, List<LostSend> sends) {
+    private static int endHeight(Accounting accounting, List<LostSend> sends, Edits edits) {
         return sends.stream()
-                .filter(lost -> !lost.mayFollowRestore())
+                .filter(lost -> !lost.mayFollowRestore() || lost.isStatedAsLost(edits))
                 .mapToInt(lost -> lost.send().height())
                 .reduce(gap(accounting).height(), Math::max);
     }
@@ -136,7 +142,8 @@ record LostIncome(
             Accounting accounting,
             List<WalletReceipt> unbookedRewards,
             List<WalletReceipt> unbookedReceipts,
-            List<LostSend> sends) {
+            List<LostSend> sends,
+            Edits edits) {
         RestoreGap gap = gap(accounting);
         List<Reward> rewards = new ArrayList<>();
         List<Reward> earlier = new ArrayList<>();
@@ -157,7 +164,7 @@ record LostIncome(
         rewards.sort(Comparator.comparingInt(Reward::height));
 
         Earnings earnings = accounting.earnings();
-        int endHeight = endHeight(accounting, sends);
+        int endHeight = endHeight(accounting, sends, edits);
         Stream<WalletReceipt> unassigned = earnings.receipts().stream()
                 .filter(receipt -> receipt.sharedAt() == 0 && !earnings.isMovedOut(receipt))
                 .map(Earnings.Receipt::paid)

@@ -2,18 +2,24 @@ package io.otedama.recovery.sheet;
 
 import static io.otedama.operation.Operation.PAYOUT_CANCEL;
 
+import io.otedama.Reconciliation.Edits;
+import io.otedama.Reconciliation.Kind;
 import io.otedama.accounting.Accounting;
+import io.otedama.accounting.RestoreState.Stage;
 import io.otedama.chain.Address;
 import io.otedama.chain.CoinUnit;
 import io.otedama.chain.Hash256;
 import io.otedama.chain.Network;
+import io.otedama.coin.BackupGap;
 import io.otedama.funds.AuditedCoin;
 import io.otedama.ledger.PaymentBook.Payment;
 import io.otedama.operation.Operation;
 import io.otedama.payment.WalletAccess;
 import io.otedama.payment.context.PaymentTransactions;
 import io.otedama.recovery.frozen.payment.Sighting;
+import io.otedama.spi.JournalSource;
 import io.otedama.spi.PaymentOutput;
+import io.otedama.spi.RecordType;
 import io.otedama.spi.TransactionPlan.FeePayer;
 import io.otedama.spi.TransactionState.Status;
 import io.otedama.spi.TxOutPoint;
@@ -118,8 +124,26 @@ record LostSend(
         int height = coin.ledger().ask(Accounting::restore).height().orElseThrow();
         return (send.height() <= 0 || send.height() > height)
                 && access.firstSeen(send)
-                        .filter(seen -> seen.isWitnessed() || (seen.height() > height && origin != Wallet.Origin.POOL))
+                        .filter(seen -> seen.isWitnessed()
+                                || (seen.height() > height && origin != Wallet.Origin.POOL)
+                                || hasRestartedBefore(coin, seen))
                         .isPresent();
+    }
+
+    /** Whether the pool has been stopped between the restore and a sighting, so that the operator may have paid meanwhile. */
+    private static boolean hasRestartedBefore(AuditedCoin coin, Sighting seen) {
+        JournalSource journal = coin.ledger().journal();
+        long opened = coin.ledger().ask(accounting -> accounting.restores().openedSequence());
+        return coin.ledger().ask(Accounting::restore).stage() == Stage.FIRST_SHEET
+                && BackupGap.hasRecordBetween(journal, opened, seen.sequence(), RecordType.BOOT);
+    }
+
+    /** Whether the operator has declared it a payment, and no running pool saw it being made. */
+    boolean isStatedAsLost(Edits edits) {
+        return firstSeen.filter(Sighting::isWitnessed).isEmpty()
+                && edits.transactions().stream()
+                        .anyMatch(edit ->
+                                edit.kind() == Kind.PAYMENT && edit.txid().equals(txid().toString()));
     }
 
     /** The pool pays for a fee bump, so the payees bore the fee of the cheapest version with the same amounts. */

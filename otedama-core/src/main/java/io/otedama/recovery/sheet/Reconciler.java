@@ -70,7 +70,8 @@ public final class Reconciler {
             Approved result = coin.ledger()
                     .ask(accounting -> accounting.reconciliations().approvalOf(id))
                     .map(record -> new Approved(null, record))
-                    .orElseGet(() -> journal(id, draft(access, edits).orElseThrow(Reconciler::nothingToApprove)));
+                    .orElseGet(
+                            () -> journal(id, draft(access, edits).orElseThrow(Reconciler::nothingToApprove), access));
             new ApprovedBookings(coin.ledger(), coin.chain(), coin.clock())
                     .book()
                     .forEach(txid -> access.ifPresent(wallet -> wallet.onBooked(txid)));
@@ -87,7 +88,7 @@ public final class Reconciler {
         return new PoolException("nothing was booked: no reconciliation sheet is open");
     }
 
-    private Approved journal(String id, Sheet sheet) {
+    private Approved journal(String id, Sheet sheet, Optional<WalletAccess> access) {
         Reconciliation report = sheet.report();
         if (!sheet.canBeApproved()) {
             throw new PoolException("nothing was booked: the sheet is not complete. "
@@ -99,6 +100,9 @@ public final class Reconciler {
             throw new PoolException("nothing was booked: '" + id + "' is not the id of the open sheet. Either its"
                     + " amounts have changed since it was shown, or the edits differ. Look at the sheet again");
         }
+        report.transactions().stream()
+                .filter(line -> line.kind() == Reconciliation.Kind.LATER)
+                .forEach(line -> access.orElseThrow().markLater(Hash256.ofDisplay(line.txid())));
         SheetApproval approval = sheet.approval();
         long now = coin.clock().epochMillis();
         Stream<Integer> heights = Stream.concat(
@@ -142,7 +146,7 @@ public final class Reconciler {
             return Optional.empty();
         }
         Findings findings = new Findings();
-        LostPeriod period = readPeriod(access, findings);
+        LostPeriod period = readPeriod(access, edits, findings);
         if (locateBackupEnd(period, findings)) {
             return draft(access, edits);
         }
@@ -162,8 +166,10 @@ public final class Reconciler {
         if (!period.income().rewards().isEmpty()) {
             noteRoundPaidTwice(findings);
         }
+        PaidEarnings earnings = access.map(wallet -> PaidEarnings.read(coin, wallet, ledger, period.sends()))
+                .orElse(PaidEarnings.AS_RESTORED);
         try {
-            return Optional.of(new Sheet(coin, ledger, period, edits, findings));
+            return Optional.of(new Sheet(coin, ledger, period, earnings, edits, findings));
         } catch (ArithmeticException e) {
             throw new PoolException("the amounts on the sheet are too large to add up. Check their unit", e);
         }
@@ -235,7 +241,7 @@ public final class Reconciler {
         return stage.hasSheet();
     }
 
-    private LostPeriod readPeriod(Optional<WalletAccess> wallet, Findings findings) {
+    private LostPeriod readPeriod(Optional<WalletAccess> wallet, Edits edits, Findings findings) {
         FundsAudit funds = coin.funds();
         boolean lacksHeight =
                 coin.ledger().ask(accounting -> accounting.reconciliations().lacksHeight());
@@ -252,7 +258,7 @@ public final class Reconciler {
             return new LostPeriod(LostIncome.inLedger(coin), List.of(), null);
         }
         List<LostSend> sends = LostSend.read(funds.coin(), access, findings);
-        LostIncome income = LostIncome.read(coin, funds, access, sends, findings);
+        LostIncome income = LostIncome.read(coin, funds, access, sends, edits, findings);
         WalletBalance balance = funds.surplusUnlessConflicted(access)
                 .map(surplus ->
                         new WalletBalance(access.funds() + funds.coin().policy().coldStorage(), surplus.unexplained()))

@@ -25,6 +25,9 @@ import java.util.stream.IntStream;
  * it is read.
  */
 final class RestoredLedger {
+    /** The ledger's last record. */
+    final long sequence;
+
     final long boundaryMillis;
 
     /** The start of the period that the ledger lacks; the boundary if it is unknown. */
@@ -48,7 +51,10 @@ final class RestoredLedger {
     /** Each account's own balance from before the boundary, without the unpaid transfers that it has received. */
     final Map<String, Long> own;
 
-    /** Those balances, and for a named account also its unpaid transfers. */
+    /** The rest of each miner's balance, which it has earned since the boundary. */
+    final Map<String, Long> later = new HashMap<>();
+
+    /** The {@link #own} balances, and for a named account also its unpaid transfers. */
     final Map<String, Long> restored;
 
     /** The named accounts whose unpaid transfers each address holds. */
@@ -75,6 +81,7 @@ final class RestoredLedger {
     /** Call on the ledger's thread. */
     RestoredLedger(Accounting accounting, RestoreGap gap) {
         AccountTable accounts = accounting.accounts();
+        sequence = accounting.lastSequence();
         boundaryMillis = gap.boundaryMillis();
         List<HistoryGap> periods = accounting.restores().gaps();
         boolean hasPeriod = gap.isApproved() || accounting.restores().openGap().isPresent();
@@ -102,6 +109,8 @@ final class RestoredLedger {
         own.replaceAll((name, amount) -> AccountTable.isOwn(name)
                 ? amount
                 : Math.min(amount, accounting.ledger().balance(accounts.find(name), Bucket.PAYABLE)));
+        miners.forEach((account, name) ->
+                later.put(name, accounting.ledger().balance(account, Bucket.PAYABLE) - own.getOrDefault(name, 0L)));
         Map<String, Long> transferred = takeTransfers(WaitingTransfer.all(accounting));
         restored = new HashMap<>(own);
         transferred.forEach((name, amount) -> restored.merge(name, amount, Math::addExact));

@@ -1,17 +1,17 @@
 package io.otedama.recovery.sheet;
 
 import static io.otedama.operation.Operation.ACCOUNT_RESUME;
-import static io.otedama.operation.Operation.LEDGER_STATEMENT;
 
 import io.otedama.Reconciliation;
 import io.otedama.Reconciliation.Edits;
 import io.otedama.Reconciliation.Row;
 import io.otedama.Reconciliation.WalletBalance;
-import io.otedama.accounting.LastJob;
 import io.otedama.accounting.MinerScripts;
+import io.otedama.accounting.PayoutPause;
+import io.otedama.accounting.SafetyHold;
 import io.otedama.accounting.SheetApproval;
 import io.otedama.internal.Plurals;
-import java.time.Instant;
+import io.otedama.payout.PayoutBook.DirectPayment;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -49,7 +49,13 @@ final class Sheet {
     }
 
     /** @throws io.otedama.error.ConfigurationException if an edit does not fit this sheet */
-    Sheet(RestoredCoin coin, RestoredLedger ledger, LostPeriod period, Edits stated, Findings findings) {
+    Sheet(
+            RestoredCoin coin,
+            RestoredLedger ledger,
+            LostPeriod period,
+            PaidEarnings earnings,
+            Edits stated,
+            Findings findings) {
         this.coin = coin;
         this.ledger = ledger;
         this.period = period;
@@ -62,7 +68,8 @@ final class Sheet {
         ExpectedParts expected = new ExpectedParts(coin, miners);
         Map<String, Long> alreadyPaid = BookedIncome.alreadyPaid(coin, period.income, expected, findings);
         Proposal.Expected parts = expected.of(period.income);
-        List<SheetAccount> accounts = SheetRows.accounts(ledger, edits, payments.paid, alreadyPaid, parts);
+        List<SheetAccount> accounts = SheetRows.accounts(
+                ledger, earnings.adjustments(ledger, payments.paidByTxid), edits, payments.paid, alreadyPaid, parts);
         rows = new SheetRows(accounts, period.income.total(), parts, ledger.paysPerShare);
         wallet = period.wallet == null
                 ? null
@@ -70,7 +77,6 @@ final class Sheet {
         waitForBlocksThatWouldReopen();
         checkParts();
         checkFunds();
-        checkLaterEarnings();
         addNotes();
         addNotesOnEarlierRestores();
     }
@@ -147,6 +153,14 @@ final class Sheet {
                             + " imported since, or payments from another wallet. Add them to the sheet, because nothing is"
                             + " offset after the approval.");
         }
+        if (ledger.approvals == 0
+                && coin.payouts() != null
+                && coin.ledger()
+                        .ask(accounting -> accounting.schemes().direct() != DirectPayment.NONE
+                                && !SafetyHold.COINBASES_UNCHECKED.isIn(PayoutPause.of(accounting)))) {
+            findings.note("If the pool has run without its wallet since the backup, its coinbases have paid older"
+                    + " balances too. Add those as payments.");
+        }
         if (wallet != null && wallet.difference() < 0) {
             findings.note("The wallet holds " + coin.format(-wallet.difference()) + " less than the ledger will"
                     + " account for. Check the kinds of the transactions.");
@@ -156,39 +170,6 @@ final class Sheet {
                     + ". Repeat the account changes that the backup lacks before you"
                     + " approve, because the payout addresses decide whose row is debited.");
         }
-    }
-
-    /** A copy has mined after a lost payment if it was marked late, or restored again before an approval. */
-    private void checkLaterEarnings() {
-        if (ledger.approvals > 0 || edits.parts.containsKey(PoolAccounts.FEE) || payments.lost.isEmpty()) {
-            return;
-        }
-        long opened = coin.ledger().ask(accounting -> accounting.restores().openedSequence());
-        int tipHeight = LastJob.upTo(coin.ledger().journal(), opened)
-                .filter(job -> !coin.isMerged())
-                .map(LastJob::tipHeight)
-                .orElse(0);
-        payments.lost.stream()
-                .filter(payment -> payment.firstSeen()
-                                .filter(seen -> seen.sequence() < opened)
-                                .isPresent()
-                        || (payment.send().height() > 0 && payment.send().height() <= tipHeight))
-                .findFirst()
-                .ifPresent(payment -> askAboutLaterEarnings(payment.send().epochMillis()));
-    }
-
-    private void askAboutLaterEarnings(long paidMillis) {
-        findings.problem(
-                "This copy ran between a lost payment and this restore. The restored balances include what miners"
-                        + " earned in that time, so it is set against payments for earlier work. See it with "
-                        + LEDGER_STATEMENT
-                                .command()
-                                .with("--from", Instant.ofEpochMilli(Math.min(paidMillis, ledger.boundaryMillis)))
-                                .with("--to", Instant.ofEpochMilli(ledger.boundaryMillis + 1))
-                                .coin(coin.chain())
-                        + ". If an account's balance on this sheet is less, it loses the difference unless you move that to its part from "
-                        + (ledger.paysPerShare ? "that of " + PoolAccounts.RESERVE : "the estimated parts")
-                        + ". Fill those parts, and in any case that of " + PoolAccounts.FEE + ".");
     }
 
     private void addNotesOnEarlierRestores() {

@@ -44,8 +44,8 @@ final class SheetPayments {
     final List<Transaction> transactions = new ArrayList<>();
     final List<SheetBooking> bookings = new ArrayList<>();
 
-    /** The transactions whose kind is a payment. */
-    final List<LostSend> lost = new ArrayList<>();
+    /** What each payment takes from each miner, in the order of the transactions. */
+    final Map<Hash256, Map<String, Long>> paidByTxid = new LinkedHashMap<>();
 
     /** What the bookings take from each account, including the fees that the pool bears. */
     final Map<String, Long> paid = new HashMap<>();
@@ -68,6 +68,7 @@ final class SheetPayments {
         sends.forEach(send -> transactions.add(classify(send)));
         checkEdits(byTxid);
 
+        List<LostSend> lost = new ArrayList<>();
         for (int i = 0; i < sends.size(); i++) {
             if (transactions.get(i).kind() == Kind.PAYMENT) {
                 lost.add(sends.get(i));
@@ -314,6 +315,11 @@ final class SheetPayments {
         long poolsFee = payment.transaction().fee();
         for (Debit debit : payment.debits()) {
             paid.merge(debit.account(), debit.debited(), Math::addExact);
+            if (!PoolAccounts.contains(debit.account())) {
+                paidByTxid
+                        .computeIfAbsent(payment.txid(), txid -> new HashMap<>())
+                        .merge(debit.account(), debit.debited(), Math::addExact);
+            }
             poolsFee -= debit.debited() - debit.sent();
         }
         paid.merge(PoolAccounts.FEE, poolsFee, Math::addExact);

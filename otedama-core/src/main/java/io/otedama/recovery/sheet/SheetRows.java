@@ -76,9 +76,14 @@ final class SheetRows {
         }
     }
 
-    /** Collects the amounts of each miner, in the order of their names, and then those of the pool's own accounts. */
+    /**
+     * Collects the amounts of each miner, in the order of their names, and then those of the pool's own accounts.
+     *
+     * @param adjustments see {@link PaidEarnings#adjustments}
+     */
     static List<SheetAccount> accounts(
             RestoredLedger ledger,
+            Map<String, Long> adjustments,
             SheetEdits edits,
             Map<String, Long> paid,
             Map<String, Long> alreadyPaid,
@@ -92,8 +97,8 @@ final class SheetRows {
         return Stream.concat(miners.stream(), PoolAccounts.ALL.stream())
                 .map(name -> new SheetAccount(
                         name,
-                        get(ledger.restored, name),
-                        get(ledger.own, name),
+                        get(ledger.restored, name) + get(adjustments, name),
+                        get(ledger.own, name) + get(adjustments, name),
                         get(paid, name),
                         get(corrections, name),
                         edits.parts.get(name),

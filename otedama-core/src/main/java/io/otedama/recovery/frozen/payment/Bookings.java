@@ -2,6 +2,7 @@ package io.otedama.recovery.frozen.payment;
 
 import io.otedama.accounting.MinerScripts;
 import io.otedama.accounting.WaitingTransfer;
+import io.otedama.chain.Hash256;
 import io.otedama.error.PoolException;
 import io.otedama.spi.PaymentIntentRecord.Output;
 import io.otedama.spi.TransactionPlan.FeePayer;
@@ -12,6 +13,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /**
  * Works out whose money the wallet transactions of one {@code payout book} command were. First {@link #track} all of
@@ -50,6 +53,17 @@ public final class Bookings implements AutoCloseable {
 
         this.overpayments = new OverpaymentRecorder(payouts);
         this.laterEarnings = new LaterEarnings(payouts.journal(), payouts::oldestState);
+    }
+
+    /** Returns what each account had earned after each transaction and not been paid, as of a journal record. */
+    public static Map<Hash256, Map<String, Long>> unpaidEarningsSince(
+            PayoutAccess payouts, List<WalletSend> sends, Function<WalletSend, Sighting> firstSeen, long sequence) {
+        OverpaymentRecorder heights = new OverpaymentRecorder(payouts);
+        try (LaterEarnings earnings = new LaterEarnings(payouts.journal(), payouts::oldestState)) {
+            sends.forEach(send -> earnings.track(send, firstSeen.apply(send), heights.chainHeight(send)));
+            earnings.advanceTo(sequence);
+            return sends.stream().collect(Collectors.toMap(WalletSend::txid, earnings::unpaidSince));
+        }
     }
 
     public void track(WalletSend send, Sighting firstSeen) {

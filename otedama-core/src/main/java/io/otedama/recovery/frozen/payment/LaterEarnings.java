@@ -119,6 +119,17 @@ final class LaterEarnings implements AutoCloseable {
         return byOwner;
     }
 
+    /** Like {@link #earnedSince}, by name and without what the ledger has paid out since. */
+    Map<String, Long> unpaidSince(WalletSend send) {
+        Map<Integer, Long> unpaid = earnedSince(send);
+        tally(send)
+                .paidOut
+                .forEach((account, units) -> add(unpaid, accounting.ledger().owner(account), -units));
+        Map<String, Long> byName = new HashMap<>();
+        unpaid.forEach((account, units) -> byName.put(accounting.accounts().name(account), Math.max(0, units)));
+        return byName;
+    }
+
     /** Returns whether an account has mined or been credited, apart from transfers, in the records read so far. */
     boolean hasEarned(int account) {
         return credited.get(account)
@@ -192,7 +203,8 @@ final class LaterEarnings implements AutoCloseable {
     private void noteEarners(RecordView record) {
         switch (record.type()) {
             case WORKER -> logins.add(WorkerRecord.of(record).account());
-            case TRANSFER, PAYMENT_INTENT, PAYMENT_STATUS -> {}
+            case TRANSFER, PAYMENT_INTENT, SETTLEMENT -> tallies.values().forEach(tally -> tally.onPaidOut(payable));
+            case PAYMENT_STATUS -> {}
             default ->
                 payable.forEach((account, units) -> {
                     if (units > 0) {
@@ -303,6 +315,7 @@ final class LaterEarnings implements AutoCloseable {
     private final class Tally {
         private final WalletSend send;
         private final Map<Integer, Long> earned = new HashMap<>();
+        private final Map<Integer, Long> paidOut = new HashMap<>();
         private final List<JournaledCharge> charges = new ArrayList<>();
         private final int chainHeight;
         private final Sighting firstSeen;
@@ -347,6 +360,12 @@ final class LaterEarnings implements AutoCloseable {
 
             if (record.sequence() < boundary && record.epochMillis() <= send.epochMillis()) {
                 completeUntilMillis = record.epochMillis();
+            }
+        }
+
+        void onPaidOut(Map<Integer, Long> amounts) {
+            if (position >= boundary) {
+                amounts.forEach((account, units) -> add(paidOut, account, Math.max(0, -units)));
             }
         }
 
