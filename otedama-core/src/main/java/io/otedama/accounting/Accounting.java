@@ -391,7 +391,7 @@ public final class Accounting implements AutoCloseable {
         }
         state.schemes.onShare(credited);
         if (share.isBlock()) {
-            state.lifecycle.onFound(share.headerHash(), account);
+            state.lifecycle.onFound(share.headerHash(), account, BlockValue.OF_LATEST_SHARE);
         }
     }
 
@@ -704,7 +704,7 @@ public final class Accounting implements AutoCloseable {
 
     /** Returns the weights by which a block found now would be divided. */
     BlockWeights forecast() {
-        return state.weigher.forecast();
+        return state.weigher.forecast(BlockValue.OF_LATEST_SHARE);
     }
 
     /** Returns the payees of a coinbase split; empty if the split is no longer retained. */
@@ -716,9 +716,14 @@ public final class Accounting implements AutoCloseable {
      * Weighs a block as if it were found now, for use by a ledger that is further ahead. This instance is unusable
      * afterwards.
      */
-    public LateWeighing weighLate(Hash256 blockHash, int finder) {
+    public LateWeighing weighLate(Hash256 blockHash, int finder, long jobNumber, long coinbaseValue) {
+        BlockValue value = state.schemes.rewards().valueOf(jobNumber, coinbaseValue);
         return state.weigher.weighLate(
-                blockHash, finder, state.lastSequence, state.blocks.list().size());
+                blockHash,
+                finder,
+                value,
+                state.lastSequence,
+                state.blocks.list().size());
     }
 
     /** Returns whether every reader of the journal supports the records of a {@link LateWeighing}. */

@@ -89,15 +89,15 @@ final class BlockLifecycle {
      * Weighs a newly found block. Called for the credited share that solved it, or for its FOUND record if no share was
      * credited.
      */
-    void onFound(Hash256 hash, int finder) {
+    void onFound(Hash256 hash, int finder, BlockValue value) {
         if (!matured.contains(hash)) {
-            unsettled.computeIfAbsent(hash, h -> weigh(h, finder));
+            unsettled.computeIfAbsent(hash, h -> weigh(h, finder, value));
             RecentMap.trim(unsettled.values(), block -> !block.posted, MAX_ORPHANS);
         }
     }
 
-    private UnsettledBlock weigh(Hash256 hash, int finder) {
-        UnsettledBlock block = weigher.weigh(hash, finder);
+    private UnsettledBlock weigh(Hash256 hash, int finder, BlockValue value) {
+        UnsettledBlock block = weigher.weigh(hash, finder, value);
         lateRounds.onWeighed(block);
         weigher.afterBlock(block, PastScores.NONE);
         return block;
@@ -188,7 +188,7 @@ final class BlockLifecycle {
         }
         carriedDebts.onRecord(record, splits);
         if (record.status() == Status.FOUND && rules.weighsWhenFound()) {
-            onFound(hash, finder);
+            onFound(hash, finder, weigher.valueOf(record));
         }
         UnsettledBlock block = unsettled.get(hash);
         if (record.status() == Status.FOUND || record.status() == Status.ORPHANED) {
@@ -202,7 +202,7 @@ final class BlockLifecycle {
             return;
         }
         if (block == null) {
-            block = weigh(hash, finder);
+            block = weigh(hash, finder, weigher.valueOf(record));
             unsettled.put(hash, block);
         }
         describe(block, record);

@@ -8,6 +8,7 @@ import io.otedama.payout.PayoutBook;
 import io.otedama.payout.PayoutBook.DirectPayment;
 import io.otedama.payout.PayoutTerms;
 import io.otedama.payout.PplnsScheme;
+import io.otedama.spi.BlockRecord;
 import java.math.BigInteger;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -54,15 +55,22 @@ final class BlockWeigher {
     }
 
     /** Weighs a block. Call only once per block, because weighing ends the current rounds. */
-    UnsettledBlock weigh(Hash256 hash, int finder) {
-        return weigh(hash, finder, ledger.sequence());
+    UnsettledBlock weigh(Hash256 hash, int finder, BlockValue value) {
+        return weigh(hash, finder, value, ledger.sequence());
+    }
+
+    /** Returns the value by which the block of this record is weighed if no share has been credited for it. */
+    BlockValue valueOf(BlockRecord block) {
+        return rules.tracksBlockValues()
+                ? activeSchemes.rewards().valueOf(block.jobNumber(), block.coinbaseValue())
+                : BlockValue.OF_LATEST_SHARE;
     }
 
     /** Weighs a block that is recorded late. The ledger must be discarded afterwards. */
-    LateWeighing weighLate(Hash256 hash, int finder, long sequence, int knownBlocks) {
+    LateWeighing weighLate(Hash256 hash, int finder, BlockValue value, long sequence, int knownBlocks) {
         Map<Long, byte[]> rounds = activeSchemes.rounds();
         rules.upgradeTo(LedgerRules.WEIGH_WHEN_FOUND);
-        UnsettledBlock block = weigh(hash, finder, sequence);
+        UnsettledBlock block = weigh(hash, finder, value, sequence);
         block.weighing.schemes().stream().filter(SchemePart::isEmpty).forEach(part -> rounds.remove(part.lastShare()));
         return new LateWeighing(
                 block, new EndedRounds(sequence, knownBlocks, !rules.keepsHistory(), rounds), activeSchemes.scores());
@@ -104,7 +112,7 @@ final class BlockWeigher {
                 List.copyOf(schemes), whole.isLegacy(), whole.isScaled(), whole.shareFee(), whole.scalesReserve());
     }
 
-    private UnsettledBlock weigh(Hash256 hash, int finder, long sequence) {
+    private UnsettledBlock weigh(Hash256 hash, int finder, BlockValue value, long sequence) {
         PayoutBook current = activeSchemes.book();
         PayoutTerms payoutTerms = activeSchemes.terms();
         if (current == null || payoutTerms == null) {
@@ -117,7 +125,7 @@ final class BlockWeigher {
         BlockWeighing weighing = weighing(
                 current,
                 payoutTerms,
-                book -> book.weigh(book == current ? finder : ReplacedScheme.LATER_SHARES_ACCOUNT));
+                book -> book == current ? value.weigh(book, finder) : book.weigh(ReplacedScheme.LATER_SHARES_ACCOUNT));
         activeSchemes.replaced().stream()
                 .filter(replaced -> replaced.book().isRoundBased())
                 .forEach(replaced -> replaced.prepaid().endRound());
@@ -279,7 +287,7 @@ final class BlockWeigher {
      * Returns the weights for a block found now, as far as they are known when its coinbase is built. The totals of
      * rounds, and the recipient of a solo block, are known only when the block is found.
      */
-    BlockWeights forecast() {
+    BlockWeights forecast(BlockValue value) {
         PayoutBook current = activeSchemes.book();
         PayoutTerms terms = activeSchemes.terms();
         if (current == null || terms == null || current.direct() == DirectPayment.OWNER) {
@@ -290,7 +298,7 @@ final class BlockWeigher {
                 terms,
                 book -> book.isRoundBased()
                         ? BlockWeights.reserve()
-                        : book.weigh(book == current ? AccountTable.POOL : ReplacedScheme.LATER_SHARES_ACCOUNT));
+                        : value.weigh(book, book == current ? AccountTable.POOL : ReplacedScheme.LATER_SHARES_ACCOUNT));
         // Callers deduct the fee from the reward, so it must not be in the weights as well.
         BlockWeighing gross = activeSchemes.isHybrid() ? next.withoutShareFee() : next;
         return combine(gross, next.schemes().stream().map(SchemePart::weights).toList(), terms.donationBasisPoints());

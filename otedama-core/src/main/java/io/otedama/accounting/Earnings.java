@@ -3,6 +3,7 @@ package io.otedama.accounting;
 import io.otedama.accounting.RestoreOffsets.SharedReceipt;
 import io.otedama.accounting.WaitingReceipts.Match;
 import io.otedama.chain.Hash256;
+import io.otedama.internal.StoredTimes;
 import io.otedama.ledger.AccountTable;
 import io.otedama.ledger.Bucket;
 import io.otedama.ledger.FeeListener;
@@ -31,6 +32,8 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -170,26 +173,38 @@ public final class Earnings {
     private boolean distributeIfMatched(WalletReceipt paid, long nowMillis) {
         EarningsAccount account = accountOf(paid);
         List<EarningsPeriod> periods = account.periods();
-        Optional<Match> match = match(paid, periods);
+        Optional<Match> match = match(paid, periods, nowMillis);
         match.ifPresent(found -> offsetRepeatedCredits(
                 distribute(paid, periods, found), found.work().endMillis(account.rule(), paid), nowMillis));
         return match.isPresent();
     }
 
-    private Optional<Match> match(WalletReceipt paid, List<EarningsPeriod> periods) {
+    private Optional<Match> match(WalletReceipt paid, List<EarningsPeriod> periods, long nowMillis) {
         EarningsAccount account = accountOf(paid);
         int upstreams = Collections.frequency(Arrays.asList(bySlot), account);
-        return schemes.terms() == null ? Optional.empty() : waiting.match(paid, periods, account.rule(), upstreams);
+        // The block's time keeps a clock that is behind from making all work look misdated.
+        long latestMillis = Math.max(nowMillis, paid.blockMillis());
+        Predicate<EarningsPeriod> isMisdated = period ->
+                rules.paysMisdatedWork() && isInFuture(period.day(account.rule().cutoffHour()), latestMillis);
+        return schemes.terms() == null
+                ? Optional.empty()
+                : waiting.match(paid, periods, isMisdated, account.rule(), upstreams);
+    }
+
+    /** Returns whether a day since 1970 has not begun, so that only a wrong clock can have dated work to it. */
+    public static boolean isInFuture(long day, long nowMillis) {
+        return StoredTimes.isInFuture(TimeUnit.DAYS.toMillis(day), nowMillis);
     }
 
     /** Returns the oldest unassigned receipt that now matches work. Journaling it again distributes it. */
-    public Optional<WalletReceipt> nextMatchable() {
+    public Optional<WalletReceipt> nextMatchable(long nowMillis) {
         Map<String, List<EarningsPeriod>> periods = new HashMap<>();
         return waiting.list().stream()
                 .filter(paid -> match(
                                 paid,
                                 periods.computeIfAbsent(
-                                        paid.address(), any -> accountOf(paid).periods()))
+                                        paid.address(), any -> accountOf(paid).periods()),
+                                nowMillis)
                         .isPresent())
                 .findFirst();
     }

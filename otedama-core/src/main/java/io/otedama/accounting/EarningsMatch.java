@@ -4,10 +4,13 @@ import io.otedama.payout.BlockWeights;
 import io.otedama.payout.EarningsRule;
 import io.otedama.spi.WalletReceipt;
 import java.math.BigInteger;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * The work that a payment from an upstream pool (a receipt) pays for, and the rules for matching a receipt to work. All
@@ -25,46 +28,83 @@ record EarningsMatch(BlockWeights weights, long fromHour, long toHour, List<Earn
     /** How far a block's timestamp may lag behind the pool's clock. */
     private static final int TIMESTAMP_SLACK_HOURS = 2;
 
-    static Optional<EarningsMatch> find(List<EarningsPeriod> periods, EarningsRule rule, WalletReceipt receipt) {
+    /** @param isMisdated matches the periods that a wrong clock has dated in the future */
+    static Optional<EarningsMatch> find(
+            List<EarningsPeriod> periods,
+            Predicate<EarningsPeriod> isMisdated,
+            EarningsRule rule,
+            WalletReceipt receipt) {
         return rule instanceof EarningsRule.Daily daily
-                ? oldestDays(periods, daily, receipt.amount(), receipt.blockMillis())
-                : window(periods, (EarningsRule.Blocks) rule, receipt);
+                ? oldestDays(periods, isMisdated, daily, receipt.amount(), receipt.blockMillis())
+                : window(periods, isMisdated, (EarningsRule.Blocks) rule, receipt);
     }
 
     /**
-     * Finds the longest run of oldest unsettled days that ended before the block and whose value matches the amount.
+     * Finds the longest run of oldest unsettled days that ended before the block and whose value matches the amount. Misdated work
+     * has no day of its own, and is paid by the first receipt that is large enough to include it.
      */
     static Optional<EarningsMatch> oldestDays(
-            List<EarningsPeriod> periods, EarningsRule.Daily rule, long amount, long blockMillis) {
-        int cutoff = rule.cutoffHour();
+            List<EarningsPeriod> periods,
+            Predicate<EarningsPeriod> isMisdated,
+            EarningsRule.Daily rule,
+            long amount,
+            long blockMillis) {
         long blockHour = EarningsPeriod.hourOf(blockMillis);
-        List<EarningsPeriod> unsettled = periods.stream()
-                .filter(period -> !period.settled() && period.endOfDay(cutoff) <= blockHour)
+        List<EarningsPeriod> unsettled =
+                periods.stream().filter(period -> !period.settled()).toList();
+        List<EarningsPeriod> misdated = unsettled.stream().filter(isMisdated).toList();
+        List<EarningsPeriod> ended = unsettled.stream()
+                .filter(period -> period.endOfDay(rule.cutoffHour()) <= blockHour)
                 .toList();
-        BigInteger paid = EarningsPeriod.toValue(amount);
-        BigInteger tolerance = BigInteger.valueOf(rule.tolerancePercent());
-        BigInteger expected = BigInteger.ZERO;
-        int matched = 0;
-        for (int i = 0; i < unsettled.size(); i++) {
-            expected = expected.add(unsettled.get(i).total());
-            boolean endsDay = i + 1 == unsettled.size()
-                    || unsettled.get(i + 1).day(cutoff) != unsettled.get(i).day(cutoff);
-            BigInteger difference = paid.subtract(expected).abs();
-            if (endsDay && difference.multiply(HUNDRED).compareTo(expected.multiply(tolerance)) <= 0) {
-                matched = i + 1;
+        return longestRun(ended, misdated, rule, amount).or(() -> longestRun(ended, List.of(), rule, amount));
+    }
+
+    private static Optional<EarningsMatch> longestRun(
+            List<EarningsPeriod> ended, List<EarningsPeriod> misdated, EarningsRule.Daily rule, long amount) {
+        int cutoff = rule.cutoffHour();
+        BigInteger expected = misdated.stream().map(EarningsPeriod::total).reduce(BigInteger.ZERO, BigInteger::add);
+        boolean isMatched = !misdated.isEmpty() && fits(expected, amount, rule);
+        List<EarningsPeriod> run = List.of();
+        for (int i = 0; i < ended.size(); i++) {
+            expected = expected.add(ended.get(i).total());
+            boolean endsDay = i + 1 == ended.size()
+                    || ended.get(i + 1).day(cutoff) != ended.get(i).day(cutoff);
+            if (endsDay && fits(expected, amount, rule)) {
+                isMatched = true;
+                run = ended.subList(0, i + 1);
             }
         }
-        return matchAll(unsettled.subList(0, matched));
+        if (!isMatched) {
+            return Optional.empty();
+        }
+        List<EarningsPeriod> paid =
+                Stream.concat(run.stream(), misdated.stream()).toList();
+        return Optional.of(of(weightsOf(paid), run.isEmpty() ? misdated : run, paid));
+    }
+
+    private static boolean fits(BigInteger expected, long amount, EarningsRule.Daily rule) {
+        BigInteger difference =
+                EarningsPeriod.toValue(amount).subtract(expected).abs();
+        return difference.multiply(HUNDRED).compareTo(expected.multiply(BigInteger.valueOf(rule.tolerancePercent())))
+                <= 0;
     }
 
     /**
      * Finds this pool's part of the upstream's payout window: the newest work that is worth the window size times the
-     * amount. Only a coinbase qualifies, because a miner could predict or send any other payment.
+     * amount. Only a coinbase qualifies, because a miner could predict or send any other payment. Misdated work takes
+     * its place by its height.
      */
     private static Optional<EarningsMatch> window(
-            List<EarningsPeriod> periods, EarningsRule.Blocks rule, WalletReceipt receipt) {
-        List<EarningsPeriod> ended =
-                periods.stream().filter(period -> precedes(period, receipt)).toList();
+            List<EarningsPeriod> periods,
+            Predicate<EarningsPeriod> isMisdated,
+            EarningsRule.Blocks rule,
+            WalletReceipt receipt) {
+        Stream<EarningsPeriod> inOrder = periods.stream().anyMatch(isMisdated)
+                ? periods.stream().sorted(Comparator.comparingInt(EarningsPeriod::height))
+                : periods.stream();
+        List<EarningsPeriod> ended = inOrder.filter(period ->
+                        isMisdated.test(period) ? period.height() <= receipt.height() : precedes(period, receipt))
+                .toList();
         if (!receipt.coinbase() || ended.isEmpty()) {
             return Optional.empty();
         }
@@ -93,15 +133,16 @@ record EarningsMatch(BlockWeights weights, long fromHour, long toHour, List<Earn
 
     /** Matches all the work in a range of days, settled or not. */
     static Optional<EarningsMatch> days(List<EarningsPeriod> periods, int cutoff, long firstDay, long lastDay) {
-        return matchAll(periods.stream()
+        List<EarningsPeriod> counted = periods.stream()
                 .filter(period -> period.isWithin(cutoff, firstDay, lastDay))
-                .toList());
+                .toList();
+        return counted.isEmpty() ? Optional.empty() : Optional.of(of(weightsOf(counted), counted, counted));
     }
 
-    private static Optional<EarningsMatch> matchAll(List<EarningsPeriod> counted) {
+    private static Map<Integer, BigInteger> weightsOf(List<EarningsPeriod> periods) {
         Map<Integer, BigInteger> weights = new TreeMap<>();
-        counted.forEach(period -> add(weights, period, period.total()));
-        return counted.isEmpty() ? Optional.empty() : Optional.of(of(weights, counted, counted));
+        periods.forEach(period -> add(weights, period, period.total()));
+        return weights;
     }
 
     /** Adds a period's values, scaled down so that they total {@code counted}. */

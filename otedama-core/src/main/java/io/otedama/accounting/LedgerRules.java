@@ -44,6 +44,8 @@ import io.otedama.spi.BootRecord;
  *   <li>Version 17 starts with BOOT format 15. The schemes learn of lost blocks before the sheet is approved, scores decay by the
  *       lost work, and a restored scheme's held credits are journaled. Two earnings accounts can be joined.
  *   <li>Version 18 starts with BOOT format 16. Wallet listings can be journaled; the state does not keep them.
+ *   <li>Version 19 starts with BOOT format 17. A hybrid divides a recovered reward, and a block whose share was not credited, by
+ *       that block's own value. An upstream's payment is never shared without the work that a wrong clock has dated in the future.
  * </ul>
  */
 final class LedgerRules {
@@ -64,7 +66,8 @@ final class LedgerRules {
     static final int ROUTINE = 16;
     static final int LOST_WORK = 17;
     static final int LISTINGS = 18;
-    static final int NEWEST = LISTINGS;
+    static final int BLOCK_VALUES = 19;
+    static final int NEWEST = BLOCK_VALUES;
 
     private int version = OLDEST;
 
@@ -79,7 +82,9 @@ final class LedgerRules {
                     + " on, the journal uses the accounting rules of a newer version of Otedama. Run that"
                     + " version or a later one");
         }
-        if (boot.supportsListings()) {
+        if (boot.tracksBlockValues()) {
+            upgradeTo(BLOCK_VALUES);
+        } else if (boot.supportsListings()) {
             upgradeTo(LISTINGS);
         } else if (boot.tracksLostWork()) {
             upgradeTo(LOST_WORK);
@@ -179,6 +184,14 @@ final class LedgerRules {
 
     boolean supportsListings() {
         return version >= LISTINGS;
+    }
+
+    boolean tracksBlockValues() {
+        return version >= BLOCK_VALUES;
+    }
+
+    boolean paysMisdatedWork() {
+        return version >= BLOCK_VALUES;
     }
 
     boolean supportsRegions() {

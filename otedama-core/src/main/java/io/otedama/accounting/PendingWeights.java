@@ -50,6 +50,10 @@ public record PendingWeights(Map<String, BigInteger> miners, BigInteger retained
     }
 
     static BlockWeights weights(LedgerState state) {
+        return weights(state, BlockValue.OF_LATEST_SHARE);
+    }
+
+    static BlockWeights weights(LedgerState state, BlockValue value) {
         ActiveSchemes schemes = state.schemes;
         PayoutBook book = schemes.book();
         if (book == null || !book.weighsShares()) {
@@ -58,7 +62,7 @@ public record PendingWeights(Map<String, BigInteger> miners, BigInteger retained
         // Weighing ends a round, so a round-based scheme is weighed on a copy.
         byte[] round = book.isRoundBased() ? schemes.rounds().get(SchemePart.CURRENT) : null;
         return round == null
-                ? state.weigher.forecast()
+                ? state.weigher.forecast(value)
                 : withoutBackupsRound(schemes.weigh(round, AccountTable.POOL), state);
     }
 

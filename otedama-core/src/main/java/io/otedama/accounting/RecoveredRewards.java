@@ -80,8 +80,9 @@ public final class RecoveredRewards {
     boolean onSharedByScheme(FundsRecord record) {
         Reward reward = byBlock.get(record.block());
         PayoutTerms terms = state.schemes.terms();
-        RewardDivision division =
-                reward != null && reward.isUnassigned() ? divide(reward.amount).orElse(null) : null;
+        RewardDivision division = reward != null && reward.isUnassigned()
+                ? divide(reward.amount, record.subsidy()).orElse(null)
+                : null;
         if (reward == null || terms == null || division == null) {
             return false;
         }
@@ -182,32 +183,47 @@ public final class RecoveredRewards {
      * Divides an amount as the current scheme would divide a block found now. That is impossible if no miner has work
      * that counts, or if coinbases pay miners directly: the pool's output then belongs only to those whom they left out.
      */
-    private Optional<RewardDivision> divide(long amount) {
+    private Optional<RewardDivision> divide(long amount, long subsidy) {
         PayoutTerms terms = state.schemes.terms();
         if (terms == null || state.schemes.direct() != DirectPayment.NONE) {
             return Optional.empty();
         }
         if (terms.bearsRisk()) {
-            Optional<RewardDivision> shared = state.schemes.isHybrid() ? byWeights(amount, terms) : Optional.empty();
+            Optional<RewardDivision> shared =
+                    state.schemes.isHybrid() ? byWeights(amount, subsidy, terms) : Optional.empty();
             return shared.or(() -> Optional.of(RewardDivision.toReserve(amount, terms)));
         }
-        return byWeights(amount, terms);
+        return byWeights(amount, subsidy, terms);
     }
 
-    private Optional<RewardDivision> byWeights(long amount, PayoutTerms terms) {
-        BlockWeights weights = state.reconciliations.schemes().recoveryWeights();
+    private Optional<RewardDivision> byWeights(long amount, long subsidy, PayoutTerms terms) {
+        BlockWeights weights = state.reconciliations.schemes().recoveryWeights(BlockValue.of(amount, subsidy));
         RewardDivision divided = RewardDivision.of(amount, weights, terms, state.ownFees, state.accounts);
         return Optional.of(state.schemes.isHybrid() ? divided.withoutFeeOnReserve(amount, weights, terms) : divided)
                 .filter(division -> division.parts().accounts().anyMatch(state.accounts::isMiner));
     }
 
-    /** Returns what each account would receive if the scheme shared this amount now; empty if it cannot. */
-    public Optional<Map<String, Long>> preview(long amount) {
+    /** Returns the subsidy to journal when the scheme shares a reward; 0 if it is unknown, or the rules do not record it. */
+    public long subsidyOf(Reward reward, Network chain) {
+        if (!state.rules.tracksBlockValues()) {
+            return 0;
+        }
+        return chain.hasSubsidyRule()
+                ? chain.subsidy(reward.height)
+                : state.schemes.rewards().newestSubsidy();
+    }
+
+    /**
+     * Returns what each account would receive if the scheme shared this amount now; empty if it cannot.
+     *
+     * @param subsidy see {@link #subsidyOf}
+     */
+    public Optional<Map<String, Long>> preview(long amount, long subsidy) {
         PayoutTerms terms = state.schemes.terms();
         String donee = terms == null || terms.donationAccount().isEmpty()
                 ? state.accounts.name(AccountTable.ROUNDING)
                 : terms.donationAccount();
-        return divide(amount).map(division -> {
+        return divide(amount, subsidy).map(division -> {
             Map<String, Long> credits = new TreeMap<>(Map.of(donee, division.donation()));
             division.parts()
                     .plus(AccountTable.POOL, division.fee())
@@ -223,15 +239,17 @@ public final class RecoveredRewards {
     }
 
     /** Returns how much of these rewards would be offset if the scheme shared them now. */
-    public long alreadyPaidByScheme(List<Reward> rewards, ToIntFunction<Reward> spendableHeight) {
+    public long alreadyPaidByScheme(List<Reward> rewards, Network chain, ToIntFunction<Reward> spendableHeight) {
         return state.restoreOffsets.alreadyPaid(rewards.stream()
-                .map(reward -> new SharedReward(previewMiners(reward.amount), spendableHeight.applyAsInt(reward)))
+                .map(reward -> new SharedReward(previewMiners(reward, chain), spendableHeight.applyAsInt(reward)))
                 .toList());
     }
 
-    private Map<Integer, Long> previewMiners(long amount) {
+    private Map<Integer, Long> previewMiners(Reward reward, Network chain) {
         Map<Integer, Long> credits = new HashMap<>();
-        preview(amount).orElse(Map.of()).forEach((name, credit) -> credits.put(state.accounts.find(name), credit));
+        preview(reward.amount, subsidyOf(reward, chain))
+                .orElse(Map.of())
+                .forEach((name, credit) -> credits.put(state.accounts.find(name), credit));
         credits.keySet().removeIf(account -> !state.accounts.isMiner(account));
         return credits;
     }

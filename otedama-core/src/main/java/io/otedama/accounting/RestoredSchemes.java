@@ -289,10 +289,10 @@ public final class RestoredSchemes {
     }
 
     /** Returns the weights by which the scheme shares a recovered reward. An update has removed the very shares that earned it. */
-    BlockWeights recoveryWeights() {
+    BlockWeights recoveryWeights(BlockValue value) {
         return weightsBeforeUpdate != null && BackupWeights.hasMiners(weightsBeforeUpdate)
                 ? weightsBeforeUpdate
-                : PendingWeights.weights(state);
+                : PendingWeights.weights(state, value);
     }
 
     /** Call once a record other than a share is committed. */

@@ -3,6 +3,7 @@ package io.otedama.accounting;
 import io.otedama.ledger.StateReader;
 import io.otedama.ledger.StateWriter;
 import io.otedama.payout.CreditedShare;
+import io.otedama.spi.BlockRecord;
 import io.otedama.spi.JobRecord;
 import io.otedama.spi.RegionBatchRecord;
 import io.otedama.spi.RegionBatchRecord.Reward;
@@ -60,8 +61,24 @@ final class ShareRewards {
             return;
         }
         long job = share.isRemote() ? NEWEST_JOB : share.jobNumber();
-        target.set(share, account, rewards.contains(job) ? rewards.subsidy(job) : subsidies.of(job))
-                .withFees(rewards.fees(job));
+        target.set(share, account, subsidy(job)).withFees(rewards.fees(job));
+    }
+
+    /** Returns the value of a block that was found on this job. */
+    BlockValue valueOf(long jobNumber, long coinbaseValue) {
+        if (!isPrimaryCoin) {
+            return BlockValue.OF_LATEST_SHARE;
+        }
+        return BlockValue.of(coinbaseValue, subsidy(jobNumber == BlockRecord.REMOTE_JOB ? NEWEST_JOB : jobNumber));
+    }
+
+    /** Returns the subsidy of the newest job in base units; 0 if there is none, and for a merge-mined coin. */
+    long newestSubsidy() {
+        return isPrimaryCoin ? subsidy(NEWEST_JOB) : 0;
+    }
+
+    private long subsidy(long job) {
+        return rewards.contains(job) ? rewards.subsidy(job) : subsidies.of(job);
     }
 
     RecentFees recentFees() {

@@ -108,13 +108,18 @@ final class WaitingReceipts {
     }
 
     /** Matches a new or a waiting receipt to the periods of its earnings account. Changes nothing. */
-    Optional<Match> match(WalletReceipt receipt, List<EarningsPeriod> periods, EarningsRule rule, int upstreams) {
+    Optional<Match> match(
+            WalletReceipt receipt,
+            List<EarningsPeriod> periods,
+            Predicate<EarningsPeriod> isMisdated,
+            EarningsRule rule,
+            int upstreams) {
         if (manual.contains(receipt)) {
             return Optional.empty();
         }
         Optional<EarningsMatch> reserved = waiting.getOrDefault(receipt, Optional.empty());
         if (reserved.isPresent() || !(rule instanceof EarningsRule.Daily daily)) {
-            return reserved.or(() -> EarningsMatch.find(periods, rule, receipt))
+            return reserved.or(() -> EarningsMatch.find(periods, isMisdated, rule, receipt))
                     .map(work -> new Match(work, List.of()));
         }
         List<WalletReceipt> older = olderThan(receipt);
@@ -124,7 +129,8 @@ final class WaitingReceipts {
         if (older.stream().anyMatch(other -> isSubstantial(other, receipt) && !partners.contains(other))) {
             return Optional.empty();
         }
-        return EarningsMatch.oldestDays(periods, daily, receipt.amount() + total(partners), receipt.blockMillis())
+        return EarningsMatch.oldestDays(
+                        periods, isMisdated, daily, receipt.amount() + total(partners), receipt.blockMillis())
                 .map(work -> new Match(work, partners));
     }
 

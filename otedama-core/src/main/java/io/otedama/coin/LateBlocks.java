@@ -163,15 +163,18 @@ final class LateBlocks implements AutoCloseable {
             boolean isHistoryLost = pastLedger == null && foundAt.isPresent() && !isWeighed;
             LateSplit split = new LateSplit(claim, gate, clock);
             long splitId = split.write(pastLedger, isHistoryLost);
+            TrackedBlock block = claim.block();
             if (pastLedger != null && !isWeighed) {
-                pastLedger.weighLate(hash, finder).records(clock.epochMillis()).forEach(gate::write);
+                pastLedger
+                        .weighLate(hash, finder, block.jobNumber(), block.coinbaseValue())
+                        .records(clock.epochMillis())
+                        .forEach(gate::write);
             } else if (isHistoryLost) {
                 LateWeighing.unassigned(hash, finder)
                         .records(clock.epochMillis())
                         .forEach(gate::write);
             }
             report(hash, isHistoryLost || splitId == Accounting.UNKNOWN_SPLIT, foundAt.isEmpty() && !isWeighed);
-            TrackedBlock block = claim.block();
             return new TrackedBlock(hash, block.height(), block.jobNumber(), workerId, block.coinbaseValue(), splitId);
         }
     }

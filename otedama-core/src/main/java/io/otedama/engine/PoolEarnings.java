@@ -7,6 +7,7 @@ import static io.otedama.operation.Operation.LEDGER_WRITE_OFF;
 
 import io.otedama.EarningsReport;
 import io.otedama.accounting.Accounting;
+import io.otedama.accounting.Earnings;
 import io.otedama.chain.Address;
 import io.otedama.chain.CoinUnit;
 import io.otedama.coin.CoinAccounting;
@@ -14,7 +15,6 @@ import io.otedama.error.ConfigurationException;
 import io.otedama.health.HealthCode;
 import io.otedama.host.PoolMeters;
 import io.otedama.internal.Plurals;
-import io.otedama.internal.StoredTimes;
 import io.otedama.ledger.AccountTable;
 import io.otedama.operator.LedgerReports;
 import io.otedama.security.detect.AlarmKind;
@@ -28,7 +28,6 @@ import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Collectors;
 
@@ -179,10 +178,9 @@ final class PoolEarnings {
             return ComponentHealth.degraded(NAME, String.join("; ", misdated))
                     .dueTo(
                             HealthCode.EARNINGS_DATED_IN_FUTURE,
-                            "Check the host's clock. If it is right, share the payment for that work with "
-                                    + LEDGER_ASSIGN.command()
-                                    + ", over a range that includes the date in the detail. If that"
-                                    + " payment has already been shared, close the day with "
+                            "Check the host's clock. Once it is right, the upstream's next payment also pays for that work."
+                                    + " If that payment stays unassigned, share it with " + LEDGER_ASSIGN.command()
+                                    + ", over a range that includes the date in the detail. If no payment will come, close the day with "
                                     + LEDGER_WRITE_OFF.command() + ".");
         }
 
@@ -213,10 +211,8 @@ final class PoolEarnings {
         long nowMillis = clock.epochMillis();
         return current.accounts().stream()
                 .flatMap(account -> account.unsettledDays().stream()
-                        .filter(day -> StoredTimes.isInFuture(
-                                TimeUnit.DAYS.toMillis(
-                                        LocalDate.parse(day.date()).toEpochDay()),
-                                nowMillis))
+                        .filter(day ->
+                                Earnings.isInFuture(LocalDate.parse(day.date()).toEpochDay(), nowMillis))
                         .map(day -> "work worth " + formatAmount(day.expected()) + " for " + account.address()
                                 + " is dated " + day.date()))
                 .toList();

@@ -538,7 +538,7 @@ public enum HealthCode {
     EARNINGS_DATED_IN_FUTURE(
             Area.EARNINGS,
             COMPONENTS_PAYMENTS,
-            "work for an upstream pool is dated in the future, so no payment can match it",
+            "work for an upstream pool is dated in the future",
             Operation.LEDGER_ASSIGN,
             Operation.LEDGER_WRITE_OFF),
     EARNINGS_OVERDUE(

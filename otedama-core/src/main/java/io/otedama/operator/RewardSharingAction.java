@@ -59,9 +59,12 @@ public record RewardSharingAction(RewardSharing sharing) implements OperatorActi
         long record = 0;
         for (Reward reward : plan.rewards) {
             int spendableHeight = spendableHeight(reward, ledger.chain());
+            long subsidy = ledger.gate()
+                    .ask(accounting -> accounting.recoveredRewards().subsidyOf(reward, ledger.chain()));
             record = ledger.write(
                     sharing.method() == Method.SCHEME
                             ? FundsRecord.sharedByScheme(now, reward.block(), spendableHeight, sharing.reason())
+                                    .withSubsidy(subsidy)
                             : FundsRecord.sharedByList(
                                     now, reward.block(), spendableHeight, plan.listed, sharing.reason()));
         }
@@ -101,7 +104,7 @@ public record RewardSharingAction(RewardSharing sharing) implements OperatorActi
             Map<String, Long> credits = new TreeMap<>();
             for (Reward reward : rewards) {
                 (sharing.method() == Method.SCHEME
-                                ? byScheme(accounting, reward)
+                                ? byScheme(accounting.recoveredRewards(), reward, ledger.chain())
                                 : byList(listed, reward, ledger.chain()))
                         .forEach((account, amount) -> credits.merge(account, amount, Math::addExact));
             }
@@ -128,7 +131,9 @@ public record RewardSharingAction(RewardSharing sharing) implements OperatorActi
 
     private long alreadyPaid(Accounting accounting, List<Reward> rewards, Map<String, Long> listed, Network chain) {
         return sharing.method() == Method.SCHEME
-                ? accounting.recoveredRewards().alreadyPaidByScheme(rewards, reward -> spendableHeight(reward, chain))
+                ? accounting
+                        .recoveredRewards()
+                        .alreadyPaidByScheme(rewards, chain, reward -> spendableHeight(reward, chain))
                 : accounting.recoveredRewards().alreadyPaidByList(listed, spendableHeight(rewards.get(0), chain));
     }
 
@@ -167,10 +172,9 @@ public record RewardSharingAction(RewardSharing sharing) implements OperatorActi
         return listed;
     }
 
-    private static Map<String, Long> byScheme(Accounting accounting, Reward reward) {
-        return accounting
-                .recoveredRewards()
-                .preview(reward.amount())
+    private static Map<String, Long> byScheme(RecoveredRewards recovered, Reward reward, Network chain) {
+        return recovered
+                .preview(reward.amount(), recovered.subsidyOf(reward, chain))
                 .orElseThrow(() -> new PoolException(
                         "the payout scheme cannot share a reward now: it pays miners in the coinbase, or no miner has work that it"
                                 + " counts. Share the reward by a list, or write it off"));

@@ -109,7 +109,8 @@ final class UpstreamReceipts {
     }
 
     private Optional<WalletReceipt> nextMatchable() {
-        return ledger.query(accounting -> accounting.earnings().nextMatchable());
+        return ledger.query(accounting ->
+                accounting.earnings().nextMatchable(context.clock().epochMillis()));
     }
 
     private void journal(WalletReceipt receipt) {

@@ -13,8 +13,8 @@ final class HybridBook implements PayoutBook {
     private final PayoutBook window;
 
     // The job of the latest share. A block is weighed right after its own share, so this is the block's value.
-    private long subsidy;
-    private long fees;
+    private long latestSubsidy;
+    private long latestFees;
 
     HybridBook(PerShareBook perShare, PayoutBook window) {
         // Rounds are added up after an orphan, which weights that are scaled by each block's value do not allow.
@@ -27,14 +27,19 @@ final class HybridBook implements PayoutBook {
 
     @Override
     public void onShare(CreditedShare share) {
-        subsidy = share.subsidy();
-        fees = share.fees();
+        latestSubsidy = share.subsidy();
+        latestFees = share.fees();
         perShare.onShare(share);
         window.onShare(share);
     }
 
     @Override
     public BlockWeights weigh(int finder) {
+        return weigh(finder, latestSubsidy, latestFees);
+    }
+
+    @Override
+    public BlockWeights weigh(int finder, long subsidy, long fees) {
         long price = perShare.price(subsidy, fees);
         BigInteger rest = BigInteger.valueOf(Math.addExact(subsidy, fees) - price);
         if (rest.signum() <= 0) {
@@ -126,15 +131,15 @@ final class HybridBook implements PayoutBook {
 
     @Override
     public void write(StateWriter out) {
-        out.putLong(subsidy).putLong(fees);
+        out.putLong(latestSubsidy).putLong(latestFees);
         perShare.write(out);
         window.write(out);
     }
 
     @Override
     public void read(StateReader in) {
-        subsidy = in.getLong();
-        fees = in.getLong();
+        latestSubsidy = in.getLong();
+        latestFees = in.getLong();
         perShare.read(in);
         window.read(in);
     }

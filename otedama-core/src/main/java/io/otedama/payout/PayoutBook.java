@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  *       orphaned
  *   <dd>{@code onTerms}. A job that changes only the transaction fees causes no call.
  *   <dt>A share is credited
- *   <dd>{@link #onShare}. If it is a block, {@link #firstShare}, {@link #weigh} and {@link #afterBlock} follow.
+ *   <dd>{@link #onShare}. If it is a block, {@link #firstShare}, {@link #weigh(int)} and {@link #afterBlock} follow.
  *   <dt>A share that was not credited, such as a stale one, is a block, or a merge-mined block is found
  *   <dd>{@code weigh} and {@code afterBlock}, when the block is recorded.
  *   <dt>A job is built while this scheme or its successor pays {@link DirectPayment#BY_WEIGHT}
@@ -94,7 +94,18 @@ public interface PayoutBook {
     BlockWeights weigh(int finder);
 
     /**
-     * Called once for each block that the pool finds, right after {@link #weigh} has fixed its division, and never for a
+     * Called instead of {@link #weigh(int)} for a block that the latest share does not describe: one whose share was not credited,
+     * or a recovered reward. Only a {@linkplain #isHybrid hybrid} needs these amounts, and a book that wraps one must pass the call on.
+     *
+     * @param subsidy the block's subsidy in base units
+     * @param fees its transaction fees in base units
+     */
+    default BlockWeights weigh(int finder, long subsidy, long fees) {
+        return weigh(finder);
+    }
+
+    /**
+     * Called once for each block that the pool finds, right after {@link #weigh(int)} has fixed its division, and never for a
      * forecast. A scheme whose state changes at a block, such as the double geometric method, changes it here. A book
      * that wraps another must pass the call on.
      *
@@ -105,7 +116,7 @@ public interface PayoutBook {
      * book receives the call when the block is recorded, unless all of its {@linkplain #firstShare shares} are newer. Its
      * {@link #decayingScores} then multiply only what the shares before the block have added; any other state already includes
      * the later shares. Each block that a restore has lost is reported in the same way once the pool knows of it,
-     * without {@link #weigh} and with the pool's own account as the finder.
+     * without {@link #weigh(int)} and with the pool's own account as the finder.
      *
      * @param finder the account number of the block's finder. If the scheme was replaced before the block was found, it
      *     is the one number under which the book receives all later shares
@@ -122,7 +133,7 @@ public interface PayoutBook {
     }
 
     /**
-     * Returns the journal sequence of the oldest share that {@link #weigh} would count now, or 0 if there is none or
+     * Returns the journal sequence of the oldest share that {@link #weigh(int)} would count now, or 0 if there is none or
      * the scheme ignores shares. After a change of scheme, this one keeps running for as long as that share predates
      * the change; if it returns 0, it ends at once.
      */
@@ -258,7 +269,7 @@ public interface PayoutBook {
         /** The coinbase pays only the pool. */
         NONE,
         /**
-         * The accounts that {@link #weigh} returns, largest first, as many as fit. It is then called for every job, so
+         * The accounts that {@link #weigh(int)} returns, largest first, as many as fit. It is then called for every job, so
          * a round-based scheme cannot use this.
          */
         BY_WEIGHT,

@@ -66,9 +66,6 @@ public abstract sealed class PerShareBook implements PayoutBook permits SubsidyB
      * the price out of each block, and the window divides whatever the block brings beyond that. Use only the returned
      * book from then on. The pool rejects jobs that miners declare.
      *
-     * <p>A block's value is that of the job of the latest share, which is the block's own. If that share was not
-     * credited, for example because it was stale, the block is divided in the proportions of the previous share's job.
-     *
      * <p>The window's part of a block bears the fee, and matures or is orphaned with the block.
      *
      * @param window a new book, such as a {@link SlidingWindow} or that of {@link PplnsScheme}

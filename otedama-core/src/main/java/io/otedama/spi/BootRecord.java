@@ -47,6 +47,7 @@ public final class BootRecord extends RecordView {
     private static final byte FORMAT_ROUTINE = 14;
     private static final byte FORMAT_LOST_WORK = 15;
     private static final byte FORMAT_LISTINGS = 16;
+    private static final byte FORMAT_BLOCK_VALUES = 17;
 
     /**
      * Format 3.
@@ -66,7 +67,7 @@ public final class BootRecord extends RecordView {
 
     /** Returns the newest format that this version writes and reads. */
     public static int newestFormat() {
-        return FORMAT_LISTINGS;
+        return FORMAT_BLOCK_VALUES;
     }
 
     public BootRecord encode(ByteBuffer bytes, long epochMillis, long bootNumber, Hash256 genesis, String poolName) {
@@ -188,6 +189,12 @@ public final class BootRecord extends RecordView {
     @Internal
     public boolean supportsListings() {
         return format() >= FORMAT_LISTINGS;
+    }
+
+    /** Returns whether a hybrid scheme divides each block by its own value, and receipts also pay for misdated work. */
+    @Internal
+    public boolean tracksBlockValues() {
+        return format() >= FORMAT_BLOCK_VALUES;
     }
 
     public long bootNumber() {

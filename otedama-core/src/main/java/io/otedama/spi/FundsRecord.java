@@ -24,7 +24,7 @@ import java.util.stream.Stream;
  * 28      4       block height
  * 32      32      block hash, or the txid of a lost payment
  * 64      4       number of amounts
- * 68      8       start of the period that a restored copy lacks
+ * 68      8       start of the period that a restored copy lacks, or the subsidy of a shared reward
  * 76      8 each  amounts
  * next    text    reason
  * next    text    reference
@@ -165,6 +165,12 @@ public final class FundsRecord extends RecordView {
         return of(epochMillis, Kind.RESTORE_CLOSED, Hash256.ZERO, 0, Map.of(), "", "");
     }
 
+    /** Adds the subsidy of the reward's block to a {@link Kind#SHARED_BY_SCHEME}, in base units. It needs BOOT format 17. */
+    public FundsRecord withSubsidy(long subsidy) {
+        buffer.putLong(offset + 68, subsidy);
+        return this;
+    }
+
     private FundsRecord since(long sinceMillis) {
         buffer.putLong(offset + 68, sinceMillis);
         return this;
@@ -209,7 +215,12 @@ public final class FundsRecord extends RecordView {
 
     /** Returns the start of the period that a restored copy lacks, in epoch milliseconds. */
     public long sinceMillis() {
-        return buffer.getLong(offset + 68);
+        return kind() == Kind.SHARED_BY_SCHEME ? 0 : buffer.getLong(offset + 68);
+    }
+
+    /** Returns the subsidy of a shared reward's block in base units, or 0 if it is unknown. */
+    public long subsidy() {
+        return kind() == Kind.SHARED_BY_SCHEME ? buffer.getLong(offset + 68) : 0;
     }
 
     /** Returns the base units by account name, in the order in which they were written. */

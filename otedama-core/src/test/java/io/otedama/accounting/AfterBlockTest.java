@@ -128,7 +128,7 @@ class AfterBlockTest {
         rig.share("alice", WORK);
         Hash256 hash = AccountingRig.hash(++blocks);
         try (Accounting past = rig.replayed()) {
-            LateWeighing weighing = past.weighLate(hash, rig.account("alice"));
+            LateWeighing weighing = past.weighLate(hash, rig.account("alice"), 1, 0);
             return () -> {
                 weighing.records(1).forEach(rig::append);
                 report(hash, "alice");

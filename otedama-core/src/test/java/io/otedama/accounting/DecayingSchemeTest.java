@@ -121,7 +121,7 @@ class DecayingSchemeTest {
             Hash256 hash = AccountingRig.hash(++blocks);
             if (isLate) {
                 try (Accounting past = rig.replayed()) {
-                    unrecorded.add(past.weighLate(hash, rig.account(finder)));
+                    unrecorded.add(past.weighLate(hash, rig.account(finder), 1, 0));
                 }
             } else {
                 rig.block(Status.FOUND, hash, finder, REWARD);

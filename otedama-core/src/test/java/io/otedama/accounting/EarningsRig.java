@@ -121,7 +121,7 @@ final class EarningsRig {
 
     /** Journals again the unassigned receipts that now match, as a run of the payout service does. */
     void matchAgain() {
-        ledger.accounting.earnings().nextMatchable().ifPresent(receipt -> {
+        ledger.accounting.earnings().nextMatchable(0).ifPresent(receipt -> {
             ledger.append(ReceiptRecord.of(0, receipt));
             matchAgain();
         });

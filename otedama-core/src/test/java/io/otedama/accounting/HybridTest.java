@@ -13,6 +13,7 @@ import io.otedama.payout.HybridScheme;
 import io.otedama.payout.PayoutSchemes;
 import io.otedama.payout.PayoutTerms;
 import io.otedama.spi.BlockRecord.Status;
+import io.otedama.spi.FundsRecord;
 import io.otedama.spi.PeriodReport;
 import java.math.BigInteger;
 import java.util.List;
@@ -20,6 +21,8 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests a scheme that pays the subsidy per share and the transaction fees by a window, through the ledger. */
 class HybridTest {
@@ -155,7 +158,37 @@ class HybridTest {
                         .divide(pending.total())
                         .longValueExact())
                 .isCloseTo(54_000, within(1L));
-        assertThat(rig.accounting.recoveredRewards().preview(SUBSIDY + FEES))
+        assertThat(rig.accounting.recoveredRewards().preview(SUBSIDY + FEES, SUBSIDY))
                 .contains(Map.of("alice", 54_000L, "bob", 36_000L, "pool:reserve", SUBSIDY, "pool:fee", 10_000L));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"16, 0", "17, 54000"})
+    void aBlockWhoseShareWasNotCreditedIsDividedByItsOwnFees(int format, long ofAlice) {
+        AccountingRig ledger = AccountingRig.ofFormat(format);
+        ledger.changeTerms(TERMS);
+        ledger.job(1, BITS, SUBSIDY, 0);
+        ledger.share("alice", 600);
+        ledger.share("bob", 400);
+        ledger.job(1, BITS, SUBSIDY, FEES);
+
+        ledger.block(Status.FOUND, BLOCK, "bob", SUBSIDY + FEES);
+        ledger.block(Status.IN_CHAIN, BLOCK, "bob", SUBSIDY + FEES);
+
+        assertThat(ledger.balance("alice", Bucket.IMMATURE)).isEqualTo(ofAlice);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1000000, 300000", "2000000, 300000", "1000000, 0"})
+    void aRecoveredRewardIsDividedByItsOwnSubsidyAndFees(long subsidy, long fees) {
+        start(TERMS);
+        rig.share("bob", 400);
+        rig.job(2, BITS, SUBSIDY, FEES);
+        long before = rig.balance("alice", Bucket.PAYABLE);
+
+        rig.append(FundsRecord.rewardRecovered(1, BLOCK, 7, subsidy + fees));
+        rig.append(FundsRecord.sharedByScheme(1, BLOCK, 107, "restore").withSubsidy(subsidy));
+
+        assertThat(rig.balance("alice", Bucket.PAYABLE) - before).isEqualTo(fees * 54 / 100);
     }
 }

@@ -121,8 +121,8 @@ class LateBonusTest {
         shares(0, 0, 0, 1);
         List<RecordView> weightRecords;
         try (Accounting earlier = replay()) {
-            weightRecords =
-                    earlier.weighLate(LATE, earlier.accounts().find("alice")).records(1);
+            weightRecords = earlier.weighLate(LATE, earlier.accounts().find("alice"), 1, 0)
+                    .records(1);
         }
         reportLateBlock(reported == Reported.AT_ONCE, List.of());
         journal.append(new ConfigRecord().encodeKeeping(bytes, 1, nextScheme, "", 0, 0, ""));

@@ -37,7 +37,7 @@ class LateWeighingTest {
         AccountingRig rig = minedRig();
         List<RecordView> records;
         try (Accounting then = rig.replayed()) {
-            records = then.weighLate(LATE, rig.account("miner0")).records(1);
+            records = then.weighLate(LATE, rig.account("miner0"), 1, 0).records(1);
         }
         assertThat(records).hasSizeGreaterThan(1);
         rig.share("later", 1L << 40);

@@ -169,7 +169,7 @@ class OwnFeesTest {
         start("pplns:window=1,fee=2%");
         mine();
         List<RecordView> weighing =
-                rig.replayed().weighLate(FIRST, rig.account("dear")).records(1);
+                rig.replayed().weighLate(FIRST, rig.account("dear"), 1, 0).records(1);
         rig.fee("free", 5_000);
         weighing.forEach(rig::append);
         block(FIRST, Status.FOUND, Status.MATURE);

@@ -4,6 +4,7 @@ import static io.otedama.accounting.EarningsRig.FIRST_DAY;
 import static io.otedama.accounting.EarningsRig.REWARD;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.otedama.chain.Hash256;
 import io.otedama.ledger.AccountTable;
 import io.otedama.spi.BootRecord;
 import io.otedama.spi.EarningsRecord;
@@ -21,6 +22,9 @@ import org.junit.jupiter.api.Test;
 class ReceiptMatchingTest {
     /** The last BOOT format under which each receipt is matched on its own, and by whole hours. */
     private static final int OLDER_FORMAT = 5;
+
+    /** The hour of a clock that is 400 days ahead. */
+    private static final long FAR_AHEAD = 400 * 24;
 
     private EarningsRig rig;
 
@@ -287,5 +291,82 @@ class ReceiptMatchingTest {
         findABlockWithinAnHour();
 
         assertThat(payable("early", "steady", "hopper")).containsExactly(7_000L, 0L, 0L);
+    }
+
+    @Test
+    void aLittleWorkThatIsDatedInTheFutureIsPaidWithItsDay() {
+        start("daily");
+        rig.mine(1, "alice", 10_000);
+        rig.mine(FAR_AHEAD, "bob", 200);
+
+        rig.receive(26, 10_200, false);
+
+        assertThat(payable("alice", "bob")).containsExactly(10_000L, 200L);
+        assertThat(rig.account().unsettledDays()).isEmpty();
+        assertThat(rig.ledger.accounting.earnings().lastShared().orElseThrow().toMillis())
+                .isEqualTo(EarningsRig.millis(2));
+    }
+
+    @Test
+    void muchWorkThatIsDatedInTheFutureWaitsForThePaymentThatIncludesIt() {
+        start("daily");
+        rig.mine(1, "alice", 10_000);
+        rig.mine(FAR_AHEAD, "bob", 6_000);
+        rig.mine(25, "carol", 4_000);
+
+        rig.receive(26, 10_000, false);
+        assertThat(payable("alice", "bob", "carol")).containsExactly(10_000L, 0L, 0L);
+
+        rig.receive(50, 10_000, false);
+        assertThat(payable("alice", "bob", "carol")).containsExactly(10_000L, 6_000L, 4_000L);
+    }
+
+    @Test
+    void aWholeDayThatIsDatedInTheFutureIsPaid() {
+        start("daily");
+        rig.mine(FAR_AHEAD, "alice", 10_000);
+
+        rig.receive(26, 10_000, false);
+
+        assertThat(rig.payable("alice")).isEqualTo(10_000);
+    }
+
+    @Test
+    void aClockThatIsBehindDatesNoWorkInTheFuture() {
+        start("daily");
+        rig.mine(1, "alice", 10_000);
+        rig.mine(25, "bob", 200);
+        Hash256 txid = AccountingRig.hash(77);
+
+        rig.ledger.append(ReceiptRecord.of(
+                0, new WalletReceipt(txid, EarningsRig.ADDRESS, 10_000, txid, 8, EarningsRig.millis(26), false, 100)));
+
+        assertThat(payable("alice", "bob")).containsExactly(10_000L, 0L);
+    }
+
+    @Test
+    void aCoinbasePlacesWorkThatIsDatedInTheFutureByItsHeight() {
+        start("blocks:window=1");
+        rig.mine(FAR_AHEAD, "alice", 1_000);
+        nextBlock();
+        rig.mine(0, "bob", 1_000);
+        rig.receive(0, 2_000, true);
+        assertThat(payable("alice", "bob")).containsExactly(1_000L, 1_000L);
+
+        nextBlock();
+        rig.mine(1, "carol", 1_000);
+        rig.receive(1, 1_000, true);
+        assertThat(payable("alice", "bob", "carol")).containsExactly(1_000L, 1_000L, 1_000L);
+    }
+
+    @Test
+    void anOlderJournalLeavesWorkThatIsDatedInTheFutureUnpaid() {
+        start(16, "daily");
+        rig.mine(1, "alice", 10_000);
+        rig.mine(FAR_AHEAD, "bob", 200);
+
+        rig.receive(26, 10_200, false);
+
+        assertThat(payable("alice", "bob")).containsExactly(10_200L, 0L);
     }
 }

@@ -3,6 +3,7 @@ package io.otedama.accounting;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.otedama.chain.Hash256;
+import io.otedama.chain.Network;
 import io.otedama.internal.LittleEndian;
 import io.otedama.ledger.AccountTable;
 import io.otedama.ledger.Bucket;
@@ -126,9 +127,9 @@ class RecoveredRewardsTest {
         rig.intent(1, PAYMENT, 0, List.of(new Input(PAYMENT, 0)), List.of(new Output(rig.account("alice"), 1, 751)));
         recover();
         RecoveredRewards recovered = rig.accounting.recoveredRewards();
-        assertThat(recovered.alreadyPaidByScheme(recovered.list(), reward -> 107))
+        assertThat(recovered.alreadyPaidByScheme(recovered.list(), Network.BITCOIN_REGTEST, reward -> 107))
                 .isEqualTo(750);
-        assertThat(recovered.alreadyPaidByScheme(recovered.list(), reward -> 111))
+        assertThat(recovered.alreadyPaidByScheme(recovered.list(), Network.BITCOIN_REGTEST, reward -> 111))
                 .isZero();
 
         rig.append(FundsRecord.sharedByScheme(1, BLOCK, 107, "restore"));
@@ -164,7 +165,7 @@ class RecoveredRewardsTest {
     void unpaidMinerGetsItsPartOfEveryRewardThatOnePaymentHasPaid() {
         bookPaymentOfTwoRewards();
         RecoveredRewards recovered = rig.accounting.recoveredRewards();
-        assertThat(recovered.alreadyPaidByScheme(recovered.list(), reward -> 107))
+        assertThat(recovered.alreadyPaidByScheme(recovered.list(), Network.BITCOIN_REGTEST, reward -> 107))
                 .isEqualTo(1_500);
 
         shareByScheme(BLOCK);

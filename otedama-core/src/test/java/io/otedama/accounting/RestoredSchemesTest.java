@@ -248,7 +248,7 @@ class RestoredSchemesTest {
     void aLateBlockOfTheBackupKeepsItsOwnRound() {
         start("prop");
         mine("oldest", 1);
-        LateWeighing late = rig.replayed().weighLate(hash(1), rig.account("oldest"));
+        LateWeighing late = rig.replayed().weighLate(hash(1), rig.account("oldest"), 1, 0);
         mine("alice", 1);
         restore();
         mine("bob", 1);

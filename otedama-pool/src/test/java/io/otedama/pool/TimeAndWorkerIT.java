@@ -150,7 +150,7 @@ class TimeAndWorkerIT extends ReleasedDirectories {
 
     /** Returns the weight records for a block of that moment that is reported late. */
     private static List<ByteBuffer> lateBlockWeights(Accounting partialReplay) {
-        return partialReplay.weighLate(Hash256.ZERO, 0).records(1).stream()
+        return partialReplay.weighLate(Hash256.ZERO, 0, 1, 0).records(1).stream()
                 .map(record -> {
                     ByteBuffer copy = LittleEndian.bytes(record.length());
                     record.copyTo(copy, 0, 1);

@@ -447,6 +447,9 @@ public final class RecordFields {
                         .toList());
         fields.put("reason", funds.reason());
         fields.put("reference", funds.reference());
+        if (funds.subsidy() != 0) {
+            fields.put("subsidy", funds.subsidy());
+        }
         if (funds.sinceMillis() != 0) {
             fields.put("since", Instant.ofEpochMilli(funds.sinceMillis()).toString());
         }
