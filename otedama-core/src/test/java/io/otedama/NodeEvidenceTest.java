@@ -156,6 +156,51 @@ class NodeEvidenceTest {
         assertThat(payable("bob")).isZero();
     }
 
+    @Test
+    void editUnderAClockThatIsAheadKeepsTheAddressDelay() {
+        register("bob", FakeAddresses.of(2));
+        register("bob", FakeAddresses.of(4));
+        credit("bob");
+
+        rig.clock.shiftWallClock(DELAY.multipliedBy(2));
+        rig.pool
+                .accounts()
+                .put(rig.pool.accounts().find("bob").orElseThrow().withFee(50))
+                .join();
+        var unused = pay();
+
+        assertThat(payable("bob")).isEqualTo(COIN);
+    }
+
+    @Test
+    void addressDelayThatStartsUnderAClockThatIsBehindLastsInFull() {
+        register("bob", FakeAddresses.of(2));
+        rig.clock.shiftWallClock(DELAY.multipliedBy(-2));
+        register("bob", FakeAddresses.of(4));
+        credit("bob");
+
+        rig.clock.shiftWallClock(DELAY.multipliedBy(2));
+        var unused = pay();
+        assertThat(payable("bob")).isEqualTo(COIN);
+
+        rig.clock.advance(DELAY);
+        unused = pay();
+        assertThat(payable("bob")).isZero();
+    }
+
+    @Test
+    void clockThatIsAheadOfTheNodesAllowsNoSettlementDuringTheAddressDelay() {
+        register("bob", FakeAddresses.of(2));
+        Account bob = rig.pool.accounts().find("bob").orElseThrow();
+        rig.pool.accounts().put(bob.withPayout("BTC", Payout.NONE)).join();
+        credit("bob");
+
+        rig.clock.shiftWallClock(DELAY.multipliedBy(2));
+
+        assertThatThrownBy(() -> rig.pool.accounts().settle("bob", "BTC", COIN).join())
+                .hasMessageContaining("were changed recently");
+    }
+
     private void register(String name, String address) {
         Account account = rig.pool.accounts().find(name).orElse(Account.named(name));
         rig.pool.accounts().put(account.withPayout("BTC", Payout.to(address))).join();

@@ -508,7 +508,7 @@ final class EngineAssembly {
     }
 
     private void startPayouts(PoolAccounting accounting) {
-        accounting.forEachCoin(coin -> coin.holds().confirmDelaysBy(work::latestNodeMillis));
+        accounting.timeDelaysBy(work::delayTime);
         accounting.forEachCoin(CoinAccounting::startPayments);
         BackupHeartbeat heartbeat = new BackupHeartbeat(settings.journal, accounting.pipeline(), settings.clock);
         shutdown.add(Phase.STOP_PAYOUTS, heartbeat);

@@ -18,6 +18,7 @@ import io.otedama.coin.PastLedger;
 import io.otedama.coin.PaymentEvents;
 import io.otedama.error.ErrorHandler;
 import io.otedama.event.PoolEvent;
+import io.otedama.internal.DelayTime;
 import io.otedama.internal.FutureResults;
 import io.otedama.internal.LittleEndian;
 import io.otedama.internal.SafeClose;
@@ -64,6 +65,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -95,6 +97,7 @@ final class PoolAccounting {
     private List<MergedBooks> removed = List.of();
     private long previousRunMillis;
     private volatile boolean projectionsStarted;
+    private volatile @Nullable Supplier<DelayTime> delayTime;
     private final List<ComponentHealth> removedCoinWarnings = new ArrayList<>();
 
     PoolAccounting(
@@ -169,6 +172,12 @@ final class PoolAccounting {
                 changes);
     }
 
+    /** Has address delays start and end by this time, instead of by the pool's clock alone. */
+    void timeDelaysBy(Supplier<DelayTime> time) {
+        delayTime = time;
+        forEachCoin(coin -> coin.holds().confirmDelaysBy(() -> time.get().earliestMillis()));
+    }
+
     private AccountScope accountScope() {
         Set<String> primaryAddresses = new HashSet<>(settings.upstreams.earningsAccounts());
         Stream.ofNullable(settings.config.payoutAddress()).forEach(primaryAddresses::add);
@@ -183,7 +192,8 @@ final class PoolAccounting {
                 settings.config.accounts().addressDelay(),
                 events::publish,
                 !settings.config.accounts().logins().acceptsNames(),
-                ownerLimits());
+                ownerLimits(),
+                delayTime);
     }
 
     private OwnerLimits ownerLimits() {

@@ -120,7 +120,8 @@ public final class StoredLedger {
                 setup.addressDelay(),
                 event -> {},
                 setup.rejectsNames(),
-                OwnerLimits.ofStoppedPool(setup.selfService()));
+                OwnerLimits.ofStoppedPool(setup.selfService()),
+                null);
         return new OperatorLedger(new CoinLedger(
                 chain, gate, replay(records), PoolClock.system(), null, () -> scope, null, null, surplus, null));
     }

@@ -12,6 +12,7 @@ import io.otedama.error.ConfigurationException;
 import io.otedama.error.PoolException;
 import io.otedama.error.StaleVersionException;
 import io.otedama.event.PoolEvent;
+import io.otedama.internal.DelayTime;
 import io.otedama.spi.AccountRecord;
 import java.util.HashSet;
 import java.util.List;
@@ -31,6 +32,7 @@ final class AccountChanges {
     private final Customers customers;
     private final Set<String> knownNames = new HashSet<>();
     private final long nowMillis;
+    private final DelayTime delayTime;
     private final boolean isRestored;
     private final boolean tracksHolds;
     private final boolean tracksEqualVersions;
@@ -41,6 +43,7 @@ final class AccountChanges {
         this.scope = ledger.accountScope();
         this.validation = new AccountValidation(scope);
         this.nowMillis = ledger.clock().epochMillis();
+        this.delayTime = ledger.delayTime();
         this.isRestored = scope.isSuspendedAfterRestore();
         this.tracksHolds = ledger.gate().ask(Accounting::tracksAccess);
         this.tracksEqualVersions = ledger.gate().ask(Accounting::supportsHosting);
@@ -105,7 +108,7 @@ final class AccountChanges {
         }
         boolean hasHistory = exists || adopts;
         Map<String, AddressChange> changes =
-                hasHistory ? AddressDelays.after(stored, next, nowMillis, scope.addressDelay(), isRestored) : Map.of();
+                hasHistory ? AddressDelays.after(stored, next, delayTime, scope.addressDelay(), isRestored) : Map.of();
         List<String> changedPayTo = hasHistory ? AddressDelays.changedCoins(stored.settings(), next) : List.of();
         return new AccountOutcome(
                 new RegisteredAccount(
@@ -139,7 +142,7 @@ final class AccountChanges {
      * must prevent a revocation.
      */
     AccountOutcome withOwnerLink(RegisteredAccount stored, String linkHash, long pendingAtMillis) {
-        return cancelRequests(stored, linkHash, pendingAtMillis, nowMillis);
+        return cancelRequests(stored, linkHash, pendingAtMillis, delayTime);
     }
 
     /**
@@ -147,11 +150,12 @@ final class AccountChanges {
      * so the previous addresses need none.
      */
     AccountOutcome withoutRequests(RegisteredAccount stored, long stoppedMillis) {
-        return cancelRequests(stored, stored.owner().linkHash(), stoppedMillis, isRestored ? nowMillis : stoppedMillis);
+        return cancelRequests(
+                stored, stored.owner().linkHash(), stoppedMillis, isRestored ? delayTime : DelayTime.of(stoppedMillis));
     }
 
     private AccountOutcome cancelRequests(
-            RegisteredAccount stored, String linkHash, long pendingAtMillis, long changeMillis) {
+            RegisteredAccount stored, String linkHash, long pendingAtMillis, DelayTime changeTime) {
         Account next = stored.settings();
         for (String ticker : stored.owner().requests().keySet()) {
             next = stored.owner().cancel(next, ticker, pendingAtMillis);
@@ -160,7 +164,7 @@ final class AccountChanges {
         RegisteredAccount account = new RegisteredAccount(
                 next.withVersion(stored.version() + 1),
                 false,
-                AddressDelays.after(stored, next, changeMillis, scope.addressDelay(), isRestored),
+                AddressDelays.after(stored, next, changeTime, scope.addressDelay(), isRestored),
                 stored.watcherHash(),
                 stored.isSignUpHold(),
                 Ownership.ofLink(linkHash),

@@ -5,12 +5,15 @@ import static io.otedama.operation.Operation.ACCOUNT_RESUME;
 import io.otedama.chain.Network;
 import io.otedama.error.PoolException;
 import io.otedama.event.PoolEvent;
+import io.otedama.internal.DelayTime;
 import io.otedama.pipeline.BooksGate;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The part of a pool's configuration against which customer accounts are checked. An account spans all coins.
@@ -19,12 +22,18 @@ import java.util.function.Consumer;
  * @param addressDelay how long a change of payout addresses suspends that coin's payouts for the account
  * @param events receives the events that a change causes
  * @param rejectsNames whether the settings are known to let nobody log in with an account's name
+ * @param delayTime null if only the pool's own clock is known
  */
 public record AccountScope(
-        List<Coin> coins, Duration addressDelay, Consumer<PoolEvent> events, boolean rejectsNames, OwnerLimits owners) {
+        List<Coin> coins,
+        Duration addressDelay,
+        Consumer<PoolEvent> events,
+        boolean rejectsNames,
+        OwnerLimits owners,
+        @Nullable Supplier<DelayTime> delayTime) {
     /** Creates a scope whose changes publish no events, as in a stopped pool. */
     public AccountScope(List<Coin> coins, Duration addressDelay) {
-        this(coins, addressDelay, event -> {}, false, OwnerLimits.ofStoppedPool(false));
+        this(coins, addressDelay, event -> {}, false, OwnerLimits.ofStoppedPool(false), null);
     }
 
     /**

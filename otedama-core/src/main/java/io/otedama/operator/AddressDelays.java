@@ -4,6 +4,7 @@ import io.otedama.account.Account;
 import io.otedama.account.AddressChange;
 import io.otedama.account.Payout;
 import io.otedama.account.RegisteredAccount;
+import io.otedama.internal.DelayTime;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -22,15 +23,18 @@ final class AddressDelays {
      *     shows that it is not, because no later change can have taken effect yet
      */
     static Map<String, AddressChange> after(
-            RegisteredAccount stored, Account next, long nowMillis, Duration delay, boolean isRestored) {
-        Map<String, AddressChange> pending = new HashMap<>(stored.pendingChanges(nowMillis));
+            RegisteredAccount stored, Account next, DelayTime now, Duration delay, boolean isRestored) {
+        Map<String, AddressChange> pending = new HashMap<>(stored.pendingChanges(now.earliestMillis()));
         for (String ticker : changedCoins(stored.settings(), next)) {
             AddressChange running = pending.remove(ticker);
             List<Payout.Part> effective =
                     running == null ? stored.settings().payout(ticker).payTo() : running.previous();
-            boolean isReversible = running == null ? !isRestored : running.reversible();
+            // If the clocks disagree on whether the delay has ended, it is unknown which addresses were last in effect.
+            boolean isReversible = running == null
+                    ? !isRestored
+                    : running.reversible() && running.effectiveMillis() > now.latestMillis();
             if (!isReversible || !next.payout(ticker).payTo().equals(effective)) {
-                pending.put(ticker, new AddressChange(effective, nowMillis + delay.toMillis(), isReversible));
+                pending.put(ticker, new AddressChange(effective, now.latestMillis() + delay.toMillis(), isReversible));
             }
         }
         return pending;

@@ -55,7 +55,8 @@ public record ApproveAddressAction(String account, String ticker, String address
                             + "' has requested, or the request was cancelled or replaced. Check the account, and ask the customer");
         }
         AccountChanges rules = new AccountChanges(ledger, List.of());
-        boolean isDelayed = stored.pendingChange(ticker, rules.nowMillis()).isPresent();
+        boolean isDelayed = stored.pendingChange(ticker, ledger.delayTime().earliestMillis())
+                .isPresent();
         if (!stored.owner().requests().containsKey(ticker)) {
             if (isDelayed) {
                 throw new PoolException("only a request by the account's owner can be approved, and this change is not"

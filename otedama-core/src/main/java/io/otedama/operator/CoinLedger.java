@@ -9,6 +9,7 @@ import io.otedama.error.JournalException;
 import io.otedama.error.PoolException;
 import io.otedama.funds.FundsAudit;
 import io.otedama.funds.SurplusSource;
+import io.otedama.internal.DelayTime;
 import io.otedama.internal.FutureResults;
 import io.otedama.internal.JournalEndedException;
 import io.otedama.payment.PayoutRun;
@@ -70,6 +71,11 @@ public record CoinLedger(
 
     AccountScope accountScope() {
         return accounts.get();
+    }
+
+    DelayTime delayTime() {
+        Supplier<DelayTime> withNode = accountScope().delayTime();
+        return withNode == null ? DelayTime.of(clock.epochMillis()) : withNode.get();
     }
 
     /** @throws PoolException if the journal's format has no customer accounts */

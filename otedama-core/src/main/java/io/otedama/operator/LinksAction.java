@@ -84,8 +84,9 @@ public record LinksAction(LinkKind kind, Map<String, String> hashes, boolean rep
         Customers customers = ledger.customers();
         AccountChanges rules = new AccountChanges(ledger, List.of());
         // What was pending in a backup may have been cancelled in the lost period, although its delay has ended by now.
-        long pendingAtMillis =
-                ledger.accountScope().isSuspendedAfterRestore() ? backupMillis(ledger) : rules.nowMillis();
+        long pendingAtMillis = ledger.accountScope().isSuspendedAfterRestore()
+                ? backupMillis(ledger)
+                : ledger.delayTime().earliestMillis();
         List<AccountOutcome> plan = new ArrayList<>();
         hashes.forEach((name, hash) -> {
             RegisteredAccount stored = CoinLedger.namedAccount(customers, name);

@@ -67,7 +67,7 @@ public record SettlementAction(String account, long total) implements OperatorAc
         }
         if (!mayRepeatLostSettlement(ledger, customer, ticker)) {
             requireNoHold(ledger);
-            requireSettleable(customer, ticker, ledger.clock().epochMillis());
+            requireSettleable(customer, ticker, ledger.delayTime().earliestMillis());
         }
         requireReconciled(ledger, ticker);
         if (plan.payable() < 0) {

@@ -3,6 +3,7 @@ package io.otedama.watch;
 import io.otedama.chain.BlockTemplate;
 import io.otedama.chain.Hash256;
 import io.otedama.health.HealthCode;
+import io.otedama.internal.DelayTime;
 import io.otedama.job.Job;
 import io.otedama.job.JobTable;
 import io.otedama.spi.ClientClass;
@@ -75,16 +76,18 @@ public final class WorkWatch {
     }
 
     /**
-     * Returns the latest that the time can be by the node's clock, in epoch milliseconds; {@link Long#MAX_VALUE} if that is unknown.
-     * Unlike health, it needs no new template to reveal a jump of this host's wall clock.
+     * Returns the present by this host's clock and, if that differs by more than the tolerated skew, by the node's. Unlike health, it
+     * needs no new template to reveal a jump of this host's wall clock.
      */
-    public long latestNodeMillis() {
+    public DelayTime delayTime() {
+        long now = clock.epochMillis();
         Long offset = nodeOffsetMillis;
-        return offset == null
-                ? Long.MAX_VALUE
-                : offset
-                        + TimeUnit.NANOSECONDS.toMillis(clock.nanoTime())
-                        + TimeUnit.SECONDS.toMillis(MAX_SKEW_SECONDS);
+        if (offset == null) {
+            return DelayTime.of(now);
+        }
+        long node = offset + TimeUnit.NANOSECONDS.toMillis(clock.nanoTime());
+        long tolerance = TimeUnit.SECONDS.toMillis(MAX_SKEW_SECONDS);
+        return new DelayTime(Math.min(now, node + tolerance), Math.max(now, node - tolerance));
     }
 
     /** A template that arrives late looks as if the pool's clock had jumped ahead, so a later one must confirm a jump. */
