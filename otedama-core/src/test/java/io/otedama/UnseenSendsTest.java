@@ -72,7 +72,11 @@ class UnseenSendsTest extends WalletFixture {
     }
 
     private void approveSheet() {
-        Reconciliation sheet = treasury().reconciliation(Edits.NONE).orElseThrow();
+        approveSheet(Edits.NONE);
+    }
+
+    private void approveSheet(Edits edits) {
+        Reconciliation sheet = treasury().reconciliation(edits).orElseThrow();
         treasury().reconcile(sheet.id(), sheet.edits());
         rig.pool.accounts().resumeTransfers().join();
     }
@@ -102,8 +106,15 @@ class UnseenSendsTest extends WalletFixture {
 
         assertThat(treasury().reconciliation(Edits.NONE).orElseThrow().transactions())
                 .extracting(Transaction::txid, Transaction::kind)
-                .containsExactly(tuple(txid.toString(), Reconciliation.Kind.PAYMENT));
-        approveSheet();
+                .containsExactly(tuple(txid.toString(), restarts ? null : Reconciliation.Kind.PAYMENT));
+        // After a restart, the operator may have made it while the pool was stopped.
+        Edits edits = new Edits(
+                treasury().reconciliation(Edits.NONE).orElseThrow().restore(),
+                List.of(),
+                List.of(new Reconciliation.TransactionEdit(txid.toString(), Reconciliation.Kind.PAYMENT, "")),
+                List.of(),
+                List.of());
+        approveSheet(edits);
         rig.node.now = rig.clock::epochMillis; // The delay must end by the node's clock too.
         rig.clock.advance(rig.pool.accounts().policy().addressDelay());
         rig.nextBlock();
