@@ -39,6 +39,9 @@ final class EarningsRig {
     private long transactions;
     private long jobs = 1_000;
 
+    /** The hour of the latest work. A receipt is recorded no earlier, whatever the time of its block. */
+    private long clockHour;
+
     EarningsRig(String payout, String pays) {
         this(new AccountingRig(), payout, pays);
     }
@@ -96,13 +99,19 @@ final class EarningsRig {
     }
 
     void mine(long hour, String miner, long work) {
+        clockHour = Math.max(clockHour, hour);
         ledger.append(share(hour, miner, work, false));
+    }
+
+    /** Mines under a clock that is 400 days ahead, and is corrected afterwards. */
+    void mineMisdated(String miner, long work) {
+        ledger.append(share(400 * EarningsPeriod.HOURS_PER_DAY, miner, work, false));
     }
 
     WalletReceipt receive(long hour, long amount, boolean coinbase) {
         Hash256 txid = AccountingRig.hash(++transactions);
         WalletReceipt receipt = new WalletReceipt(txid, payee, amount, txid, height, millis(hour) + 1, coinbase, 100);
-        ledger.append(ReceiptRecord.of(millis(hour + 1), receipt));
+        ledger.append(ReceiptRecord.of(millis(Math.max(clockHour, hour + 1)), receipt));
         return receipt;
     }
 
@@ -121,8 +130,8 @@ final class EarningsRig {
 
     /** Journals again the unassigned receipts that now match, as a run of the payout service does. */
     void matchAgain() {
-        ledger.accounting.earnings().nextMatchable(0).ifPresent(receipt -> {
-            ledger.append(ReceiptRecord.of(0, receipt));
+        ledger.accounting.earnings().nextMatchable(millis(clockHour)).ifPresent(receipt -> {
+            ledger.append(ReceiptRecord.of(millis(clockHour), receipt));
             matchAgain();
         });
     }

@@ -23,9 +23,6 @@ class ReceiptMatchingTest {
     /** The last BOOT format under which each receipt is matched on its own, and by whole hours. */
     private static final int OLDER_FORMAT = 5;
 
-    /** The hour of a clock that is 400 days ahead. */
-    private static final long FAR_AHEAD = 400 * 24;
-
     private EarningsRig rig;
 
     private void start(int format, String pays) {
@@ -297,7 +294,7 @@ class ReceiptMatchingTest {
     void aLittleWorkThatIsDatedInTheFutureIsPaidWithItsDay() {
         start("daily");
         rig.mine(1, "alice", 10_000);
-        rig.mine(FAR_AHEAD, "bob", 200);
+        rig.mineMisdated("bob", 200);
 
         rig.receive(26, 10_200, false);
 
@@ -311,7 +308,7 @@ class ReceiptMatchingTest {
     void muchWorkThatIsDatedInTheFutureWaitsForThePaymentThatIncludesIt() {
         start("daily");
         rig.mine(1, "alice", 10_000);
-        rig.mine(FAR_AHEAD, "bob", 6_000);
+        rig.mineMisdated("bob", 6_000);
         rig.mine(25, "carol", 4_000);
 
         rig.receive(26, 10_000, false);
@@ -324,7 +321,7 @@ class ReceiptMatchingTest {
     @Test
     void aWholeDayThatIsDatedInTheFutureIsPaid() {
         start("daily");
-        rig.mine(FAR_AHEAD, "alice", 10_000);
+        rig.mineMisdated("alice", 10_000);
 
         rig.receive(26, 10_000, false);
 
@@ -347,7 +344,7 @@ class ReceiptMatchingTest {
     @Test
     void aCoinbasePlacesWorkThatIsDatedInTheFutureByItsHeight() {
         start("blocks:window=1");
-        rig.mine(FAR_AHEAD, "alice", 1_000);
+        rig.mineMisdated("alice", 1_000);
         nextBlock();
         rig.mine(0, "bob", 1_000);
         rig.receive(0, 2_000, true);
@@ -363,7 +360,7 @@ class ReceiptMatchingTest {
     void anOlderJournalLeavesWorkThatIsDatedInTheFutureUnpaid() {
         start(16, "daily");
         rig.mine(1, "alice", 10_000);
-        rig.mine(FAR_AHEAD, "bob", 200);
+        rig.mineMisdated("bob", 200);
 
         rig.receive(26, 10_200, false);
 
