@@ -71,14 +71,9 @@ final class UpstreamReceipts {
         long now = context.clock().nanoTime();
         boolean isRescan = now - nextRescanNs >= 0;
         int recentDepth = Collections.max(maturities.values()) + context.confirmations() + EXTRA_DEPTH;
-        List<WalletReceipt> finalReceipts =
-                context.wallet().receipts(maturities.keySet(), isRescan ? Integer.MAX_VALUE : recentDepth).stream()
-                        .filter(receipt -> receipt.confirmations() >= requiredConfirmations(receipt, maturities))
-                        .sorted(CHAIN_ORDER)
-                        .toList();
-        List<WalletReceipt> newReceipts = ledger.query(accounting -> finalReceipts.stream()
-                .filter(receipt -> isNew(accounting, receipt))
-                .toList());
+        List<WalletReceipt> newReceipts = newAndFinal(
+                context.wallet().receipts(maturities.keySet(), isRescan ? Integer.MAX_VALUE : recentDepth), maturities);
+        List<WalletReceipt> unverified = newAndFinal(context.wallet().unverifiedReceipts(), maturities);
         if (!newReceipts.isEmpty() || nextMatchable().isPresent()) {
             // A wallet that is still scanning may lack an earlier receipt.
             Optional<String> lag = context.lag();
@@ -95,10 +90,30 @@ final class UpstreamReceipts {
             journal(receipt);
             distributeMatchable();
         }
+        if (!unverified.isEmpty()) {
+            nextRescanNs = now; // It must not drop out of the recent part of the history.
+            return Optional.of(
+                    "upstream payment " + unverified.get(0).txid()
+                            + " is already spent, and the wallet's node cannot read its block "
+                            + unverified.get(0).block()
+                            + " to verify it. Allow getblock there; if the node has pruned that block, reindex it without pruning");
+        }
         if (isRescan) {
             nextRescanNs = now + RESCAN_INTERVAL.toNanos();
         }
         return Optional.empty();
+    }
+
+    private List<WalletReceipt> newAndFinal(List<WalletReceipt> receipts, Map<String, Integer> maturities) {
+        List<WalletReceipt> finalReceipts = receipts.stream()
+                .filter(receipt -> receipt.confirmations() >= requiredConfirmations(receipt, maturities))
+                .sorted(CHAIN_ORDER)
+                .toList();
+        return finalReceipts.isEmpty()
+                ? finalReceipts
+                : ledger.query(accounting -> finalReceipts.stream()
+                        .filter(receipt -> isNew(accounting, receipt))
+                        .toList());
     }
 
     /** Distributes the unassigned receipts that now match work, for example after an assignment or a write-off. */

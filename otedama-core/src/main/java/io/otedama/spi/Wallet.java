@@ -303,6 +303,12 @@ public interface Wallet {
                 "this wallet cannot list incoming payments, so upstream earnings are not shared");
     }
 
+    /** Returns what the last {@link #receipts} left out because the daemon could not read the block that would prove it. */
+    @Internal
+    default List<WalletReceipt> unverifiedReceipts() {
+        return List.of();
+    }
+
     /**
      * Returns the {@link #receipts} that are block rewards, whichever address of this wallet they pay. The pool uses this to
      * verify that each of its rewards arrives.

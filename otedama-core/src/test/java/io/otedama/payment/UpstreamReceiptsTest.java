@@ -164,6 +164,26 @@ class UpstreamReceiptsTest {
     }
 
     @Test
+    void aReceiptWhoseBlockTheWalletCannotReadIsReportedUnlessItIsBooked() {
+        confirm(BLOCK, false, 3);
+        rig.wallet.unverified.add(new WalletReceipt(hash(4), ADDRESS, 50, hash(5), HEIGHT, 0, false, 3));
+        assertThat(recordedAfterRound()).as("the other receipt").isEqualTo(700);
+
+        rig.clock.advance(Duration.ofMinutes(5));
+        rig.round();
+        assertThat(rig.run.health().code()).isEqualTo("EARNINGS_UNVERIFIED");
+        assertThat(rig.run.health().detail()).contains(hash(4).toString(), "getblock");
+
+        rig.wallet.incoming.put(hash(4), rig.wallet.unverified.remove(0));
+        assertThat(recordedAfterRound()).isEqualTo(750);
+        rig.wallet.unverified.add(rig.wallet.incoming.remove(hash(4)));
+        rig.round();
+        rig.clock.advance(Duration.ofMinutes(5));
+        rig.round();
+        assertThat(rig.run.health().code()).isEmpty();
+    }
+
+    @Test
     void aLostReceiptStopsSettlements() throws Exception {
         rig.bootWithNewestRules();
         NamedAccounts accounts = new NamedAccounts(rig);

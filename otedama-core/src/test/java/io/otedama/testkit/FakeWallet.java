@@ -75,6 +75,8 @@ public final class FakeWallet implements Wallet {
     /** Incoming payments, by txid. */
     public final Map<Hash256, WalletReceipt> incoming = new LinkedHashMap<>();
 
+    public final List<WalletReceipt> unverified = new ArrayList<>();
+
     /** The addresses that it reports as its own. */
     public final Set<String> ownAddresses = new HashSet<>();
 
@@ -221,7 +223,7 @@ public final class FakeWallet implements Wallet {
     public Optional<List<WalletReceipt>> rewards(int depth) {
         return listsRewards
                 ? Optional.of(receipts(Set.of(), depth).stream()
-                        .filter(WalletReceipt::coinbase)
+                        .filter(receipt -> receipt.coinbase() && receipt.confirmations() <= Math.max(depth, 10_000))
                         .toList())
                 : Optional.empty();
     }
@@ -782,6 +784,11 @@ public final class FakeWallet implements Wallet {
     @Override
     public synchronized List<WalletReceipt> receipts(Set<String> addresses, int depth) {
         return List.copyOf(incoming.values());
+    }
+
+    @Override
+    public synchronized List<WalletReceipt> unverifiedReceipts() {
+        return List.copyOf(unverified);
     }
 
     @Override

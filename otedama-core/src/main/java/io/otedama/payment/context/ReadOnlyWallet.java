@@ -51,6 +51,7 @@ final class ReadOnlyWallet implements InvocationHandler {
             "unlistedAncestors",
             "unlistedTransfers",
             "unspendable",
+            "unverifiedReceipts",
             "whyCannotSign",
             "whyStuck");
 

@@ -295,6 +295,12 @@ public final class CoreWallet implements Wallet, AutoCloseable {
         return execute(() -> receipts.read(addresses, depth));
     }
 
+    @Internal
+    @Override
+    public List<WalletReceipt> unverifiedReceipts() {
+        return receipts.unverified();
+    }
+
     @Override
     public Optional<List<WalletReceipt>> rewards(int depth) {
         return execute(() -> Optional.of(receipts.rewards(depth)));

@@ -32,40 +32,51 @@ final class PhantomOutputs {
         this.hasMweb = chain.templateRules().contains("mweb");
     }
 
+    /** Whether the chain has an output. */
+    enum Proof {
+        REAL,
+        PHANTOM,
+        /** It is not in the UTXO set, and its block is pruned or may not be read. */
+        NONE
+    }
+
     /**
      * Accepts an output of a transaction with MWEB data only if the chain has it unspent, or its block has that
      * transaction. For outputs that leave MWEB, see {@link PegOuts}.
      *
      * @param entry of {@code listunspent} or {@code listtransactions}
      */
-    boolean isPhantom(JsonNode entry) {
+    Proof prove(JsonNode entry) {
         String txid = entry.path("txid").asText();
         if (!hasMweb
                 || !entry.path("vout").isIntegralNumber()
                 || entry.path("confirmations").asInt() < 1
                 || entry.path("generated").asBoolean()
                 || verified.contains(txid)) {
-            return false;
+            return Proof.REAL;
         }
         JsonNode output = rpc.call("gettxout", txid, entry.path("vout").asLong(), false);
         if (output.isNull()) {
             JsonNode transaction = rpc.call("gettransaction", txid);
             if (MWEB_FLAG.matcher(transaction.path("hex").asText()).lookingAt()) {
-                return !isInBlock(txid, transaction.path("blockhash").asText());
+                return proveByBlock(txid, transaction.path("blockhash").asText());
             }
         }
         if (output.isNull() || output.path("confirmations").asInt() >= WalletRpc.SETTLED_DEPTH) {
             verified.add(txid);
         }
-        return false;
+        return Proof.REAL;
     }
 
-    private boolean isInBlock(String txid, String block) {
+    private Proof proveByBlock(String txid, String block) {
         Boolean isListed = listedByBlock.computeIfAbsent(
                 block + txid,
                 key -> rpc.transactionsOf(block)
                         .map(txids -> txids.contains(txid))
                         .orElse(null));
-        return Boolean.TRUE.equals(isListed);
+        if (isListed == null) {
+            return Proof.NONE;
+        }
+        return isListed ? Proof.REAL : Proof.PHANTOM;
     }
 }

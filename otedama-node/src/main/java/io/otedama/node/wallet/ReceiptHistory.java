@@ -6,6 +6,7 @@ import io.otedama.chain.Hash256;
 import io.otedama.chain.Network;
 import io.otedama.chain.RawTransaction;
 import io.otedama.internal.RecentMap;
+import io.otedama.node.wallet.PhantomOutputs.Proof;
 import io.otedama.spi.TxOutPoint;
 import io.otedama.spi.WalletReceipt;
 import java.util.ArrayList;
@@ -27,6 +28,7 @@ final class ReceiptHistory {
     private final Network network;
     private final Map<Hash256, Boolean> sentByWallet = RecentMap.byUse(2 * SendHistory.PAGE_SIZE);
     private final Map<Hash256, Integer> heights = RecentMap.byUse(2 * SendHistory.PAGE_SIZE);
+    private List<WalletReceipt> unverified = List.of();
 
     private record Key(Hash256 txid, String address) {}
 
@@ -37,7 +39,29 @@ final class ReceiptHistory {
 
     /** See {@link io.otedama.spi.Wallet#receipts}. */
     List<WalletReceipt> read(Set<String> addresses, int depth) {
-        return readMatching(entry -> addresses.contains(payee(entry)) && !rpc.isPhantom(entry), depth);
+        Map<TxOutPoint, WalletReceipt> unproven = new LinkedHashMap<>();
+        List<WalletReceipt> receipts =
+                readMatching(entry -> addresses.contains(payee(entry)) && isProven(entry, unproven), depth);
+        if (!unproven.isEmpty()) { // One that the wallet has not spent is a phantom, or the chain would have it.
+            rpc.outPoints("listunspent", rpc.allUnspent()).forEach(unproven::remove);
+        }
+        unverified = byTransaction(List.copyOf(unproven.values())).stream()
+                .filter(receipt -> receipt.amount() > 0 && isFromOthers(receipt))
+                .toList();
+        return receipts;
+    }
+
+    private boolean isProven(JsonNode entry, Map<TxOutPoint, WalletReceipt> unproven) {
+        Proof proof = rpc.prove(entry);
+        if (proof == Proof.NONE) {
+            unproven.put(rpc.outPoint(METHOD, entry), output(entry, payee(entry)));
+        }
+        return proof == Proof.REAL;
+    }
+
+    /** See {@link io.otedama.spi.Wallet#unverifiedReceipts}. */
+    List<WalletReceipt> unverified() {
+        return unverified;
     }
 
     /** See {@link io.otedama.spi.Wallet#rewards}. */

@@ -13,6 +13,7 @@ import io.otedama.node.rpc.ForbiddenException;
 import io.otedama.node.rpc.JsonRpcClient;
 import io.otedama.node.rpc.RpcException;
 import io.otedama.node.rpc.UnauthorizedException;
+import io.otedama.node.wallet.PhantomOutputs.Proof;
 import io.otedama.spi.PoolClock;
 import io.otedama.spi.TxOutPoint;
 import java.math.BigDecimal;
@@ -63,8 +64,8 @@ final class WalletRpc {
     }
 
     /** See {@link PhantomOutputs}. */
-    boolean isPhantom(JsonNode entry) {
-        return phantoms.isPhantom(entry);
+    Proof prove(JsonNode entry) {
+        return phantoms.prove(entry);
     }
 
     /** Detects which RPC features the daemon has. */
@@ -178,7 +179,7 @@ final class WalletRpc {
             if (entry.path("vout").isIntegralNumber()
                     && entry.path("spendable").asBoolean(true)
                     && filter.test(entry)
-                    && !isPhantom(entry)) {
+                    && prove(entry) == Proof.REAL) {
                 tryDecode(() -> new UnspentCoin(
                                 outPoint("listunspent", entry),
                                 units("listunspent", entry.path("amount")),

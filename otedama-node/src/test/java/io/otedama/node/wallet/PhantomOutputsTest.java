@@ -61,8 +61,15 @@ class PhantomOutputsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"listed, 1", "replaced, 0", "pruned, 0", "forbidden, 0"})
-    void spentOutputOfAnMwebTransactionIsIncomeIfItsBlockHasIt(String block, int receipts) {
+    @CsvSource({
+        "listed, true, 1, 0",
+        "replaced, true, 0, 0",
+        "pruned, true, 0, 1",
+        "forbidden, true, 0, 1",
+        "pruned, false, 0, 0"
+    })
+    void spentOutputOfAnMwebTransactionIsIncomeIfItsBlockHasIt(
+            String block, boolean isSpentByWallet, int receipts, int unverified) {
         try (FakeNode node = new FakeNode(NETWORK);
                 JsonRpcClient client = new JsonRpcClient(node.endpoint(), RpcLimits.DEFAULT)) {
             node.fault("listtransactions", request -> FakeNode.reply(request, 200, entries(SPENT), null));
@@ -70,6 +77,9 @@ class PhantomOutputsTest {
                     "gettransaction",
                     request -> FakeNode.reply(request, 200, Map.of("hex", "02000000000901", "blockhash", BLOCK), null));
             node.fault("gettxout", request -> FakeNode.reply(request, 200, null, null));
+            node.fault(
+                    "listunspent",
+                    request -> FakeNode.reply(request, 200, isSpentByWallet ? entries() : entries(SPENT), null));
             node.fault("getblock", request -> switch (block) {
                 case "pruned" -> FakeNode.reply(request, 500, null, Map.of("code", -1, "message", "pruned data"));
                 case "forbidden" -> new FakeNode.Reply(403, "");
@@ -78,8 +88,9 @@ class PhantomOutputsTest {
             });
             WalletRpc rpc = new WalletRpc(client, NETWORK.rules(), PoolClock.system());
 
-            assertThat(new ReceiptHistory(rpc, NETWORK).read(Set.of(ADDRESS), 100))
-                    .hasSize(receipts);
+            ReceiptHistory history = new ReceiptHistory(rpc, NETWORK);
+            assertThat(history.read(Set.of(ADDRESS), 100)).hasSize(receipts);
+            assertThat(history.unverified()).hasSize(unverified);
         }
     }
 
