@@ -18,6 +18,7 @@ import io.otedama.payout.PayoutTerms;
 import io.otedama.spi.BlockRecord;
 import io.otedama.spi.ChainView.BlockPosition;
 import io.otedama.spi.CorrectionRecord;
+import io.otedama.spi.EarningsRecord;
 import io.otedama.spi.PaymentOutput;
 import io.otedama.spi.Wallet;
 import io.otedama.spi.WalletReceipt;
@@ -25,6 +26,9 @@ import io.otedama.testkit.FakeAddresses;
 import io.otedama.testkit.FakeMergedNode;
 import io.otedama.testkit.FakeNode;
 import io.otedama.testkit.FakeWallet;
+import io.otedama.upstream.ScriptedUpstream;
+import io.otedama.upstream.WorkSource;
+import io.otedama.upstream.WorkSources;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
 import java.nio.ByteBuffer;
@@ -242,6 +246,51 @@ class FundsOutcomeTest {
         rig.mine(rig.miner(ALICE), 1);
         Hash256 block = reward(FakeAddresses.of(8), 5, boot(), 101);
         var unused = reward(ALICE, 6, boot(), 101);
+
+        check();
+
+        assertThat(treasury().recoveredRewards())
+                .containsExactly(new RecoveredReward(block.toString(), 5, REWARD, true));
+    }
+
+    @Test
+    void lostRewardIsFoundByAPoolThatNowMinesOnlyUpstreamAndHasNoAddress() {
+        wallet.listsRewards = true;
+        WorkSource upstream =
+                WorkSource.of("a", new ScriptedUpstream(rig.clock, 1)).withEarningsAccount(BOB);
+        rig.start(builder -> builder.payoutAddress(null)
+                .payout(PayoutTerms.parse("pplns"))
+                .payments(wallet, ON_REQUEST)
+                .upstreams(WorkSources.of(upstream)));
+        Hash256 block = reward(5, boot(), 101);
+        var unused = reward(BOB, 6, boot(), 101);
+
+        check();
+
+        assertThat(treasury().recoveredRewards())
+                .containsExactly(new RecoveredReward(block.toString(), 5, REWARD, true));
+    }
+
+    @Test
+    void lostRewardIsFoundAtAFormerAddressWhileAnUpstreamPaysThePresentOne() {
+        wallet.listsRewards = true;
+        start("prop");
+        rig.pool.coins().get(0).accounting().gate().write(EarningsRecord.of(0, 1, POOL, "daily", 100));
+        Hash256 block = reward(FakeAddresses.of(8), 5, boot(), 101);
+        var unused = reward(POOL, 6, boot(), 101);
+
+        check();
+
+        assertThat(treasury().recoveredRewards())
+                .containsExactly(new RecoveredReward(block.toString(), 5, REWARD, true));
+    }
+
+    @Test
+    void firstSearchForLostRewardsHasNoLimit() {
+        wallet.listsRewards = true;
+        start("prop");
+        Hash256 block = reward(5, boot(), 29_996);
+        rig.pool.coins().get(0).accounting().onTip(30_000, false);
 
         check();
 

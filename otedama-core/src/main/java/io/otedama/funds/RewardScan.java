@@ -38,11 +38,11 @@ final class RewardScan {
     private static final Log LOG = Log.of(RewardScan.class);
     private static final Duration RESCAN_INTERVAL = Duration.ofHours(6);
 
-    /** How many blocks are read if the ledger has no checkpoint yet. */
-    private static final int FIRST_DEPTH = 10_000;
+    /** How many blocks are read until the nodes have reached the checkpoint. */
+    private static final int PROVISIONAL_DEPTH = 10_000;
 
     /** A height that excludes nothing from the scan. */
-    private static final int FIRST_CHECKPOINT = 1;
+    static final int FIRST_CHECKPOINT = 1;
 
     /** The distance between two checkpoints, and from the tip to the newest one. No reorganisation is that deep. */
     private static final int CHECKPOINT_BLOCKS = 1_000;
@@ -54,7 +54,7 @@ final class RewardScan {
     private final Map<Hash256, WalletReceipt> unbooked = new LinkedHashMap<>();
 
     /** Saves a wallet call for each reward that another ledger or other software has earned. */
-    private final Set<Hash256> foreign = RecentMap.set(FIRST_DEPTH);
+    private final Set<Hash256> foreign = RecentMap.set(PROVISIONAL_DEPTH);
 
     private @Nullable Long scannedNs;
     private long lowestSurplus;
@@ -67,15 +67,11 @@ final class RewardScan {
     /** @param surplus the wallet's funds less the ledger's total, in base units */
     void run(WalletAccess access, long surplus) {
         withdrawOrphaned(access.wallet());
-        String address = scannedAddress();
-        if (address == null) {
-            return;
-        }
         long nowNs = coin.clock().nanoTime();
         if (scannedNs == null
                 || nowNs - scannedNs >= RESCAN_INTERVAL.toNanos()
                 || surplus - lowestSurplus >= coin.policy().threshold()) {
-            scan(access.wallet(), address);
+            scan(access.wallet());
             scannedNs = nowNs;
             lowestSurplus = surplus;
         }
@@ -83,21 +79,10 @@ final class RewardScan {
         bookMature(access);
     }
 
-    /** What arrives at an earnings account is booked as an upstream's payment. */
-    private @Nullable String scannedAddress() {
-        String address = coin.rewardAddress();
-        return address == null || coin.ledger().ask(accounting -> isEarningsAccount(accounting, address))
-                ? null
-                : address;
-    }
-
     /** Scans now, and returns the rewards that are not booked yet. It books none of them. */
     List<WalletReceipt> findUnbooked(Wallet wallet) {
         withdrawOrphaned(wallet);
-        String address = scannedAddress();
-        if (address != null) {
-            scan(wallet, address);
-        }
+        scan(wallet);
         var unused = updateUnbooked();
         return unbookedReceipts();
     }
@@ -119,19 +104,21 @@ final class RewardScan {
 
     /** Returns how many blocks may have rewards that the ledger lacks. */
     static int depth(int tip, int checkedHeight) {
-        return checkedHeight <= FIRST_CHECKPOINT || tip < checkedHeight ? FIRST_DEPTH : tip - checkedHeight;
+        return checkedHeight <= FIRST_CHECKPOINT || tip < checkedHeight
+                ? Math.max(PROVISIONAL_DEPTH, tip - checkedHeight)
+                : tip - checkedHeight;
     }
 
-    static boolean isEarningsAccount(Accounting accounting, String address) {
+    private static boolean isEarningsAccount(Accounting accounting, String address) {
         return accounting.earnings().addresses().contains(address);
     }
 
-    private void scan(Wallet wallet, String address) {
+    private void scan(Wallet wallet) {
         int tip = coin.tipHeight().getAsInt();
         int checked =
                 coin.ledger().ask(accounting -> accounting.recoveredRewards().checkedHeight());
 
-        List<WalletReceipt> rewards = list(wallet, address, depth(tip, checked)).stream()
+        List<WalletReceipt> rewards = list(wallet, depth(tip, checked)).stream()
                 .filter(reward -> !foreign.contains(reward.block()))
                 .sorted(Comparator.comparingInt(WalletReceipt::height))
                 .toList();
@@ -153,34 +140,37 @@ final class RewardScan {
         }
     }
 
-    /** Returns the wallet's rewards that may be the pool's own, whether or not the ledger has them. */
-    List<WalletReceipt> list(Wallet wallet, int depth) {
-        String address = scannedAddress();
-        return address == null ? List.of() : list(wallet, address, depth);
-    }
-
     /**
-     * The ledger does not record the pool's addresses, so any in the wallet may be a former one, except those of miners and
-     * upstreams. A coinbase has one output for the pool.
+     * Returns the wallet's rewards that may be the pool's own, whether or not the ledger has them. The ledger does not record the
+     * pool's addresses, so any in the wallet may be a former one, except a miner's. What arrives at an earnings account is booked as
+     * an upstream's payment. A coinbase has one output for the pool.
      */
-    private List<WalletReceipt> list(Wallet wallet, String address, int depth) {
-        List<WalletReceipt> all = wallet.rewards(depth)
-                .orElseGet(() -> wallet.receipts(Set.of(address), depth).stream()
-                        .filter(receipt ->
-                                receipt.coinbase() && receipt.address().equals(address))
-                        .toList());
+    List<WalletReceipt> list(Wallet wallet, int depth) {
+        List<WalletReceipt> all = wallet.rewards(depth).orElseGet(() -> listAtAddress(wallet, depth));
         return coin.ledger().ask(accounting -> {
             Map<Hash256, WalletReceipt> byBlock = new LinkedHashMap<>();
             for (WalletReceipt reward : all) {
-                if (reward.address().equals(address)) {
+                if (isEarningsAccount(accounting, reward.address())) {
+                    continue;
+                }
+                if (reward.address().equals(coin.rewardAddress())) {
                     byBlock.put(reward.block(), reward);
-                } else if (accounting.accounts().find(reward.address()) < 0
-                        && !isEarningsAccount(accounting, reward.address())) {
+                } else if (accounting.accounts().find(reward.address()) < 0) {
                     byBlock.putIfAbsent(reward.block(), reward);
                 }
             }
             return List.copyOf(byBlock.values());
         });
+    }
+
+    private List<WalletReceipt> listAtAddress(Wallet wallet, int depth) {
+        String address = coin.rewardAddress();
+        return address == null
+                ? List.of()
+                : wallet.receipts(Set.of(address), depth).stream()
+                        .filter(receipt ->
+                                receipt.coinbase() && receipt.address().equals(address))
+                        .toList();
     }
 
     private List<WalletReceipt> lackedByLedger(List<WalletReceipt> rewards) {
