@@ -3,6 +3,7 @@ package io.otedama.monero.wallet;
 import io.otedama.chain.Hash256;
 import io.otedama.monero.wallet.WalletRpc.Output;
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
@@ -23,13 +24,14 @@ final class InputAmounts {
                         .collect(Collectors.joining(",")));
     }
 
-    /** Returns the sum of a payment's inputs that the wallet no longer has; 0 if they were not recorded. */
-    static long forgotten(WalletRpc wallet, Hash256 txid) {
-        return INPUT.matcher(wallet.attribute(attribute(txid)).orElse(""))
-                .results()
-                .filter(input -> !wallet.hasOutput(Hash256.ofDisplay(input.group(1))))
-                .mapToLong(input -> Long.parseLong(input.group(2)))
-                .sum();
+    /** Returns the sum of a payment's inputs that the wallet no longer has; empty if they were not recorded. */
+    static Optional<Long> forgotten(WalletRpc wallet, Hash256 txid) {
+        return wallet.attribute(attribute(txid))
+                .map(inputs -> INPUT.matcher(inputs)
+                        .results()
+                        .filter(input -> !wallet.hasOutput(Hash256.ofDisplay(input.group(1))))
+                        .mapToLong(input -> Long.parseLong(input.group(2)))
+                        .sum());
     }
 
     private static String attribute(Hash256 txid) {

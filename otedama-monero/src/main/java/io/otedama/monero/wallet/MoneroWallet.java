@@ -9,7 +9,6 @@ import io.otedama.error.NodeException;
 import io.otedama.error.WalletException;
 import io.otedama.error.WalletException.Reason;
 import io.otedama.internal.Log;
-import io.otedama.internal.Streams;
 import io.otedama.monero.chain.TransactionBlob;
 import io.otedama.monero.rpc.MoneroRpcException;
 import io.otedama.monero.wallet.Daemon.Transaction;
@@ -30,7 +29,6 @@ import io.otedama.spi.WalletSend;
 import io.otedama.spi.WalletTransaction;
 import java.net.URI;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
@@ -41,7 +39,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -116,55 +113,14 @@ public final class MoneroWallet implements Wallet, AutoCloseable {
     public long funds() {
         return execute(() -> {
             wallet.refresh();
-            long unseen = unseenChange(); // First, because listing the mempool updates the balance.
+            long correction = BalanceCorrection.of(wallet, daemons); // First, because it updates the balance.
             JsonNode balance = wallet.call("get_balance", Map.of());
             long immature = wallet.lockedRewards(Math.max(0, wallet.height() - UNLOCKED_REWARD_DEPTH));
             long seen = Math.max(
                     balance.required("unlocked_balance").asLong(),
                     balance.required("balance").asLong() - immature);
-            return Math.max(0, seen + unseen - spentButForgotten());
+            return Math.max(0, seen + correction);
         });
-    }
-
-    /**
-     * Returns what the balance has too much after a reorganisation. The wallet keeps counting a pending payment's change when it
-     * loses an input of that payment, such as the change of an earlier one, which is then counted too.
-     */
-    private long spentButForgotten() {
-        return wallet.pendingIds().stream()
-                .mapToLong(txid -> InputAmounts.forgotten(wallet, txid))
-                .sum();
-    }
-
-    /**
-     * Returns what the balance lacks because of the pool's payments in the mempool that the wallet did not relay itself,
-     * as after a crash or a reorganisation. Until such a payment is mined, the wallet counts neither its frozen inputs
-     * nor its change, unless it has taken that for an incoming transfer.
-     */
-    private long unseenChange() {
-        Map<Hash256, Long> frozen = wallet.unspent().stream()
-                .filter(Output::frozen)
-                .collect(Collectors.toMap(Output::keyImage, Output::amount, Math::max));
-        if (frozen.isEmpty()) {
-            return 0;
-        }
-        Daemon daemon = daemons.select();
-        Set<Hash256> spent = daemon.spent(List.copyOf(frozen.keySet())).keySet();
-        if (spent.isEmpty()) {
-            return 0;
-        }
-        List<Hash256> unseen = new ArrayList<>(daemon.mempool());
-        unseen.removeAll(wallet.unconfirmedIds());
-        long change = 0;
-        for (Transaction spender : daemon.spenders(spent, unseen)) {
-            long inputs = spender.keyImages().stream()
-                    .mapToLong(image -> frozen.getOrDefault(image, 0L))
-                    .sum();
-            change += SignedPayment.read(wallet, spender.txid())
-                    .map(signed -> inputs - signed.cost())
-                    .orElse(0L);
-        }
-        return change;
     }
 
     @Override
@@ -184,9 +140,8 @@ public final class MoneroWallet implements Wallet, AutoCloseable {
             amounts.put("frozen (release it with thaw)", locks.frozenByOperator());
             amounts.put(
                     "in other accounts than 0 (transfer it to the wallet's primary address)",
-                    Streams.of(wallet.call("get_accounts", Map.of()).path("subaddress_accounts"))
-                            .filter(account -> account.required("account_index").asInt() != 0)
-                            .mapToLong(account -> account.required("balance").asLong())
+                    wallet.otherAccounts().values().stream()
+                            .mapToLong(Long::longValue)
                             .sum());
             amounts.values().removeIf(amount -> amount == 0);
             return amounts;
@@ -442,8 +397,20 @@ public final class MoneroWallet implements Wallet, AutoCloseable {
                             raw,
                             inputs,
                             history.payees(entry),
-                            entry.required("fee").asLong()));
+                            WalletRpc.isFromPoolAccount(entry)
+                                    ? entry.required("fee").asLong()
+                                    : 0));
         });
+    }
+
+    /** Another account's coins are no part of the funds, so the pool bears neither the amount nor the fee of its sends. */
+    @Internal
+    @Override
+    public long fundedByOthers(Hash256 txid) {
+        return execute(() -> wallet.outgoing(txid)
+                .filter(entry -> !WalletRpc.isFromPoolAccount(entry))
+                .map(entry -> Math.max(entry.required("amount").asLong(), sum(history.payees(entry))))
+                .orElse(0L));
     }
 
     /** Even a wallet that was restored from its seed knows this, from its own inputs and change. */

@@ -1,5 +1,7 @@
 package io.otedama.monero.wallet;
 
+import static io.otedama.monero.wallet.WalletRpc.txid;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import io.otedama.chain.AddressFormat;
 import io.otedama.chain.Hash256;
@@ -13,6 +15,7 @@ import io.otedama.spi.PaymentOutput;
 import io.otedama.spi.WalletSend;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -21,7 +24,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 
 /**
- * Lists every transaction that has spent the wallet's outputs. It supplements the wallet's own history with the mempool
+ * Lists every transaction that has spent the wallet's outputs, in any account, because each may have paid miners. It supplements the wallet's own history with the mempool
  * transactions that the wallet misses, and with the payees that it has lost.
  */
 final class SendHistory {
@@ -66,8 +69,8 @@ final class SendHistory {
     private List<Transaction> findMissedSpends(Daemon daemon) {
         for (int attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
             wallet.refresh();
-            Map<Hash256, Spent> spent =
-                    daemon.spent(wallet.unspent().stream().map(Output::keyImage).toList());
+            Map<Hash256, Spent> spent = daemon.spent(
+                    wallet.unspentInAllAccounts().stream().map(Output::keyImage).toList());
             if (spent.isEmpty()) {
                 return List.of();
             }
@@ -113,12 +116,14 @@ final class SendHistory {
 
     /** Returns the ids of the wallet's mined sends, newest first. */
     List<Hash256> minedIds() {
-        return minedSince(txid -> false).stream().map(SendHistory::txid).toList();
+        return minedSince(txid -> false).stream().map(WalletRpc::txid).toList();
     }
 
     private List<JsonNode> entries(String kind, Map<String, ?> filter) {
+        Map<String, Object> request = new HashMap<>(filter);
+        request.put("all_accounts", true);
         List<JsonNode> entries = new ArrayList<>();
-        wallet.call("get_transfers", filter).path(kind).forEach(entries::add);
+        wallet.call("get_transfers", request).path(kind).forEach(entries::add);
         return entries;
     }
 
@@ -168,10 +173,6 @@ final class SendHistory {
         } catch (IllegalArgumentException e) {
             return List.of();
         }
-    }
-
-    private static Hash256 txid(JsonNode entry) {
-        return Hash256.ofDisplay(entry.required("txid").asText());
     }
 
     /** Returns the entry's block height, or 0 if it is not mined. */

@@ -14,10 +14,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
- * The calls that the pool makes to {@code monero-wallet-rpc}, all for account 0. Each blocks, and throws {@link
+ * The calls that the pool makes to {@code monero-wallet-rpc}, for account 0 unless stated otherwise. Each blocks, and throws {@link
  * NodeException} if it fails and {@link IllegalArgumentException} if the response is malformed.
  */
 final class WalletRpc implements AutoCloseable {
@@ -83,10 +82,30 @@ final class WalletRpc implements AutoCloseable {
         }
     }
 
+    /** Returns the balance of each account but 0, by its index. */
+    Map<Integer, Long> otherAccounts() {
+        return Streams.of(call("get_accounts", Map.of()).path("subaddress_accounts"))
+                .filter(account -> account.required("account_index").asInt() != 0)
+                .collect(Collectors.toMap(
+                        account -> account.required("account_index").asInt(),
+                        account -> account.required("balance").asLong()));
+    }
+
     List<Output> unspent() {
+        return unspent(0);
+    }
+
+    List<Output> unspentInAllAccounts() {
+        List<Output> outputs = new ArrayList<>(unspent());
+        otherAccounts().forEach((account, balance) -> outputs.addAll(balance > 0 ? unspent(account) : List.of()));
+        return outputs;
+    }
+
+    private List<Output> unspent(int account) {
         List<Output> outputs = new ArrayList<>();
-        for (JsonNode output :
-                call("incoming_transfers", Map.of("transfer_type", "available")).path("transfers")) {
+        for (JsonNode output : call(
+                        "incoming_transfers", Map.of("transfer_type", "available", "account_index", account))
+                .path("transfers")) {
             String image = output.path("key_image").asText();
             if (!image.isEmpty()) { // A view-only wallet has no key images.
                 outputs.add(new Output(
@@ -109,21 +128,28 @@ final class WalletRpc implements AutoCloseable {
                 .sum();
     }
 
-    /** Returns the unconfirmed transactions whose outputs to this wallet are in its balance. */
-    Set<Hash256> unconfirmedIds() {
-        return ids(call("get_transfers", Map.of("pending", true, "pool", true)), "pending", "pool");
+    /**
+     * The unconfirmed transactions whose outputs to this wallet are in its balance.
+     *
+     * @param relayed those that this wallet has relayed
+     * @param incoming the amounts of those that it takes for payments from others
+     */
+    record Unconfirmed(Set<Hash256> relayed, Map<Hash256, Long> incoming) {}
+
+    /** Lists the mempool, which also updates the balance. */
+    Unconfirmed unconfirmed() {
+        JsonNode transfers = call("get_transfers", Map.of("pending", true, "pool", true));
+        return new Unconfirmed(
+                Streams.of(transfers.path("pending")).map(WalletRpc::txid).collect(Collectors.toSet()),
+                Streams.of(transfers.path("pool"))
+                        .collect(Collectors.toMap(
+                                WalletRpc::txid,
+                                entry -> entry.required("amount").asLong(),
+                                Long::sum)));
     }
 
-    /** Returns the unconfirmed transactions that this wallet has relayed. */
-    Set<Hash256> pendingIds() {
-        return ids(call("get_transfers", Map.of("pending", true)), "pending");
-    }
-
-    private static Set<Hash256> ids(JsonNode transfers, String... kinds) {
-        return Stream.of(kinds)
-                .flatMap(kind -> Streams.of(transfers.path(kind)))
-                .map(entry -> Hash256.ofDisplay(entry.required("txid").asText()))
-                .collect(Collectors.toSet());
+    static Hash256 txid(JsonNode entry) {
+        return Hash256.ofDisplay(entry.required("txid").asText());
     }
 
     boolean isMultisig() {
@@ -156,10 +182,23 @@ final class WalletRpc implements AutoCloseable {
         }
     }
 
-    /** Returns the wallet's entry for an outgoing transaction, whose type is {@code out}, {@code pending} or {@code failed}. */
+    /** Returns the wallet's entry for a transaction that any account has sent, whose type is {@code out}, {@code pending} or {@code failed}. */
     Optional<JsonNode> outgoing(Hash256 txid) {
+        return outgoing(txid, 0)
+                .or(() -> otherAccounts().keySet().stream()
+                        .flatMap(account -> outgoing(txid, account).stream())
+                        .findFirst());
+    }
+
+    /** Whether the coins of an {@link #outgoing} entry were part of the pool's funds. */
+    static boolean isFromPoolAccount(JsonNode entry) {
+        return entry.at("/subaddr_index/major").asInt() == 0;
+    }
+
+    private Optional<JsonNode> outgoing(Hash256 txid, int account) {
         try {
-            for (JsonNode entry : call("get_transfer_by_txid", Map.of("txid", txid.toString()))
+            for (JsonNode entry : call(
+                            "get_transfer_by_txid", Map.of("txid", txid.toString(), "account_index", account))
                     .path("transfers")) {
                 if (List.of("out", "pending", "failed")
                         .contains(entry.path("type").asText())) {

@@ -11,6 +11,7 @@
  *   TransactionSigner  builds transactions        OutputLocks, SignedPayment
  *   TransactionStates  locates them               Daemons, Daemon
  *   SendHistory        lists what the wallet sent
+ *   BalanceCorrection  corrects its balance       InputAmounts
  *   WalletRpc          the calls to the wallet
  * </pre>
  */

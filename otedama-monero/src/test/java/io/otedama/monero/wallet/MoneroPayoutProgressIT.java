@@ -5,6 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.otedama.Correction;
+import io.otedama.accounting.OutsideSend;
+import io.otedama.chain.Hash256;
+import io.otedama.ledger.Bucket;
 import io.otedama.ledger.PaymentBook.Payment;
 import io.otedama.monero.MoneroFamily;
 import io.otedama.monero.rpc.MoneroRpc;
@@ -193,6 +196,77 @@ class MoneroPayoutProgressIT {
         pool.runRound();
 
         assertThat(pool.payouts().funds().join()).isEqualTo(funds);
+    }
+
+    @Test
+    void paymentThatAReorgHasUnconfirmedCountsOnceBeforeItsInputIsLockedAgain() {
+        startPool(1, 100);
+        creditNewPayee(XMR);
+        pool.runRound();
+        daemon.generate(1, OUTSIDE_ADDRESS);
+        long funds = adapter.funds();
+
+        replaceBlocksKeepingInMempool(1, openPayments().get(0).newest().txid());
+
+        assertThat(adapter.funds()).isEqualTo(funds);
+    }
+
+    @Test
+    void fundsAreUnknownWhileAManualTransferSpendsWhatAReorgHasUnconfirmed() {
+        startPool(1, 100);
+        Hash256 first = transfer(0, OUTSIDE_ADDRESS, XMR);
+        daemon.generate(11, OUTSIDE_ADDRESS);
+        transfer(0, OUTSIDE_ADDRESS, XMR);
+        assertThat(adapter.funds()).isPositive();
+
+        replaceBlocksKeepingInMempool(11, first);
+
+        assertThatThrownBy(adapter::funds).hasMessageContaining("balance is unknown");
+    }
+
+    @Test
+    void transferFromAnotherAccountMattersOnlyIfItPaysAMiner() {
+        startPool(1, 100);
+        String other = wallet.call("create_account", Map.of()).path("address").asText();
+        transfer(0, other, 5 * XMR);
+        daemon.generate(11, OUTSIDE_ADDRESS);
+        String payee = creditNewPayee(XMR);
+        pool.runRound();
+        settle();
+        long fees = pool.balance("pool:fee", Bucket.PAYABLE);
+
+        transfer(1, OUTSIDE_ADDRESS, XMR);
+        daemon.generate(11, OUTSIDE_ADDRESS);
+        creditNewPayee(XMR);
+        assertThat(pool.runRound().state()).isEqualTo(State.IDLE);
+        assertThat(pool.balance("pool:fee", Bucket.PAYABLE)).isEqualTo(fees);
+        List<OutsideSend> sends =
+                pool.queryReplayedLedger(ledger -> ledger.outsideSends().sends());
+        assertThat(sends).noneMatch(OutsideSend::isUnexplained);
+        settle();
+
+        pool.correct(new Correction("pool:reserve", payee, XMR, "test"));
+        Hash256 manual = transfer(1, payee, XMR);
+        assertThat(pool.runRound().reason()).contains("on hold", manual.toString());
+        pool.payouts().bookSends(List.of(manual)).join();
+        settle();
+        assertThat(minersWallet.received(payee)).isEqualTo(2 * XMR);
+    }
+
+    private Hash256 transfer(int account, String address, long amount) {
+        wallet.call("refresh", Map.of());
+        List<?> destinations = List.of(Map.of("address", address, "amount", amount));
+        return Hash256.ofDisplay(wallet.call("transfer", Map.of("account_index", account, "destinations", destinations))
+                .path("tx_hash")
+                .asText());
+    }
+
+    private void replaceBlocksKeepingInMempool(int blocks, Hash256 txid) {
+        byte[] raw = adapter.find(txid).orElseThrow().raw();
+        daemon.popBlocks(blocks);
+        daemon.call("flush_txpool", Map.of("txids", List.of(txid.toString())));
+        daemon.generate(blocks + 1, MoneroSamples.POOL);
+        assertThat(adapter.broadcast(raw, txid).isSuccess()).isTrue();
     }
 
     @Test
